@@ -5,11 +5,12 @@ from collections.abc import Callable, Iterable
 from functools import partial
 from typing import Literal
 
-from libdnsapi.api.meta import ObjectReference
+from libdnsapi.api.meta import ObjectKey, ObjectReference
 from libdnsapi.runtime.events import Event, EventRecorder
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
+from sources_controller.records.outcomes import LIVE
 
 Lookup = Callable[[SourceKey], ObjectReference | None]
 """A function that returns the reference to a source object, or None if it is gone."""
@@ -25,6 +26,9 @@ class SourceEvents:
         self._metrics = metrics
         self._told: dict[SourceKey, dict[str, frozenset[SourceFinding]]] = {}
         self._counts: Counter[tuple[str, str]] = Counter()
+        self._last_warnings: dict[SourceKey, tuple[str, SourceFinding]] = {}
+        self._not_live: dict[SourceKey, set[ObjectKey]] = {}
+        """The RecordSets whose last Event on an object says that they are not live."""
 
     def tell(self, source: SourceKey, origin: str, findings: Iterable[SourceFinding], action: str) -> None:
         """Report the new findings of one origin. A finding that disappears can be reported again later."""
@@ -39,12 +43,36 @@ class SourceEvents:
         self._count(before, now)
         for finding in sorted(now - before, key=lambda one: (one.reason, one.note)):
             if not finding.quiet:
-                self.emit(source, finding, action, partial(self._says, source, origin, finding))
+                self.emit(source, finding, action, partial(self._confirm, source, origin, finding))
+
+    def tell_outcome(
+        self,
+        source: SourceKey,
+        record_set: ObjectKey,
+        finding: SourceFinding,
+        stands: Callable[[], bool] = lambda: True,
+    ) -> None:
+        """Report the state of a RecordSet to one of its objects."""
+        if finding.reason == LIVE:
+            self._not_live.get(source, set()).discard(record_set)
+            if self.has_recovered(source):
+                del self._last_warnings[source]
+        elif self._lookup(source) is not None:
+            self._not_live.setdefault(source, set()).add(record_set)
+        self.emit(source, finding, "Program", stands)
+
+    def has_recovered(self, source: SourceKey) -> bool:
+        """Return True if an object's last warning has ended, and no Event has said since that it is live."""
+        return source in self._last_warnings and not self._says(source, *self._last_warnings[source])
+
+    def awaits_live(self, source: SourceKey, record_set: ObjectKey) -> bool:
+        """Return True if an object's Events would mislead without the news that this RecordSet is live."""
+        return record_set in self._not_live.get(source, ()) or self.has_recovered(source)
 
     def emit(
         self, source: SourceKey, finding: SourceFinding, action: str, stands: Callable[[], bool] = lambda: True
     ) -> None:
-        """Emit one Event, even if it was reported before. A patient one is emitted later, if `stands` is still true."""
+        """Emit one Event if `stands` is true, even if it was reported before. A patient one waits first."""
         regarding = self._lookup(source)
         if regarding is None:
             return
@@ -52,14 +80,23 @@ class SourceEvents:
         event = Event(regarding, type_, finding.reason, finding.note, action)
         if finding.patient:
             self._recorder.emit_if_it_stays(event, stands)
-        else:
+        elif stands():
             self._recorder.emit(event)
+
+    def _confirm(self, source: SourceKey, origin: str, finding: SourceFinding) -> bool:
+        """Return True if a finding still applies when its Event is due, and remember a warning."""
+        stands = self._says(source, origin, finding)
+        if stands and finding.warning:
+            self._last_warnings[source] = origin, finding
+        return stands
 
     def _says(self, source: SourceKey, origin: str, finding: SourceFinding) -> bool:
         return finding in self._told.get(source, {}).get(origin, ())
 
     def forget(self, source: SourceKey) -> None:
         """Forget an object that is gone."""
+        self._last_warnings.pop(source, None)
+        self._not_live.pop(source, None)
         for findings in self._told.pop(source, {}).values():
             self._count(findings, frozenset())
 

@@ -25,7 +25,7 @@ from sources_controller.pipelines.reconciler import TABLE
 from sources_controller.pipelines.tables import PipelineTables
 from sources_controller.records.bulks import Bulks
 from sources_controller.records.indexes import host_of
-from sources_controller.records.outcomes import is_progress, is_refused, outcome_findings, still_stands
+from sources_controller.records.outcomes import LIVE, is_progress, is_refused, outcome_findings, still_stands
 from sources_controller.records.published import (
     contributors_of,
     is_ours,
@@ -116,14 +116,14 @@ class PublicationMappers:
         pipeline = self._tables.current.get(key) if (key := pipeline_key(new)) is not None else None
         hands_over = pipeline is not None and pipeline.hands_over
         for finding in outcome_findings(old, new, hands_over=hands_over) if is_ours(new) else ():
-            if is_progress(finding, old) and not self._bulks.admit_event(host_of(new), finding.reason):
-                continue
+            is_admitted = not is_progress(finding, old) or self._bulks.admit_event(host_of(new), finding.reason)
             stands = partial(self._still_stands, finding, new.key)
-            for contributor in contributors_of(new):
-                events.emit(SourceKey.parse(contributor), finding, "Program", stands)
+            for source in map(SourceKey.parse, contributors_of(new)):
+                if is_admitted or (finding.reason == LIVE and events.awaits_live(source, new.key)):
+                    events.tell_outcome(source, new.key, finding, stands)
 
     def _still_stands(self, finding: SourceFinding, key: ObjectKey) -> bool:
-        return still_stands(finding, self._record_sets.get(key))
+        return not finding.patient or still_stands(finding, self._record_sets.get(key))
 
     def _progressed(self, old: RecordSet, new: RecordSet) -> None:
         """Queue a host name when core's verdict on one of its RecordSets changes, because another may wait for it.

@@ -6,6 +6,7 @@ from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.records.published import set_key
 
+LIVE = "RecordSetProgrammed"
 PASSING = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.RECONCILING})
 """Reasons of Programmed=False that need nobody's help."""
 _HANDOVER = (
@@ -22,18 +23,32 @@ def outcome_findings(old: RecordSet, new: RecordSet, *, hands_over: bool = False
         before = find_condition(old.status.conditions, type_)
         if now is None or not _is_news(before, now):
             continue
-        shown = f"RecordSet {new.metadata.name} ({set_key(new).at(new.spec.name)})"
         if now.is_false:
             warning, patient = now.reason not in PASSING | PREVIEW_REASONS, now.reason == Reason.RECORD_SET_CONFLICT
-            note = f"{shown} is not {type_}: {now.message}"
+            note = f"{_shown(new)} is not {type_}: {now.message}"
             if now.reason == Reason.RECORD_SET_CONFLICT and new.spec.set_identifier:
                 note = f"{note.removesuffix('.')}. All members of a name must come from objects of one namespace"
             if now.reason == Reason.RECORD_SET_CONFLICT and hands_over:
                 note = f"{note.removesuffix('.')}. {_HANDOVER}"
             findings.append(SourceFinding(now.reason, note, warning=warning, patient=patient))
         elif now.is_true and type_ is ConditionType.PROGRAMMED:
-            findings.append(SourceFinding("RecordSetProgrammed", f"{shown} is live", warning=False))
+            findings.append(live_finding(new))
     return findings
+
+
+def live_finding(record_set: RecordSet) -> SourceFinding:
+    """Return the finding that a RecordSet is live."""
+    return SourceFinding(LIVE, f"{_shown(record_set)} is live", warning=False)
+
+
+def is_settled(record_set: RecordSet) -> bool:
+    """Return True if the provider serves the present generation of a RecordSet."""
+    found, metadata = find_condition(record_set.status.conditions, ConditionType.PROGRAMMED), record_set.metadata
+    return bool(found and found.is_true and found.observed_generation == metadata.generation and not metadata.deleting)
+
+
+def _shown(record_set: RecordSet) -> str:
+    return f"RecordSet {record_set.metadata.name} ({set_key(record_set).at(record_set.spec.name)})"
 
 
 def is_progress(finding: SourceFinding, old: RecordSet) -> bool:

@@ -18,6 +18,7 @@ from sources_controller.objects.grace import End, Grace
 from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.model import PipelineTable
 from sources_controller.records.deleted_members import DeletedMembers
+from sources_controller.records.outcomes import is_settled, live_finding
 from sources_controller.records.plan import HostPlan, HostSnapshot
 from sources_controller.records.previews import plan_host
 from sources_controller.records.publication import Publication
@@ -87,6 +88,8 @@ class HostReconciler:
         self._deleted.note(snapshot, plan)
         refused = await self._publication.carry_out(plan)
         self._tell(key, plan, refused)
+        if not plan.actions:
+            self._tell_recoveries(snapshot, plan)
         if refused:
             return Result(requeue_after=AGAIN_AFTER_REFUSAL)
         if snapshot.existing and not snapshot.complete:
@@ -190,3 +193,12 @@ class HostReconciler:
             self._events.tell(source, key.hostname, findings, "Publish")
         if by_source:
             self._told[key] = frozenset(by_source)
+
+    def _tell_recoveries(self, snapshot: HostSnapshot, plan: HostPlan) -> None:
+        """Report the end of a warning that changed no record, so that no new status will report it."""
+        kept = {*plan.frozen, *(source for source, _ in plan.held), *map(SourceKey.parse, snapshot.unseen)}
+        asking = dict.fromkeys(one.source for one in snapshot.endpoints if one.source not in kept)
+        for source in filter(self._events.has_recovered, asking):
+            own = [one for one in snapshot.existing if comes_from(one, source)]
+            for record_set in own if all(map(is_settled, own)) else ():
+                self._events.tell_outcome(source, record_set.key, live_finding(record_set))

@@ -9,7 +9,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from sources_controller.assembly import WORKERS
 from tests.sources_controller.test_bulks import passes
-from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
+from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, PREFIX, World, gateway, http_route
 
 ROUTES, ZONES = 40, 4
 NEW = ("192.0.2.2",)
@@ -33,10 +33,11 @@ def patched_zones(world: World) -> list[str]:
     return [one.key.name.split(".")[1] for one in patches]
 
 
-async def report(world: World, status: str, reason: str) -> None:
+async def report(world: World, status: str, reason: str, step: int = 1) -> None:
     condition = {"type": "Programmed", "status": status, "reason": reason, "message": "so"}
-    conditions = [condition | {"lastTransitionTime": "2026-01-01T00:00:00Z"}]
-    for one in world.record_sets():
+    condition |= {"lastTransitionTime": "2026-01-01T00:00:00Z"}
+    for one in world.record_sets()[::step]:
+        conditions = [condition | {"observedGeneration": one["metadata"]["generation"]}]
         world.put(RECORD_SETS, one | {"status": {"conditions": conditions}})
     await world.settle()
 
@@ -84,6 +85,34 @@ async def test_each_route_of_a_bulk_learns_of_its_failure_and_its_recovery(world
     await report(world, "True", "Programmed")
 
     assert len(told(world, "ProviderConflict")) == len(told(world, "RecordSetProgrammed")) == ROUTES + 1
+
+
+async def test_each_route_that_learns_of_a_pending_change_learns_of_its_end(world: World) -> None:
+    await report(world, "False", "ProviderChangePending")
+    await report(world, "True", "Programmed", step=-1)
+
+    assert len(told(world, "ProviderChangePending")) == 20
+    assert {*told(world, "ProviderChangePending")} <= {*told(world, "RecordSetProgrammed")}
+
+
+@pytest.mark.parametrize("is_moved", [True, False])
+async def test_each_warned_route_learns_that_it_is_live_after_the_repair(world: World, is_moved: bool) -> None:
+    await report(world, "True", "Programmed")
+    broken = gateway()
+    broken["metadata"]["annotations"] = {PREFIX + "target-from": "services/absent#{{ .spec.clusterIP }}"}
+    world.put(GATEWAYS, broken)
+    await world.settle(30)
+    assert len(told(world, "TargetFromUnresolved")) == ROUTES
+    assert world.manager.metrics.registry.get_sample_value("dnsapi_sources_held") == ROUTES
+
+    before = told(world, "RecordSetProgrammed")
+    world.put(GATEWAYS, gateway(addresses=NEW) if is_moved else gateway())
+    await world.settle()
+    if is_moved:
+        assert told(world, "RecordSetProgrammed") == before
+        await report(world, "True", "Programmed")
+
+    assert {*told(world, "TargetFromUnresolved")} <= {*told(world, "RecordSetProgrammed")}
 
 
 async def test_a_change_of_one_zone_plans_only_its_names(world: World) -> None:
