@@ -446,7 +446,7 @@ class PipelineStatus(WireModel):
     observed_generation: int | None = Field(default=None, ge=0)
     """The metadata.generation that this status was computed from."""
     last_sync_time: datetime | None = None
-    """When a record of this pipeline was last written, or the pipeline last checked."""
+    """When this status last changed. An edit of a record does not change it."""
     records: int | None = Field(default=None, ge=0)
     """How many RecordSets the pipeline publishes."""
     zones: tuple[PipelineZone, ...] | None = Field(default=None, max_length=500)
