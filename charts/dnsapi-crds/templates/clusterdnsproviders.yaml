@@ -674,7 +674,7 @@ spec:
               lastSyncTime:
                 format: date-time
                 type: string
-                description: When a record of this pipeline was last written, or the pipeline last checked.
+                description: When this status last changed. An edit of a record does not change it.
               records:
                 minimum: 0
                 type: integer
