@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from core_controller.zoneunit.neighbours import Mark
-from core_controller.zoneunit.pacing.limits import AT_ONCE, EDITS_END, LONGEST_EDIT_DELAY
+from core_controller.zoneunit.pacing.limits import AT_ONCE, EDITS_END, LONGEST_EDIT_DELAY, SLOWED_EDITS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.reconciler import Result
@@ -28,6 +28,16 @@ class _Series:
     latest: dict[tuple[ObjectKey, str], float] = field(default_factory=dict)
     """When the most recent names were edited, the oldest first."""
     waiting: dict[ObjectKey, _Edits] = field(default_factory=dict)
+    is_bulk: bool = False
+
+    def note(self, unit: ObjectKey, name: str, now: float) -> None:
+        """Count an edit, and decide whether it belongs to a bulk."""
+        window = SLOWED_EDITS if self.is_bulk else LONGEST_EDIT_DELAY
+        self.is_bulk = len(self.latest) == AT_ONCE and now - min(self.latest.values()) < window.total_seconds()
+        self.latest.pop((unit, name), None)
+        self.latest[unit, name] = now
+        if len(self.latest) > AT_ONCE:
+            del self.latest[next(iter(self.latest))]
 
 
 class EditCollector:
@@ -48,12 +58,9 @@ class EditCollector:
         series, now = self._series[namespace], self._clock.monotonic()
         edits = series.waiting.setdefault(unit, _Edits(now))
         edits.names[name], edits.grows = None, True
-        if len(series.latest) < AT_ONCE or self._is_old(min(series.latest.values())):
+        series.note(unit, name, now)
+        if not series.is_bulk:
             self.flush(namespace, unit)
-        series.latest.pop((unit, name), None)
-        series.latest[unit, name] = now
-        if len(series.latest) > AT_ONCE:
-            del series.latest[next(iter(series.latest))]
 
     def flush(self, namespace: str, unit: ObjectKey) -> None:
         """Pass on a namespace's edits of a unit now."""

@@ -10,7 +10,7 @@ A_SECOND = 0.5
 """How many further record sets of a Zone may change each second without being in a bulk."""
 IN_ALL_ZONES = 2 * AT_ONCE
 """Like `AT_ONCE`, for the bulks of a namespace in all Zones. One Zone alone cannot use it up."""
-A_SECOND_IN_ALL_ZONES = 5
+A_SECOND_IN_ALL_ZONES = 2 * A_SECOND
 """Like `A_SECOND`, for a namespace in all Zones."""
 
 # Edits
@@ -19,6 +19,8 @@ EDITS_END = timedelta(seconds=0.15)
 """How often collected edits are checked. Those of a unit are passed on if none was added in between."""
 LONGEST_EDIT_DELAY = timedelta(seconds=2)
 """If a namespace edits more than `AT_ONCE` names in this time, its further edits are collected, at most this long."""
+SLOWED_EDITS = timedelta(seconds=10)
+"""Collecting goes on while as many come in this time. Separate writes would slow a busy API server even more."""
 
 # New RecordSets
 

@@ -54,6 +54,18 @@ async def test_edits_wait_only_while_their_namespace_edits_more_of_their_zone() 
     assert await edits.look(LONGEST_EDIT_DELAY) == Result()
 
 
+@pytest.mark.parametrize(("begun", "pause", "waits"), [(True, 0.2, True), (True, 1, False), (False, 0.2, False)])
+def test_a_bulk_that_a_busy_server_slows_down_is_still_collected(begun: bool, pause: float, waits: bool) -> None:
+    edits = Edits()
+    if begun:
+        edits.add(*FEW, "one-more")
+    for number in range(2 * AT_ONCE):
+        edits.clock.jump(timedelta(seconds=pause))
+        edits.add(f"r{number}", unit=f"z{number}")
+    edits.add("last")
+    assert ("last" not in edits.passed[-1]) == waits
+
+
 async def test_edits_without_end_are_passed_on_in_time() -> None:
     edits = Edits()
     edits.add(*FEW)
