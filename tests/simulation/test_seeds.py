@@ -48,6 +48,7 @@ def test_no_story_breaks_a_promise(kind: str) -> None:
     assert found.failure is None, found.failure.report(SHORTENING)
     assert found.counts["stories"] == len(SEEDS[kind])
     assert found.counts["crashes"]
+    assert bool(found.counts["deferred reads"]) == kind.endswith("-budget")
     assert found.counts["strangers' writes"]
 
 

@@ -25,6 +25,11 @@ class FaultyProvider:
         self._zone.refuses[contents.key(name, "").name] = self._network.clock.monotonic() + seconds
         self._zone.out_of_order(seconds)
 
+    def limit_reads(self, reads: int, seconds: float) -> None:
+        """Leave the budget only this many of the reads that can wait."""
+        self._network.budget.limit(reads, seconds)
+        self._network.out_of_order(seconds)
+
     def throttle(self, route: Route, *, skip: int = 0) -> None:
         self._fail(route, skip, Failure.THROTTLED, after=False)
 

@@ -26,6 +26,7 @@ class Calls:
 
     async def ask(self, answer: Callable[[], T]) -> T:
         """Make a call that changes nothing."""
+        await self.network.budget.acquire()
         return await self.network.send("read", self._request(answer, is_read=True))
 
     async def tell(self, act: Callable[[], T]) -> T:

@@ -19,7 +19,7 @@ class RefusedError(Exception):
 
 
 class SimulatedCloudflare:
-    """One account with one zone at most. Its request budget never runs out."""
+    """One account with one zone at most. Its budget for changes never runs out."""
 
     budget: ClassVar = Mock(due=lambda _: 0, take=lambda _: True, give_back=lambda: None, hurry=lambda _: None)
 

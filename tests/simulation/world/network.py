@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from math import inf
 from typing import Any, Literal
 
+from tests.simulation.world.budget import ReadBudget
 from tests.simulation.world.clock import VirtualClock
 
 Route = Literal["core", "engine", "sources", "history", "read", "write"]
@@ -33,6 +34,7 @@ class Network:
         self.clock = clock
         self.accidents: list[Accident] = []
         self.counts = counts
+        self.budget = ReadBudget(clock, counts)
         self.crashes: dict[Route, list[float]] = {"core": [], "engine": [], "sources": []}
         self.stalls: dict[str, list[tuple[float, float]]] = {"core": [], "engine": [], "sources": []}
         """For each process: from when to when one of its watches delivered nothing."""
