@@ -43,7 +43,9 @@ GRANT_CONTROLLER = "zonegrant"
 LEDGERS_A_PAGE = 10
 """How many ledger objects are listed in one page. A page takes a megabyte or more, which is freed only slowly."""
 PARSED_LEDGERS = 8
-"""How many parsed ledger objects are cached. Each has a hundred items, and a pass reads each once."""
+"""How many parsed ZoneUnits are cached. Each has up to a hundred items, and a pass reads each once."""
+PARSED_SLICES = 1
+"""Passes read slices from their bytes. A parsed one takes half a MiB."""
 
 
 def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
@@ -99,7 +101,7 @@ def zoneunit_caches(manager: Manager) -> CoreCaches:
             ZONE_UNITS, ZoneUnit, indexers=UNIT_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_A_PAGE
         ).store,
         slices=manager.informer(
-            ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_A_PAGE
+            ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=PARSED_SLICES, page=LEDGERS_A_PAGE
         ).store,
         unwritable=UnwritableClaims(manager.clock),
         late_finalizers=LateFinalizers(manager.clock),

@@ -7,6 +7,7 @@ function for this.
 
 import ctypes
 import gc
+import linecache
 from datetime import timedelta
 
 from libdnsapi.runtime.clock import Clock
@@ -16,6 +17,7 @@ INTERVAL = timedelta(minutes=1)
 
 def freeze_caches() -> None:
     """Exclude all present objects, above all full caches, from later garbage collections, which would take 0.5 s."""
+    linecache.clearcache()  # pydantic has read the source of every model, for the descriptions of its fields
     gc.collect()
     give_back()
     gc.freeze()

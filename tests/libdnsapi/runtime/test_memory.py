@@ -1,6 +1,7 @@
 import asyncio
 import ctypes
 import gc
+import linecache
 from datetime import timedelta
 
 import pytest
@@ -35,3 +36,10 @@ async def test_memory_is_given_back_once_a_minute(monkeypatch: pytest.MonkeyPatc
         assert len(times) == expected
         await clock.advance(timedelta(minutes=1))
     running.cancel()
+
+
+def test_source_lines_that_were_read_at_the_start_are_not_kept() -> None:
+    assert linecache.getlines(__file__)
+    memory.freeze_caches()
+    gc.unfreeze()
+    assert __file__ not in linecache.cache
