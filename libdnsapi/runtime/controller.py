@@ -110,7 +110,10 @@ class Controller(Generic[K]):
         bound = {"controller": self.name, "key": str(key), "reconcile_id": next(self._serials)}
         with structlog.contextvars.bound_contextvars(**bound):
             started = self._clock.monotonic()
-            result = self._settle(key, await self._attempt(key))
+            outcome = await self._attempt(key)
+            result = self._settle(key, outcome)
+            if isinstance(outcome, Exception):
+                _drop_tracebacks(outcome)
             self._metrics.reconciles.labels(self.name, result).inc()
             log.debug("reconciled", result=result, seconds=round(self._clock.monotonic() - started, 6))
 
@@ -148,6 +151,13 @@ class Controller(Generic[K]):
                 self._metrics.reconcile_errors.labels(self.name).inc()
                 log.error("reconcile failed", error=describe(outcome), frames=frames(outcome))
                 return "error"
+
+
+def _drop_tracebacks(error: Exception) -> None:
+    """Free a failed reconcile's snapshot and plan now. Errors and frames form cycles, and collections are rare."""
+    error.with_traceback(None)
+    if error.__cause__ is not None:
+        error.__cause__.with_traceback(None)
 
 
 def _least_wait(error: DnsapiError) -> timedelta:

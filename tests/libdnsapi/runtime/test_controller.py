@@ -1,6 +1,7 @@
 """The loop applies its one retry policy and never loses a key."""
 
 import asyncio
+import weakref
 from collections.abc import Callable
 from datetime import timedelta
 
@@ -164,3 +165,20 @@ async def test_errors_are_counted_from_nought_so_that_alerts_see_the_first() -> 
 
     for name in ("controller_runtime_reconcile_errors_total", "controller_runtime_terminal_reconcile_errors_total"):
         assert metrics.registry.get_sample_value(name, {"controller": "c"}) == 0
+
+
+async def test_the_data_of_a_failed_reconcile_is_freed_without_a_garbage_collection() -> None:
+    plans: list[weakref.ref[set[str]]] = []
+
+    def outcome(key: str) -> Result:
+        plan, conflict = {key}, ConflictError(409, "Conflict", "newer")
+        plans.append(weakref.ref(plan))
+        try:
+            return raising(ValueError(conflict))(key)
+        except ValueError as failed:
+            raise conflict from failed
+
+    clock = FakeClock()
+    await Controller("c", Script(outcome), WorkQueue[str]("c", clock), clock, metrics=Metrics()).reconcile("ns/a")
+
+    assert [plan() for plan in plans] == [None]
