@@ -93,6 +93,7 @@ def test_a_slow_slice_reports_a_deletion_after_the_call_for_the_successor() -> N
         s.tenants.delete(WWW)
         s.time.wait(5)
         s.machine.kill("engine", down_for=60)
+        s.time.wait(60.1)  # a successor that the new process sees at once would go before its poll
         s.tenants.create("team-a", "www", "A", twin="-b", series=2)
         s.world.network.accidents += [
             Accident("engine", skip, False, lambda _: asyncio.sleep(0.2)) for skip in range(5)
