@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Collection
+from contextlib import nullcontext
 from dataclasses import dataclass, field
 
 from azure_controller.api import AzureApi, domain_of
@@ -11,6 +12,7 @@ from azure_controller.refusals import ABSENT
 from libdnsapi.engine.adapter import Priority, RecordKey
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest
+from libdnsapi.runtime.workers import worker_released
 
 LARGEST_PAGE, DEFAULT_PAGE = 1000, 100
 
@@ -96,8 +98,11 @@ class ZoneReader:
 
     async def _name(self, name: str) -> tuple[ListedSet, ...]:
         calls = (self._one(RecordKey(name, type_)) for type_ in self._types)
+        # The budget frees no worker for calls in tasks of their own.
+        async with worker_released() if self.priority > Priority.USER else nullcontext():
+            results = await asyncio.gather(*calls, return_exceptions=True)  # so that no call outlives a failure
         found = []
-        for result in await asyncio.gather(*calls, return_exceptions=True):  # so that no call outlives a failure
+        for result in results:
             if isinstance(result, BaseException):
                 raise result
             found += [result] if result else []

@@ -3,6 +3,7 @@
 A provider's code is between the engine and the budget, and need not know of this. So they meet in a context variable.
 """
 
+import asyncio
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -41,6 +42,10 @@ class Caller:
     """The priority of the current step."""
     may_defer: bool = False
     """True until the step's first call. Deferring a later call would lose what was read."""
+    is_deferred: bool = False
+    """True if the step's last call was deferred. A provider may translate that into an error of its own."""
+    finishes: bool = False
+    """True if the step ends work that an earlier one began."""
     has_failed: bool = False
     """True after a failed read. A plan without another try would report that the failure is over."""
     must_read: bool = False
@@ -49,11 +54,14 @@ class Caller:
     """True if a change waits for the end of the step."""
     served: float | None = None
     """The priority of the last turn that this round had."""
+    task: asyncio.Task[object] | None = None
+    """The task of the round. Others inherit its context, but may serve other zones or outlive the round."""
 
     @contextmanager
     def round(self) -> Iterator[None]:
         """Make the calls of one round. Tokens that were kept for it and are not used go to others."""
         kept = [place for place in self.places.values() if place.waiter.granted.done()]
+        self.task = asyncio.current_task()
         self.served, token = None, _CURRENT.set(self)
         try:
             yield
@@ -72,15 +80,19 @@ class Caller:
             self.must_read = outer
 
     @contextmanager
-    def step(self, line: float) -> Iterator[None]:
+    def step(self, line: float, *, finishes: bool = False) -> Iterator[None]:
         """Make calls that belong together. Unless they have the priority of users, this may raise DeferredError."""
         outer = self.line
-        self.line = max(line, outer)
+        self.line, self.finishes = max(line, outer), finishes
         self.may_defer = self.line > Priority.USER and self.wake is not None and not self.must_read
         try:
             yield
+        except Exception:
+            if self.is_deferred:
+                raise DeferredError from None
+            raise
         finally:
-            self.line, self.may_defer = outer, False
+            self.line, self.may_defer, self.is_deferred = outer, False, False
 
 
 _CURRENT: ContextVar[Caller | None] = ContextVar("caller", default=None)

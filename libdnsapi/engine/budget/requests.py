@@ -81,10 +81,12 @@ class RequestBudget:
         """
         caller = current_caller()
         queue = max(priority if line is None else line, caller.line)
+        is_own_task = caller.task is asyncio.current_task()
+        caller.may_defer &= is_own_task
         if caller.may_defer:
             waiter = self._take_or_defer(caller, queue)
         else:
-            frees_worker = queue > Priority.USER and caller.wake is not None
+            frees_worker = queue > Priority.USER and caller.wake is not None and is_own_task
             queue = Priority.USER if caller.urgent else queue
             # The read right before a write belongs to that write's turn: its intent is stored already.
             waiter = self._queue(queue, zone, _BEGUN if caller.served == Priority.USER else _IN_TURN).waiter
@@ -98,10 +100,11 @@ class RequestBudget:
         place = caller.places.get((self, line))
         if place is None or (place.waiter.granted.done() and place not in self._kept):
             # A list has an end, so it may keep its turn. The polls of a busy zone have none.
-            resumes = place is not None or (caller.served == line and line > Priority.VERIFY)
+            resumes = place is not None or (caller.served == line and (line > Priority.VERIFY or caller.finishes))
             place = self._queue(line, caller.name, _RESUMED if resumes else _DEFERRED, returns=True)
             caller.places[self, line] = place
-        if place not in self._kept:
+        caller.is_deferred = place not in self._kept
+        if caller.is_deferred:
             raise DeferredError
         self._release(caller.places.pop((self, line)))
         caller.may_defer, caller.served = False, line

@@ -97,7 +97,8 @@ class Observer:
                 return
         if memory.content.doubtful and memory.content.records is not None:
             priority = priority_of(memory.content.doubtful, snapshot, memory.content.records)
-            with _unless_deferred(memory), current_caller().step(priority):
+            # Between a poll and its read, an edit of these names costs one more call. So few zones stay in between.
+            with _unless_deferred(memory), current_caller().step(priority, finishes=True):
                 await _see_doubtful(snapshot, memory, service, look, priority)
                 memory.content.note_budget(deferred=memory.content.deferred and not memory.content.doubtful)
 

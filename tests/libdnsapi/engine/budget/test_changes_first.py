@@ -42,6 +42,22 @@ async def test_a_failover_in_many_zones_needs_little_more_than_a_call_for_each(z
     assert not any(map(account.has_pending, range(zones)))
 
 
+async def test_a_second_failover_during_the_polls_of_the_first_needs_few_reads() -> None:
+    account, zones = Account(30), range(30)
+    async with account.running():
+        await publish(account, 1, rest=True)
+        for zone in zones:
+            await account.want(zone, *records(1, 1))
+        await account.after(9)
+        assert sum(map(account.has_pending, zones)) > 10
+        account.calls.clear()
+        for zone in zones:
+            await account.want(zone, a("r0", "198.51.100.2", generation=3))
+        await account.after(12)
+    assert account.serving("198.51.100.2") == len(zones)
+    assert account.calls.index(account.changes()[-1]) < 1.2 * len(zones)
+
+
 async def test_a_large_change_goes_as_soon_as_the_budget_of_changes_allows() -> None:
     account = Account(1)
     async with account.running():
