@@ -51,11 +51,16 @@ class PipelineSelection:
         return self.ingress_classes is None or through.ingress_class in self.ingress_classes
 
     def _selects(self, wanted: GatewaySelection, key: ObjectKey, through: Through) -> bool:
-        if key in {ref.key(self.home) for ref in wanted.refs or ()}:
-            return True
-        if through.gateway_class in (wanted.class_names or ()):
-            return True
-        return wanted.selector is not None and wanted.selector.matches(dict(through.gateway_labels))
+        matches = []
+        if wanted.refs:
+            matches.append(key in {ref.key(self.home or key.namespace) for ref in wanted.refs})
+        if wanted.class_names:
+            matches.append(through.gateway_class in wanted.class_names)
+        if wanted.namespaces:
+            matches.append(key.namespace in wanted.namespaces)
+        if wanted.selector is not None:
+            matches.append(wanted.selector.matches(dict(through.gateway_labels)))
+        return all(matches) if wanted.match_all else any(matches)
 
 
 def selection_of(spec: PipelineSpec, home: str, running: RunningSources) -> PipelineSelection:

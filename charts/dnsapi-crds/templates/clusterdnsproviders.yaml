@@ -297,8 +297,8 @@ spec:
                     maxItems: 100
                     minItems: 1
                     type: array
-                    description: Gateways by name; the namespace defaults to that of the object, and must be given
-                      in a ClusterDNSProvider.
+                    description: 'Gateways by name. Without a namespace: in that of a DNSProvider, or in any for
+                      a ClusterDNSProvider.'
                   classNames:
                     items:
                       maxLength: 253
@@ -311,10 +311,23 @@ spec:
                     minItems: 1
                     type: array
                     description: Gateways by their spec.gatewayClassName.
+                  namespaces:
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                    description: Gateways by their namespace.
+                  matchAll:
+                    type: boolean
+                    description: 'True: a Gateway must match all fields that are set.'
                 type: object
                 x-kubernetes-validations:
-                - message: select Gateways by selector, by refs, by classNames, or by several of them
-                  rule: has(self.selector) || has(self.refs) || has(self.classNames)
+                - message: select Gateways by selector, by refs, by classNames, by namespaces, or by several of
+                    them
+                  rule: has(self.selector) || has(self.refs) || has(self.classNames) || has(self.namespaces)
               ingressClassNames:
                 items:
                   maxLength: 253
@@ -491,6 +504,27 @@ spec:
                       rule: self != '' && self.matches('^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && duration(self)
                         <= duration('168h')
                 type: object
+              compatibility:
+                description: Follows ExternalDNS in more cases, which can add names and change answers. Set it in
+                  new pipelines.
+                properties:
+                  level:
+                    description: '1: pods'' targets and names, every name and alias that a RecordSet may have, and
+                      properties of both prefixes.'
+                    maximum: 1
+                    minimum: 1
+                    type: integer
+                    format: int32
+                  exposeInternalIPv6:
+                    type: boolean
+                    description: 'True: Services that publish the external addresses of nodes also publish their
+                      internal IPv6 addresses.'
+                  excludeUnschedulable:
+                    type: boolean
+                    description: 'False: NodePort Services also publish cordoned nodes. The default is true.'
+                required:
+                - level
+                type: object
               allowedNamespaces:
                 description: Which namespaces may publish into the managed Zones; required without spec.zones.
                 properties:
@@ -652,9 +686,6 @@ spec:
             - fieldPath: .config
               message: 'rfc2136-use-tls is not supported: updates are signed, but not encrypted'
               rule: '!has(self.config) || !(''rfc2136-use-tls'' in self.config)'
-            - fieldPath: .gateways
-              message: 'gateways.refs need a namespace: a ClusterDNSProvider has none of its own'
-              rule: '!has(self.gateways) || !has(self.gateways.refs) || self.gateways.refs.all(r, has(r.__namespace__))'
             - fieldPath: .credentialsRef
               message: 'credentialsRef is required without spec.zones: only aws, google, azure, azure-private-dns
                 can use the controller''s own credentials'
@@ -764,6 +795,30 @@ spec:
                 type: integer
                 description: How many of its RecordSets the Zone or the provider refuses; absent if none.
                 format: int64
+              omitted:
+                items:
+                  description: A name at or below which ExternalDNS may publish more than this pipeline.
+                  properties:
+                    name:
+                      description: The full name.
+                      maxLength: 253
+                      type: string
+                    source:
+                      description: The object, as kind/namespace/name.
+                      maxLength: 512
+                      type: string
+                    cause:
+                      description: The id of a difference from ExternalDNS, or the reason of an Event on the object.
+                      maxLength: 128
+                      type: string
+                  required:
+                  - name
+                  - source
+                  - cause
+                  type: object
+                maxItems: 500
+                type: array
+                description: 'In a preview: why names of its objects get no record. Only the first 500 are listed.'
             type: object
         required:
         - spec

@@ -18,6 +18,7 @@ from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._protection import Protection
 from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef
 from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern
+from libdnsapi.api.externaldns._compatibility import MAX_OMITTED, Compatibility, OmittedName
 from libdnsapi.api.externaldns._described import (
     DESCRIBED,
     ONLY_RUNTIME_TYPES,
@@ -163,13 +164,13 @@ class DomainFilter(WireModel):
 
 
 class GatewaySelection(WireModel):
-    """The Gateways whose routes a pipeline publishes. A Gateway must match at least one of the fields."""
+    """The Gateways whose routes a pipeline publishes. A Gateway must match one field, or with matchAll each."""
 
     model_config = ConfigDict(
         json_schema_extra=validations(
             rule(
-                "has(self.selector) || has(self.refs) || has(self.classNames)",
-                "select Gateways by selector, by refs, by classNames, or by several of them",
+                "has(self.selector) || has(self.refs) || has(self.classNames) || has(self.namespaces)",
+                "select Gateways by selector, by refs, by classNames, by namespaces, or by several of them",
             )
         )
     )
@@ -177,9 +178,13 @@ class GatewaySelection(WireModel):
     selector: LabelSelector | None = None
     """Labels of Gateways; an empty selector matches every Gateway."""
     refs: tuple[LocalRef, ...] | None = Field(default=None, min_length=1, max_length=100)
-    """Gateways by name; the namespace defaults to that of the object, and must be given in a ClusterDNSProvider."""
+    """Gateways by name. Without a namespace: in that of a DNSProvider, or in any for a ClusterDNSProvider."""
     class_names: tuple[_CLASS, ...] | None = Field(default=None, min_length=1, max_length=100)
     """Gateways by their spec.gatewayClassName."""
+    namespaces: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=100)
+    """Gateways by their namespace."""
+    match_all: bool | None = None
+    """True: a Gateway must match all fields that are set."""
 
 
 class TargetNetFilter(WireModel):
@@ -373,6 +378,8 @@ class PipelineSpec(WireModel):
     """True: with upsert-only, a name whose objects are gone passes to another namespace after the grace time."""
     protection: Protection | None = None
     """The protection of the Zones that the controller makes. Not with spec.zones."""
+    compatibility: Compatibility | None = None
+    """Follows ExternalDNS in more cases, which can add names and change answers. Set it in new pipelines."""
 
     @property
     def is_managed(self) -> bool:
@@ -406,11 +413,6 @@ class ClusterDNSProviderSpec(PipelineSpec):
     model_config = ConfigDict(
         json_schema_extra=validations(
             *_COMMON_RULES,
-            rule(
-                "!has(self.gateways) || !has(self.gateways.refs) || self.gateways.refs.all(r, has(r.__namespace__))",
-                "gateways.refs need a namespace: a ClusterDNSProvider has none of its own",
-                "gateways",
-            ),
             rule(
                 "has(self.zones) || has(self.credentialsRef)"
                 f" || self.type in {[*RUNTIME_TYPES, *SECRETLESS_TYPES, 'dns-api']}",
@@ -455,6 +457,8 @@ class PipelineStatus(WireModel):
     """Ready: ProviderInitialized, or ZoneNotFound, AuthFailed or InvalidSpec."""
     refused_records: int | None = Field(default=None, ge=1)
     """How many of its RecordSets the Zone or the provider refuses; absent if none."""
+    omitted: tuple[OmittedName, ...] | None = Field(default=None, max_length=MAX_OMITTED)
+    """In a preview: why names of its objects get no record. Only the first 500 are listed."""
 
 
 class DNSProvider(KubernetesObject):

@@ -1,0 +1,31 @@
+"""The parts of a pipeline that compare it with ExternalDNS."""
+
+from pydantic import Field
+
+from libdnsapi.api.meta import WireModel
+
+MAX_OMITTED = 500
+OPT_IN = "spec.compatibility.level: 1"
+"""How messages name the field."""
+
+
+class Compatibility(WireModel):
+    """Rules of ExternalDNS that can add names or change answers. An upgrade never switches them on."""
+
+    level: int = Field(ge=1, le=1)
+    """1: pods' targets and names, every name and alias that a RecordSet may have, and properties of both prefixes."""
+    expose_internal_ipv6: bool | None = Field(default=None, alias="exposeInternalIPv6")
+    """True: Services that publish the external addresses of nodes also publish their internal IPv6 addresses."""
+    exclude_unschedulable: bool | None = None
+    """False: NodePort Services also publish cordoned nodes. The default is true."""
+
+
+class OmittedName(WireModel):
+    """A name at or below which ExternalDNS may publish more than this pipeline."""
+
+    name: str = Field(max_length=253)
+    """The full name."""
+    source: str = Field(max_length=512)
+    """The object, as kind/namespace/name."""
+    cause: str = Field(max_length=128)
+    """The id of a difference from ExternalDNS, or the reason of an Event on the object."""

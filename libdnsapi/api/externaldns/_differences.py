@@ -1,0 +1,224 @@
+"""Where the sources deliberately publish other records than ExternalDNS. The reference and the preview use this."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from enum import Flag, StrEnum, auto
+
+from libdnsapi.api.externaldns._compatibility import OPT_IN
+
+
+class Difference(StrEnum):
+    """The ids. Objects store them and scripts read them, so they never change."""
+
+    POD_RECORDS = "pod-records"
+    UNUSUAL_NAMES = "unusual-names"
+    PROPERTY_PREFIX = "property-prefix"
+    UNUSUAL_ALIASES = "unusual-aliases"
+    EITHER_PREFIX = "either-prefix"
+    MIXED_PREFIXES = "mixed-prefixes"
+    SHARED_NAME = "shared-name"
+    APEX = "apex"
+    ALIAS_IPV6 = "alias-ipv6"
+    ALIAS_FALSE = "alias-false"
+    ALIAS_TO_ADDRESS = "alias-to-address"
+    CLOUDFRONT_HEALTH = "cloudfront-health"
+    HOST_IP_FAMILIES = "host-ip-families"
+    CLUSTER_IP_FAMILIES = "cluster-ip-families"
+    ENDPOINTS_WITHOUT_PODS = "endpoints-without-pods"
+    NODE_PORT_SRV = "node-port-srv"
+    NODE_PORT_INTERNAL = "node-port-internal"
+    UNREADY_NODES = "unready-nodes"
+    ROUTE_TARGET = "route-target"
+    LISTENER_NAME = "listener-name"
+    TXT_STRINGS = "txt-strings"
+    ENDPOINT_ANNOTATIONS = "endpoint-annotations"
+    ENDPOINT_CONTROLLER = "endpoint-controller"
+    NEGATED_HOST = "negated-host"
+
+
+class Effect(Flag):
+    """What a difference can do to the record sets of ExternalDNS."""
+
+    ADDS = auto()
+    CHANGES = auto()
+    OMITS = auto()
+    OMITS_BELOW = auto()
+    """It omits names below the name of the object."""
+
+
+@dataclass(frozen=True, slots=True)
+class Explanation:
+    """What each program does, and how to get the records of ExternalDNS. Without `types`, it can affect any type."""
+
+    dnsapi: str
+    external_dns: str
+    remedy: str
+    effect: Effect
+    types: tuple[str, ...] = ()
+
+    @property
+    def ends_with_compatibility(self) -> bool:
+        """True if only pipelines without `spec.compatibility` differ."""
+        return self.remedy == _SET_LEVEL
+
+    def __str__(self) -> str:
+        """Return it as sentences."""
+        return f"dnsapi {self.dnsapi}. ExternalDNS {self.external_dns}. {self.remedy}."
+
+
+_SET_LEVEL = f"Set `{OPT_IN}` in the pipeline"
+_ANY = Effect.ADDS | Effect.CHANGES | Effect.OMITS
+
+DIFFERENCES: Mapping[Difference, Explanation] = {
+    Difference.POD_RECORDS: Explanation(
+        "does not read the pods of a headless Service",
+        "uses their annotation `target`, and publishes each `spec.hostname`",
+        _SET_LEVEL,
+        _ANY | Effect.OMITS_BELOW,
+    ),
+    Difference.UNUSUAL_NAMES: Explanation(
+        "refuses labels such as `a_b` and `0/26`, and any underscore for A, AAAA, MX, CAA and NS",
+        "publishes such names and targets",
+        _SET_LEVEL,
+        _ANY,
+    ),
+    Difference.PROPERTY_PREFIX: Explanation(
+        "ignores a DNSEndpoint's properties that begin with `external-dns.kubernetes.io/`",
+        "reads them",
+        _SET_LEVEL,
+        Effect.CHANGES,
+    ),
+    Difference.UNUSUAL_ALIASES: Explanation(
+        "creates no failover alias without target health, as for CloudFront, and no alias to a name with `_`",
+        "sends them to Route 53",
+        _SET_LEVEL,
+        _ANY,
+    ),
+    Difference.EITHER_PREFIX: Explanation(
+        "reads annotations of both prefixes",
+        "reads one, and newer versions ignore `external-dns.alpha.kubernetes.io/`",
+        "Remove the annotations that your version ignores",
+        Effect.ADDS,
+    ),
+    Difference.MIXED_PREFIXES: Explanation(
+        "combines an object's annotations of both prefixes",
+        "reads only one prefix",
+        "Remove the annotations that your version ignores",
+        _ANY,
+    ),
+    Difference.SHARED_NAME: Explanation(
+        "combines the objects of one namespace that ask for a name",
+        "combines only Services, and otherwise chooses one object",
+        "Keep the name in one object, or give one the annotation `target`",
+        _ANY,
+    ),
+    Difference.APEX: Explanation(
+        "publishes the apex of a zone like any other name",
+        "can skip it if the name of its marker is outside the zone",
+        "Remove the name from the object",
+        Effect.ADDS,
+    ),
+    Difference.ALIAS_IPV6: Explanation(
+        "adds an AAAA alias only if the target is known to have IPv6, or if it takes one over",
+        "adds one to every A alias",
+        'Set the annotation `dualstack: "true"`',
+        Effect.OMITS,
+        ("AAAA",),
+    ),
+    Difference.ALIAS_FALSE: Explanation(
+        'publishes a CNAME for the annotation `alias: "false"`', "ignores that value", "Remove the annotation", _ANY
+    ),
+    Difference.ALIAS_TO_ADDRESS: Explanation(
+        "ignores `alias` if the target is an address",
+        "publishes nothing",
+        "Remove the name from the object",
+        Effect.ADDS,
+        ("A", "AAAA"),
+    ),
+    Difference.CLOUDFRONT_HEALTH: Explanation(
+        "never evaluates the health of a CloudFront target, because AWS forbids that",
+        "asks for it by default",
+        "Nothing is needed",
+        Effect.CHANGES,
+        ("A", "AAAA"),
+    ),
+    Difference.HOST_IP_FAMILIES: Explanation(
+        "publishes all internal addresses of a node for `endpoints-type: HostIP`",
+        "publishes only the pod's `status.hostIP`",
+        "Leave the others out with `spec.targetNetFilter`",
+        Effect.ADDS | Effect.CHANGES,
+        ("A", "AAAA"),
+    ),
+    Difference.CLUSTER_IP_FAMILIES: Explanation(
+        "publishes both cluster addresses of a dual-stack Service for `internal-hostname`",
+        "publishes the first",
+        "Leave the other out with `spec.targetNetFilter`",
+        Effect.ADDS,
+        ("A", "AAAA"),
+    ),
+    Difference.ENDPOINTS_WITHOUT_PODS: Explanation(
+        "publishes all ready endpoints of a headless Service",
+        "skips those that are not pods",
+        "Remove the name from the Service",
+        Effect.ADDS | Effect.CHANGES,
+        ("A", "AAAA"),
+    ),
+    Difference.NODE_PORT_SRV: Explanation(
+        "publishes no SRV record for a NodePort Service",
+        "publishes one if it manages that type",
+        "Write it into a DNSEndpoint",
+        Effect.OMITS_BELOW,
+        ("SRV",),
+    ),
+    Difference.NODE_PORT_INTERNAL: Explanation(
+        "publishes the cluster address for `internal-hostname` of a NodePort Service",
+        "publishes the nodes",
+        "Use the annotation `hostname`",
+        _ANY,
+        ("A", "AAAA"),
+    ),
+    Difference.UNREADY_NODES: Explanation(
+        "leaves out nodes that are not ready or cordoned, unless no others are left",
+        "ignores readiness, and can leave out all nodes",
+        "Repair or remove the nodes",
+        _ANY,
+        ("A", "AAAA"),
+    ),
+    Difference.ROUTE_TARGET: Explanation(
+        "prefers the annotation `target` of a route to its Gateway",
+        "reads it only on the Gateway",
+        "Remove the annotation from the route",
+        _ANY,
+    ),
+    Difference.LISTENER_NAME: Explanation(
+        "publishes a listener's host name only for a route that has no other name",
+        "publishes it for every route without `spec.hostnames`",
+        "Add it to the route's annotation `hostname`",
+        Effect.OMITS,
+    ),
+    Difference.TXT_STRINGS: Explanation(
+        "joins the quoted strings of a TXT target, and splits the text after 255 bytes",
+        "keeps the strings",
+        "Nothing is needed for SPF and DKIM, whose readers join them",
+        Effect.CHANGES,
+        ("TXT",),
+    ),
+    Difference.ENDPOINT_ANNOTATIONS: Explanation(
+        "uses annotations of a DNSEndpoint, such as `ttl`, as defaults for its entries",
+        "ignores them",
+        "Remove the annotations",
+        _ANY,
+    ),
+    Difference.ENDPOINT_CONTROLLER: Explanation(
+        "skips a DNSEndpoint whose annotation `controller` names another controller",
+        "publishes it",
+        "Remove the annotation",
+        Effect.OMITS,
+    ),
+    Difference.NEGATED_HOST: Explanation(
+        "publishes no name for Traefik's `!Host(…)`",
+        "publishes it",
+        "Add it to the annotation `hostname`",
+        Effect.OMITS,
+    ),
+}
