@@ -10,6 +10,7 @@ from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.meta import WireModel
 from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.records import content_problems
+from libdnsapi.dns.records._aliases import REQUIRE_ALIAS_BODY
 from libdnsapi.dns.records._new_values import new_value_problems
 from libdnsapi.dns.validations import RecordSetValidation
 
@@ -20,6 +21,7 @@ ALIAS_VALIDATIONS = frozenset(
         RecordSetValidation.REQUIRE_A_ADDRESSES,
         RecordSetValidation.REQUIRE_AAAA_ADDRESSES,
         RecordSetValidation.REQUIRE_CNAME_TARGET,
+        REQUIRE_ALIAS_BODY,
     }
 )
 """The validations that do not apply to an alias."""

@@ -16,6 +16,7 @@ from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.ownership import NameClaim
 from libdnsapi.dns.problems import Problem, all_at
 from libdnsapi.dns.records import content_problems
+from libdnsapi.dns.records._aliases import REQUIRE_ALIAS_BODY
 from libdnsapi.dns.validations import RecordSetValidation
 
 ALL_VALIDATIONS = frozenset(validation.value for validation in RecordSetValidation)
@@ -73,6 +74,8 @@ def claim_content_problems(
     if not content_problems(spec.name, spec.type, spec):
         return ()
     disabled = ALL_VALIDATIONS if version is None else version.disabled_validations(claim.to_json(), deadline)
+    if version is None or version.takes_alias(spec.type):
+        disabled |= {REQUIRE_ALIAS_BODY}
     return all_at("spec", content_problems(spec.name, spec.type, spec, disabled))
 
 

@@ -81,6 +81,10 @@ class VersionContract:
         """True if RecordSets may have a set identifier."""
         return bool(self.declared.record_set and self.declared.record_set.set_identifiers)
 
+    def takes_alias(self, type_: RecordType) -> bool:
+        """Return True if `aliasTypes` lets an alias replace the body of this type."""
+        return self.declared.record_set is not None and type_ in (self.declared.record_set.alias_types or ())
+
     @property
     def has_zone_class(self) -> bool:
         """True if the version declares ZoneClasses."""

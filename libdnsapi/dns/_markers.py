@@ -41,7 +41,7 @@ def marker_names(name: str, type_: str, settings: MarkerSettings, *, alias: bool
         middle = f"{word}-{label}" if word and not has_template else label
         return f"{prefix}{middle}{suffix}{dot}{rest}".replace(TYPE_TEMPLATE, word)
 
-    words = [type_.lower(), *(["cname"] if alias else [])]
+    words = [type_.lower(), *(["cname"] if alias and type_ in {"A", "AAAA"} else [])]
     # Without a type, the marker of "a-team" would be the one that belongs to the A record of "team".
     if (alias or type_ != "AAAA") and not label.startswith(_TYPE_PREFIXES):
         words.append("")

@@ -6,6 +6,7 @@ from route53_controller.dialect import ROUTE53
 from tests.route53_controller.aws.wire.test_record_sets import DOMAIN, item
 
 ALIAS: JsonObject = {"alias": {"dnsName": "lb.example.net.", "hostedZoneID": "ZELB", "evaluateTargetHealth": True}}
+ALIAS_TYPES = ("A", "AAAA", "TXT", "CNAME", "MX", "CAA", "SRV", "PTR", "DS", "HTTPS", "SVCB", "TLSA", "SSHFP", "NAPTR")
 CHECK = "0f1e2d3c-0000-4000-8000-123456789abc"
 POLICIES: list[JsonObject] = [
     {"weight": 0},
@@ -19,6 +20,11 @@ POLICIES: list[JsonObject] = [
     {"geolocation": {"country": "US", "subdivision": "CA"}},
     {"multiValueAnswer": True},
 ]
+
+
+def alias_to(target: str, zone_id: str = "Z1", *, evaluates: bool = False) -> JsonObject:
+    """Return the options of an alias."""
+    return {"alias": {"dnsName": target, "hostedZoneID": zone_id, "evaluateTargetHealth": evaluates}}
 
 
 def member(identifier: str | None, *, name: str = "www", ttl: int = 60, **options: object) -> RecordSet:

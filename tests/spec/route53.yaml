@@ -157,7 +157,7 @@ sections:
     R53-RS-010: A value that cannot be read is drift, never an error
     R53-RS-011: Delegated NS values have a final dot and are compared as an unordered set
     R53-RS-012: The zone's own NS and SOA are never written
-    R53-RS-013: An alias has no TTL and no body; only A and AAAA may be one
+    R53-RS-013: An alias has no TTL and no body; every type but NS may be one
     R53-RS-014: 'An alias is applied as given: nothing is looked up or filled in'
     R53-RS-015: Alias targets are compared without final dot, case and path
     R53-RS-016: A CNAME at the apex or beside others is ProviderConflict

@@ -50,6 +50,7 @@ def refusal(document: JsonObject) -> str:
         member("blue", {"weight": 1}, **CNAME),
         member("blue", {"weight": 1, **UNCHECKED}, **ALIASED),
         member("blue", {"failover": "Primary", **ALIAS}, **ALIASED),
+        member("blue", {"failover": "Secondary", **UNCHECKED}, **ALIASED),
     ],
 )
 def test_a_member_with_one_policy_is_allowed(document: JsonObject) -> None:
@@ -83,7 +84,6 @@ def test_a_member_with_one_policy_is_allowed(document: JsonObject) -> None:
         (member("blue", {"weight": 1}, **DS), "NS or DS"),
         (member("blue", {"multiValueAnswer": True}, **CNAME), "a CNAME or an alias"),
         (member("blue", {"multiValueAnswer": True, **ALIAS}, **ALIASED), "a CNAME or an alias"),
-        (member("blue", {"failover": "Secondary", **UNCHECKED}, **ALIASED), "evaluateTargetHealth must be true"),
     ],
 )
 def test_a_wrong_member_is_refused_by_its_field(document: JsonObject, said: str) -> None:

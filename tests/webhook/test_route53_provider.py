@@ -157,10 +157,14 @@ def test_the_schemas_describe_their_fields_as_specified(
 @pytest.mark.spec("R53-RS-013")
 @pytest.mark.parametrize(
     ("type_", "body"),
-    [("TXT", {"txt": {"values": ["x"]}}), ("CNAME", {"cname": {"target": "x.example.net"}})],
+    [
+        ("TXT", {"txt": {"values": ["x"]}}),
+        ("CNAME", {"cname": {"target": "x.example.net"}}),
+        ("HTTPS", {"rdata": {"values": ["1 ."]}}),
+    ],
 )
-def test_only_addresses_may_be_aliases(type_: str, body: JsonObject, route53: Snapshot) -> None:
-    changes = {f"spec__{name}": value for name, value in body.items()}
+def test_an_alias_has_no_body(type_: str, body: JsonObject, route53: Snapshot) -> None:
+    changes = {f"spec__{name}": value for name, value in body.items()} | {"spec__ttl": None}
     document = record_set(spec__provider=REFERENCE, spec__type=type_, spec__options=ALIAS, spec__a=None, **changes)
     assert not recordset.validate_spec(creation(document), route53).allowed
 

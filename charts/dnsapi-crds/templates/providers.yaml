@@ -407,6 +407,15 @@ spec:
                           type: array
                           description: The record types with the body rdata that the provider supports, such as
                             SRV. Unknown ones are ignored.
+                        aliasTypes:
+                          items:
+                            maxLength: 16
+                            minLength: 1
+                            type: string
+                          maxItems: 64
+                          type: array
+                          description: The record types that need no body when options.alias is set. NS and unknown
+                            ones are ignored.
                         setIdentifiers:
                           type: boolean
                           description: 'True: RecordSets may have a setIdentifier, so that several of one name and

@@ -364,17 +364,18 @@ spec:
               rule: self.type != 'CNAME' || has(self.cname) || has(self.options)
             - fieldPath: .mx
               message: mx is required when type is MX
-              rule: self.type != 'MX' || has(self.mx)
+              rule: self.type != 'MX' || has(self.mx) || has(self.options)
             - fieldPath: .caa
               message: caa is required when type is CAA
-              rule: self.type != 'CAA' || has(self.caa)
+              rule: self.type != 'CAA' || has(self.caa) || has(self.options)
             - fieldPath: .ns
               message: ns is required when type is NS
               rule: self.type != 'NS' || has(self.ns)
             - fieldPath: .rdata
               message: must be absent for A, AAAA, TXT, CNAME, MX, CAA, NS, which have their own fields; all other
-                types need it
-              rule: has(self.rdata) != (self.type in ['A', 'AAAA', 'TXT', 'CNAME', 'MX', 'CAA', 'NS'])
+                types need it or an alias
+              rule: 'self.type in [''A'', ''AAAA'', ''TXT'', ''CNAME'', ''MX'', ''CAA'', ''NS''] ? !has(self.rdata)
+                : has(self.rdata) || has(self.options)'
             - fieldPath: .name
               message: 'an NS record set delegates a child name: neither @ nor a wildcard'
               rule: self.type != 'NS' || !(self.name == '@' || self.name.startsWith('*'))

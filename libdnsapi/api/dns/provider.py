@@ -247,6 +247,10 @@ class RecordSetContract(WireModel):
         default=None, max_length=64
     )
     """The record types with the body rdata that the provider supports, such as SRV. Unknown ones are ignored."""
+    alias_types: tuple[Annotated[str, Field(min_length=1, max_length=16)], ...] | None = Field(
+        default=None, max_length=64
+    )
+    """The record types that need no body when options.alias is set. NS and unknown ones are ignored."""
     set_identifiers: bool | None = None
     """True: RecordSets may have a setIdentifier, so that several of one name and type can exist."""
     schemas: RecordSetSchemas | None = None

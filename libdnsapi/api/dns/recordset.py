@@ -21,7 +21,7 @@ _ONLY_OWN_BODY = [
 ]
 _BODY_REQUIRED = [
     rule(
-        f"self.type != '{t.value}' || has(self.{t.body}){' || has(self.options)' if t is RecordType.CNAME else ''}",
+        f"self.type != '{t.value}' || has(self.{t.body}){'' if t is RecordType.NS else ' || has(self.options)'}",
         f"{t.body} is required when type is {t.value}",
         t.body,
     )
@@ -29,11 +29,12 @@ _BODY_REQUIRED = [
 ]
 """A Provider can make the TTL and the other three bodies optional, so only admission can require them.
 
-The same holds for a CNAME with options, which may be an alias.
+The same holds for a record set with options, which may be an alias unless its type is NS.
 """
 _RDATA = rule(
-    f"has(self.rdata) != (self.type in {[t.value for t in TYPES_WITH_OWN_BODY]})",
-    f"must be absent for {', '.join(TYPES_WITH_OWN_BODY)}, which have their own fields; all other types need it",
+    f"self.type in {[t.value for t in TYPES_WITH_OWN_BODY]} ? !has(self.rdata) : has(self.rdata) || has(self.options)",
+    f"must be absent for {', '.join(TYPES_WITH_OWN_BODY)}, which have their own fields; "
+    "all other types need it or an alias",
     "rdata",
 )
 

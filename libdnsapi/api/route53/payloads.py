@@ -106,7 +106,7 @@ class RecordSetOptions(ClosedModel):
     """RecordSet.spec.options."""
 
     alias: AliasTarget | None = None
-    """An alias target for an A or AAAA record set, which then has no TTL and no body."""
+    """An alias target. The record set then has no TTL and no body."""
     weight: int | None = Field(default=None, ge=0, le=255)
     """Weighted routing: this member's share of the answers."""
     failover: Literal["Primary", "Secondary"] | None = None

@@ -8,6 +8,7 @@ from collections.abc import Hashable, Iterator, Mapping
 from libdnsapi.api.dns.bodies import RDATA_TYPES, TYPES_WITH_OWN_BODY, RecordContent, RecordType
 from libdnsapi.dns.names import APEX
 from libdnsapi.dns.problems import Problem
+from libdnsapi.dns.records._aliases import replaces_body
 from libdnsapi.dns.records._generic import Generic
 from libdnsapi.dns.records.a import A
 from libdnsapi.dns.records.aaaa import AAAA
@@ -60,5 +61,5 @@ def _findings(name: str, kind: RecordKind, content: RecordContent, disabled: fro
             yield Problem(body, f"must be absent when type is {kind.type}")
     if getattr(content, own) is not None:
         yield from kind.problems(content, disabled)
-    elif kind.required_by is None or kind.required_by not in disabled:
+    elif kind.required_by not in disabled and not replaces_body(kind.type, content, disabled):
         yield Problem(own, f"is required when type is {kind.type}")

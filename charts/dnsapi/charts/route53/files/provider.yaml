@@ -151,6 +151,8 @@ spec:
       recordSet:
         supportedTypes: [A, AAAA, TXT, CNAME, MX, CAA, NS]
         rdataTypes: [SRV, PTR, DS, HTTPS, SVCB, TLSA, SSHFP, NAPTR]
+        # Source: Amazon Route 53 API Reference, ResourceRecordSet, Type.
+        aliasTypes: [A, AAAA, TXT, CNAME, MX, CAA, SRV, PTR, DS, HTTPS, SVCB, TLSA, SSHFP, NAPTR]
         setIdentifiers: true
         schemas:
           options:
@@ -163,14 +165,15 @@ spec:
                   type: object
                   description: >-
                     Route 53 alias target for an A or AAAA RecordSet. Alias records omit TTL and standard record values.
+                    All other types except NS can be aliases too, if the target has that type.
                   additionalProperties: false
                   required: [dnsName, hostedZoneID, evaluateTargetHealth]
                   properties:
                     dnsName:
                       type: string
                       maxLength: 254
-                      pattern: '^([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+$'
-                      description: DNS name of the Route 53 alias target. Use a trailing root dot.
+                      pattern: '^([a-z0-9_*-]+(/[0-9]+)?\.)+$'
+                      description: DNS name of the Route 53 alias target. Use a trailing root dot. Write a wildcard as *.
                     hostedZoneID:
                       type: string
                       pattern: "^Z[A-Z0-9]{1,31}$"
@@ -295,8 +298,8 @@ spec:
           - name: require-aaaa-addresses
             when: has(self.spec.options) && has(self.spec.options.alias)
         validationRules:
-          - rule: "!has(self.spec.options) || !has(self.spec.options.alias) || self.spec.type in ['A', 'AAAA']"
-            message: spec.options.alias may be set only when spec.type is A or AAAA
+          - rule: "!has(self.spec.options) || !has(self.spec.options.alias) || self.spec.type != 'NS'"
+            message: spec.options.alias must be absent when spec.type is NS
           - rule: "!has(self.spec.options) || !has(self.spec.options.alias) || !has(self.spec.ttl)"
             message: spec.ttl must be absent when spec.options.alias is set
           - rule: >-
@@ -327,6 +330,8 @@ spec:
               !has(self.spec.options) || !has(self.spec.options.alias) || !has(self.spec.ns)
               || !has(self.spec.ns.nameServers)
             message: spec.ns.nameServers must be absent when spec.options.alias is set
+          - rule: "!has(self.spec.options) || !has(self.spec.options.alias) || !has(self.spec.rdata)"
+            message: spec.rdata must be absent when spec.options.alias is set
           - rule: >-
               has(self.spec.setIdentifier) || !has(self.spec.options) || !(has(self.spec.options.weight)
               || has(self.spec.options.failover) || has(self.spec.options.latencyRegion)
@@ -346,10 +351,6 @@ spec:
               !has(self.spec.options) || !has(self.spec.options.multiValueAnswer)
               || self.spec.type != 'CNAME' && !has(self.spec.options.alias)
             message: spec.options.multiValueAnswer must be absent for a CNAME or an alias
-          - rule: >-
-              !has(self.spec.options) || !has(self.spec.options.failover) || !has(self.spec.options.alias)
-              || self.spec.options.alias.evaluateTargetHealth
-            message: spec.options.alias.evaluateTargetHealth must be true when spec.options.failover is set
           - rule: >-
               !has(self.spec.options) || !has(self.spec.options.geolocation)
               || has(self.spec.options.geolocation.continent) != has(self.spec.options.geolocation.country)
