@@ -15,10 +15,14 @@ from google.auth.credentials import DEFAULT_UNIVERSE_DOMAIN, Credentials
 from google.auth.exceptions import GoogleAuthError
 from google.auth.transport.requests import Request
 from google.oauth2 import service_account
+from requests import PreparedRequest
+from requests.adapters import HTTPAdapter
+from urllib3.util import create_urllib3_context
 
 from google_controller.settings import GoogleSettings
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.tokens import AccessToken
+from libdnsapi.runtime._trust import add_private_cas
 
 DNS_SCOPE = "https://www.googleapis.com/auth/ndev.clouddns.readwrite"
 PLATFORM_SCOPE = "https://www.googleapis.com/auth/cloud-platform"
@@ -52,6 +56,17 @@ def read_key(text: str, secret: str) -> Key:
         raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message, advice=advice) from None
 
 
+class _HttpsAdapter(HTTPAdapter):
+    """Also trusts private CAs. The option `verify` would replace the public ones."""
+
+    def build_connection_pool_key_attributes(self, request: PreparedRequest, verify: Any, cert: Any = None) -> Any:  # noqa: ANN401 — the library's types are private
+        host, pool = super().build_connection_pool_key_attributes(request, verify, cert)
+        if verify is True:  # else a variable of requests names the only CAs
+            pool["ssl_context"] = context = create_urllib3_context()
+            add_private_cas(context)
+        return host, pool
+
+
 class _Transport(Request):
     """Remembers the last request, because the library's errors have no status."""
 
@@ -78,6 +93,7 @@ class Login:
 
     def _fetch(self, settings: GoogleSettings) -> AccessToken:
         credentials, transport = self._credentials(settings), _Transport()
+        transport.session.mount("https://", _HttpsAdapter())
         try:
             credentials.refresh(transport)
         except (GoogleAuthError, OSError):

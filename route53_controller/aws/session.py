@@ -5,16 +5,19 @@ For an identity with a Secret, nothing is read from or written to the environmen
 endpoints.
 """
 
+import ssl
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Protocol
 
 from aiobotocore.config import AioConfig
 from aiobotocore.credentials import AioCredentials, AioDeferredRefreshableCredentials
+from aiobotocore.httpsession import AIOHTTPSession
 from aiobotocore.session import AioSession
 from botocore.exceptions import UnknownRegionError
 
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.runtime._trust import add_private_cas
 from libdnsapi.runtime.clock import Clock
 from route53_controller.aws.credentials import CredentialSource, RoleStep, StaticKeys
 from route53_controller.aws.sdk_data import CompactFileLoader
@@ -52,6 +55,18 @@ class _Fixed:
 
     async def load_credentials(self) -> AioCredentials:
         return self.credentials
+
+
+class _HttpSession(AIOHTTPSession):
+    """Also trusts private CAs. The SDK's option `ca_bundle` would replace the public ones."""
+
+    _verify: bool | str
+
+    def _get_ssl_context(self) -> ssl.SSLContext:
+        context: ssl.SSLContext = super()._get_ssl_context()  # type: ignore[misc]
+        if self._verify is True:  # else a variable of the SDK names the only CAs
+            add_private_cas(context)
+        return context
 
 
 class Sdk:
@@ -97,6 +112,8 @@ class Sdk:
         session = AioSession()
         session.register_component("data_loader", self._first.get_component("data_loader"))
         session.set_config_variable("region", region)
+        # As a default, it also applies to the clients that the SDK creates to get credentials.
+        session.set_default_client_config(AioConfig(http_session_cls=_HttpSession))
         if provider is not None:
             session.register_component("credential_provider", provider)
         return session

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from e2e.kube import Document
 from tests.charts.conftest import Render
 from tests.charts.values import VALUES, named, of_kind
@@ -66,3 +68,30 @@ def test_health_ports_can_be_kept_for_the_monitoring(render: Render) -> None:
 
 def test_clusters_that_want_none_get_none(render: Render) -> None:
     assert of_kind(render({"global": {"networkPolicy": {"enabled": False}}}), "NetworkPolicy") == []
+
+
+EKS = {("169.254.170.23/32", 80), ("fd00:ec2::23/128", 80)}
+GKE = {
+    ("169.254.169.252/32", 987),
+    ("169.254.169.252/32", 988),
+    ("169.254.169.254/32", 80),
+    ("169.254.169.254/32", 8080),
+}
+
+
+def addresses(policy: Document) -> set[tuple[str, int]]:
+    peers = ((peer, rule["ports"]) for rule in policy["spec"]["egress"] for peer in rule.get("to", []))
+    return {(peer["ipBlock"]["cidr"], port["port"]) for peer, ports in peers if "ipBlock" in peer for port in ports}
+
+
+@pytest.mark.parametrize(("cloud", "wanted"), [("google", GKE), ("azure", {("169.254.169.254/32", 80)})])
+def test_only_a_controller_that_uses_its_own_credentials_reaches_the_metadata_server(
+    render: Render, cloud: str, wanted: set[tuple[str, int]]
+) -> None:
+    values: dict[str, Any] = {name: {"enabled": True} for name in ("google", "azure", "cloudflare", "sources")}
+    values[cloud]["settings"] = {"runtimeIdentityNamespaces": ["platform"]}
+
+    policies = of_kind(render(values | {"global": {"networkPolicy": {"egress": {"enabled": True}}}}), "NetworkPolicy")
+
+    opened = {one["metadata"]["name"]: addresses(one) for one in policies if addresses(one)}
+    assert opened == {f"dnsapi-{cloud}": wanted, "dnsapi-route53": EKS}

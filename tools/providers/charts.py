@@ -69,11 +69,18 @@ def _fillings(package: ProviderPackage) -> dict[str, str]:
             "group": identities.resource.group,
             "identities": identities.resource.plural,
             "extraRights": "".join(_extra_rights(package)),
+            "metadataServers": _metadata_servers(package),
             "nextStep": packaging.next_step or f"an identity ({row.identity_kind}), a ZoneClass and a Zone",
             "groups": "".join(f"{line}\n" for line in group_lines(package)),
             "settings": "\n".join(setting_lines(package)),
         }
     )
+
+
+def _metadata_servers(package: ProviderPackage) -> str:
+    """Return a further entry for the dict of "dnsapi.workload", or ""."""
+    servers = {str(network): ports for network, ports in package.packaging.metadata_servers.items()}
+    return f' "metadataServers" (fromJson `{json.dumps(servers)}`)' if servers else ""
 
 
 def _extra_rights(package: ProviderPackage) -> Iterator[str]:

@@ -4,7 +4,7 @@ from pathlib import Path
 from typing import Annotated, Literal
 
 import yaml
-from pydantic import BaseModel, ConfigDict, Field, ValidationError, field_validator
+from pydantic import BaseModel, ConfigDict, Field, IPvAnyNetwork, ValidationError, field_validator
 from pydantic.alias_generators import to_camel
 from pydantic_core import ErrorDetails
 
@@ -13,6 +13,8 @@ from libdnsapi.api._providers import Right
 VERBS = ("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection")
 SPECIAL_VERBS = ("*", "approve", "attest", "bind", "escalate", "impersonate", "sign", "use")
 JsonPath = Annotated[str, Field(pattern=r"^\.")]
+Ports = Annotated[tuple[Annotated[int, Field(ge=1, le=65535)], ...], Field(min_length=1)]
+"""Never empty: a NetworkPolicy would then admit every port."""
 
 
 class _Closed(BaseModel):
@@ -71,6 +73,9 @@ class Packaging(_Closed):
     """The pattern that each item of a list must match, by the name of the setting."""
     rights: tuple[Right, ...] = ()
     """Further rights of a provider of another project, which has no row: each with `group`, `resources` and `verbs`."""
+    metadata_servers: dict[IPvAnyNetwork, Ports] = {}
+    """Where the controller gets its own credentials: TCP ports by address. Its egress policy admits them if
+    `settings.runtimeIdentityNamespaces` is set."""
     values: dict[str, ValueGroup] = {}
     alerts: dict[str, Alert | None] = {}
     """Alerts by the end of their name, or by a whole name that begins with Dnsapi. null removes a common one."""

@@ -1,5 +1,9 @@
-{{/* The NetworkPolicy of a component: who may reach which of its ports and, where chosen, where it may connect to. */}}
+{{/*
+The NetworkPolicy of a component: who may reach which of its ports and, where chosen, where it may connect to.
+It takes the dict of "dnsapi.workload".
+*/}}
 {{- define "dnsapi.networkPolicy" -}}
+{{- with .root -}}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -38,7 +42,19 @@ spec:
       ports:
         - {port: 80, protocol: TCP}
     {{- end }}
+    {{- if and $.metadataServers .Values.settings.runtimeIdentityNamespaces }}
+    # The metadata server on the pod's own node, for credentials.runtime.
+    {{- range $cidr, $ports := $.metadataServers }}
+    - to:
+        - ipBlock: {cidr: {{ quote $cidr }}}
+      ports:
+        {{- range $ports }}
+        - {port: {{ . }}, protocol: TCP}
+        {{- end }}
+    {{- end }}
+    {{- end }}
   {{- end }}
+{{- end }}
 {{- end }}
 
 {{/* Where every pod may connect to: DNS, the API server, what the values add. */}}

@@ -1,6 +1,7 @@
 {{/*
 What every component has: service account, Deployment, disruption budget, network policy, monitors.
-"dnsapi.workload" takes a dict: root, and optionally args, ports, volumes, volumeMounts, sidecar (YAML text).
+"dnsapi.workload" takes a dict: root, and optionally args, ports, volumes, volumeMounts, sidecar (YAML text)
+and metadataServers (ports by CIDR).
 */}}
 {{- define "dnsapi.workload" -}}
 {{- include "dnsapi.refuseProblems" .root }}
@@ -44,7 +45,7 @@ spec:
 {{- include "dnsapi.monitors" . }}
 {{- if .Values.global.networkPolicy.enabled }}
 ---
-{{ include "dnsapi.networkPolicy" . }}
+{{ include "dnsapi.networkPolicy" $ }}
 {{- end }}
 {{- end }}
 ---

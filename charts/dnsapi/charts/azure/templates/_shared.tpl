@@ -447,8 +447,12 @@ route53.aws.secretName and a role of the service account (route53.aws.roleARN) a
 {{- end }}
 {{- end }}
 
-{{/* The NetworkPolicy of a component: who may reach which of its ports and, where chosen, where it may connect to. */}}
+{{/*
+The NetworkPolicy of a component: who may reach which of its ports and, where chosen, where it may connect to.
+It takes the dict of "dnsapi.workload".
+*/}}
 {{- define "dnsapi.networkPolicy" -}}
+{{- with .root -}}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -487,7 +491,19 @@ spec:
       ports:
         - {port: 80, protocol: TCP}
     {{- end }}
+    {{- if and $.metadataServers .Values.settings.runtimeIdentityNamespaces }}
+    # The metadata server on the pod's own node, for credentials.runtime.
+    {{- range $cidr, $ports := $.metadataServers }}
+    - to:
+        - ipBlock: {cidr: {{ quote $cidr }}}
+      ports:
+        {{- range $ports }}
+        - {port: {{ . }}, protocol: TCP}
+        {{- end }}
+    {{- end }}
+    {{- end }}
   {{- end }}
+{{- end }}
 {{- end }}
 
 {{/* Where every pod may connect to: DNS, the API server, what the values add. */}}
@@ -596,7 +612,8 @@ subjects:
 
 {{/*
 What every component has: service account, Deployment, disruption budget, network policy, monitors.
-"dnsapi.workload" takes a dict: root, and optionally args, ports, volumes, volumeMounts, sidecar (YAML text).
+"dnsapi.workload" takes a dict: root, and optionally args, ports, volumes, volumeMounts, sidecar (YAML text)
+and metadataServers (ports by CIDR).
 */}}
 {{- define "dnsapi.workload" -}}
 {{- include "dnsapi.refuseProblems" .root }}
@@ -640,7 +657,7 @@ spec:
 {{- include "dnsapi.monitors" . }}
 {{- if .Values.global.networkPolicy.enabled }}
 ---
-{{ include "dnsapi.networkPolicy" . }}
+{{ include "dnsapi.networkPolicy" $ }}
 {{- end }}
 {{- end }}
 ---

@@ -1,0 +1,13 @@
+"""One trust store for all calls to providers: the one that SSL_CERT_FILE and SSL_CERT_DIR name.
+
+aiohttp reads these variables through OpenSSL. requests and botocore bring their own list of CAs, and ignore them.
+"""
+
+import os
+import ssl
+
+
+def add_private_cas(context: ssl.SSLContext) -> None:
+    """Make an SDK's context also trust what aiohttp trusts, if one of the variables is set."""
+    if os.environ.get("SSL_CERT_FILE") or os.environ.get("SSL_CERT_DIR"):
+        context.set_default_verify_paths()
