@@ -11,10 +11,11 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain import availability, relations, report
 from kubectl_dns.explain.explanation import Explanation, Step, steps
 from kubectl_dns.explain.groups import Group, Pair, groups
+from kubectl_dns.explain.offers import offer, usual_type
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, unclaimed, zone_facts
+from kubectl_dns.objects import claims, grants, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
@@ -59,7 +60,8 @@ def command(  # noqa: PLR0913 — one argument an option
         may_list = whole or bool(listed) or _may_list(cluster, namespace)
         chosen = typed_names.find_zone(cluster, zone, namespace, listed=listed) if zone else None
         zones = _zones(cluster, namespace, chosen)
-        domains = claims.domains(zones.values(), listed)
+        seen = availability.places(list(zones.values()), listed, grants.granted(cluster, namespace))
+        domains = {one.zone: one.domain for one in seen}
         left, has_ledgers = unclaimed.widest(cluster, chosen[0] if chosen else namespace)
         records = [claims.record(one, domains, zones) for one in listed + left]
         pairs = [pair for pair in zip(listed + left, records, strict=True) if chosen in (None, pair[1].zone)]
@@ -67,10 +69,9 @@ def command(  # noqa: PLR0913 — one argument an option
         found = [
             (c, one) for c, one in pairs if _is(one, wanted) and kind in ("", one.type) and own in (None, one.zone)
         ]
-        known = [one for one in availability.places(list(zones.values()), listed) if chosen in (None, one.zone)]
+        known = [one for one in seen if chosen in (None, one.zone)]
         places = [] if found else availability.places_of(wanted, known)
-        usual = "PTR" if wanted.endswith((".in-addr.arpa", ".ip6.arpa")) else "A"
-        offers = [availability.offer(cluster, wanted, kind or usual, namespace, place) for place in places]
+        offers = [offer(cluster, wanted, kind or usual_type(wanted), namespace, place) for place in places]
     explained = [one for group in groups(found) for one in _explain(group, zones, records, servers if ask else None)]
     _print(explained, wanted, offers, shape)
     shown = {one.zone for _, one in found}

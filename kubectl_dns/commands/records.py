@@ -69,9 +69,8 @@ def command(
             zone = record_filters.zone(cluster, str(filters["zone"]), namespace, found)
             tests.append(lambda one: record_filters.matches(one.zone, zone))
         zones = claims.zones_of(cluster, found)
-    records = claims.records(
-        found, claims.domains(zones.values(), found) if any(map(_lacks_name, found)) else {}, zones
-    )
+        domains = claims.known_domains(cluster, zones.values(), found) if any(map(_lacks_name, found)) else {}
+    records = claims.records(found, domains, zones)
     owners = filter(None, (filters["owner"], is_object and pattern))
     tests += [record_filters.owned_by(str(owner), namespace, records) for owner in owners]
     shown = [one for one in records if all(test(one) for test in tests)]

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.availability import SHOWN, Place, is_in, places, places_of
 from kubectl_dns.imports.target import given_provider
-from kubectl_dns.objects import claims, grants, zone_facts
+from kubectl_dns.objects import claims, grants
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api.dns.references import is_object_name
@@ -55,14 +55,7 @@ def known_places(cluster: Cluster, given: ZoneOptions, own: Sequence[Document]) 
         except RequestError as error:
             if error.status != FORBIDDEN:
                 raise
-    used = places((), [one for one in own if claims.has_name(one)])
-    granted = map(_granted, grants.granted(cluster, given.namespace))
-    return list({one.zone: one for one in (*used, *granted, *places(zones, ()))}.values())  # the later knows more
-
-
-def _granted(grant: Document) -> Place:
-    private = grant.get("visibility") == zone_facts.PRIVATE
-    return Place(grant["domainName"], grants.zone_of(grant), grant["provider"], private)
+    return places(zones, [one for one in own if claims.has_name(one)], grants.granted(cluster, given.namespace))
 
 
 def choose(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:

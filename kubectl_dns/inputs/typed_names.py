@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.imports.found import canonical
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, grants, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
@@ -29,7 +29,7 @@ def find_zone(
 ) -> ZoneKey:
     """Return the Zone of a name in `namespace`, or of a domain in `within` ("" for all namespaces).
 
-    RecordSets in `listed` tell the domains of Zones that may not be read.
+    RecordSets in `listed` tell the domains of Zones that may not be read. The namespace's ZoneGrants come last.
     """
     if found := _existing(cluster, "zones", text, namespace):
         return found
@@ -40,6 +40,8 @@ def find_zone(
     if key in domains:
         return key
     wanted = dns_name(key[1])
+    if namespace and wanted not in domains.values():
+        domains = grants.domains(cluster, [namespace])
     fitting = [one for one, domain in domains.items() if domain == wanted and within in ("", one[0])]
     if len(fitting) > 1:
         visibility = {claims.key_of(one): zone_facts.visibility(one) for one in zones}
@@ -79,7 +81,7 @@ def records_in(cluster: Cluster, namespace: str) -> list[ClaimedRecord]:
     """Return the RecordSets of a namespace, none if they may not be listed."""
     listed = claims.readable(cluster, "recordsets", [namespace])
     zones = claims.zones_of(cluster, (one for one in listed if "fqdn" not in (one.get("status") or {})))
-    return claims.records(listed, claims.domains(zones.values(), listed))
+    return claims.records(listed, claims.known_domains(cluster, zones.values(), listed))
 
 
 def without_kind(resource: str, text: str) -> str:

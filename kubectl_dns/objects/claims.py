@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from kubectl_dns.objects import members, problems
+from kubectl_dns.objects import grants, members, problems
 from kubectl_dns.objects.claimed_record import DUE_AT, FROM_ZONE, UNCLAIMED, ClaimedRecord, as_reference
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._resource_aliases import shown_alias
@@ -138,6 +138,12 @@ def domains(zones: Iterable[Document], listed: Iterable[Document] = ()) -> dict[
         if full := (claim.get("status") or {}).get("fqdn"):
             found[zone_of(claim)] = full.removeprefix(f"{claim['spec']['name']}.")
     return found | {key_of(one): one["spec"]["domainName"] for one in zones}
+
+
+def known_domains(cluster: "Cluster", zones: Iterable[Document], listed: Sequence[Document]) -> dict[ZoneKey, str]:
+    """Return `domains`, and ask the ZoneGrants of the RecordSets whose domain is still unknown."""
+    known = domains(zones, listed)
+    return grants.domains(cluster, (key_of(one)[0] for one in listed if zone_of(one) not in known)) | known
 
 
 def requested(

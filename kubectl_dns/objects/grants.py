@@ -1,10 +1,15 @@
 """Reads a namespace's ZoneGrants: its permissions in the Zones of other namespaces."""
 
-from kubectl_dns.client.cluster import Cluster, Document
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 
+if TYPE_CHECKING:
+    from kubectl_dns.client.cluster import Cluster, Document
 
-def granted(cluster: Cluster, namespace: str) -> list[Document]:
+
+def granted(cluster: "Cluster", namespace: str) -> list["Document"]:
     """Return a namespace's ZoneGrant specs by domain. Empty if grants are disabled or the installation is too old."""
     try:
         found = cluster.list("zonegrants", namespace)
@@ -15,6 +20,28 @@ def granted(cluster: Cluster, namespace: str) -> list[Document]:
     return sorted((one["spec"] for one in found), key=lambda spec: str(spec["domainName"]))
 
 
-def zone_of(grant: Document) -> tuple[str, str]:
+def zone_of(grant: "Document") -> tuple[str, str]:
     """Return namespace and name of a grant's Zone."""
     return grant["zoneRef"]["namespace"], grant["zoneRef"]["name"]
+
+
+def domains(cluster: "Cluster", namespaces: Iterable[str]) -> dict[tuple[str, str], str]:
+    """Return the domain of each Zone that gives one of these namespaces a grant."""
+    return {zone_of(one): one["domainName"] for namespace in set(namespaces) for one in granted(cluster, namespace)}
+
+
+def refusal(grant: "Document", name: str, type_: str) -> str | None:
+    """Return why a grant does not cover a type at a name relative to its Zone, or None. Core's own rule decides."""
+    from libdnsapi.api.dns.bodies import RecordType  # noqa: PLC0415 — slow imports that other commands do not need
+    from libdnsapi.api.dns.zone import AllowedRecordSetsRule  # noqa: PLC0415 — the same
+    from libdnsapi.dns.policy import policy_refusal  # noqa: PLC0415 — the same
+
+    labels = {"granted": "true"}  # a grant has only the entries that select its namespace
+    rule = {"namespaces": {"selector": {"matchLabels": labels}}}
+    rules = [AllowedRecordSetsRule.model_validate(rule | {"records": [entry]}) for entry in grant["records"]]
+    return policy_refusal(rules, labels, name, RecordType(type_))
+
+
+def allowed(grant: "Document") -> str:
+    """Return the patterns and types of a grant, for messages."""
+    return "; ".join(f"{entry['name']['pattern']} ({','.join(entry['types'])})" for entry in grant["records"])

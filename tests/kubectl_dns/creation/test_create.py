@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.explain.availability import SAMPLES
+from kubectl_dns.explain.offers import SAMPLES
 from kubectl_dns.objects import grants
 from libdnsapi.dns import _quoting, _rdata
 from tests.kubectl_dns.calls import Ended, called

@@ -6,9 +6,10 @@ import pytest
 from kubectl_dns.commands import explain, reconcile
 from kubectl_dns.commands.wait import verdict
 from kubectl_dns.explain import dns_queries
-from kubectl_dns.explain.availability import SAMPLES, nobody, nowhere, places, places_of
+from kubectl_dns.explain.availability import nobody, nowhere, places, places_of
 from kubectl_dns.explain.explanation import Explanation, steps
 from kubectl_dns.explain.explanation import ExplanationResult as Result
+from kubectl_dns.explain.offers import SAMPLES
 from kubectl_dns.inputs.options import seconds
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claims import Document
