@@ -57,13 +57,11 @@ class _Fixed:
         return self.credentials
 
 
-class _HttpSession(AIOHTTPSession):
+class _HttpSession(AIOHTTPSession):  # type: ignore[misc]  # the SDK has no types
     """Also trusts private CAs. The SDK's option `ca_bundle` would replace the public ones."""
 
-    _verify: bool | str
-
     def _get_ssl_context(self) -> ssl.SSLContext:
-        context: ssl.SSLContext = super()._get_ssl_context()  # type: ignore[misc]
+        context: ssl.SSLContext = super()._get_ssl_context()
         if self._verify is True:  # else a variable of the SDK names the only CAs
             add_private_cas(context)
         return context
