@@ -43,3 +43,11 @@ spec:
       records:
         - name: {pattern: "[a-z0-9-]+"}
           types: [A, AAAA, CNAME]
+    # team-a and every name below it, including wildcards, SRV names and _acme-challenge.
+    - namespaces:
+        selector:
+          matchLabels:
+            kubernetes.io/metadata.name: team-a
+      records:
+        - name: {pattern: '(.+\.)?team-a'}
+          types: [A, AAAA, CNAME, TXT, SRV]
