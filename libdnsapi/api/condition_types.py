@@ -17,3 +17,5 @@ class ConditionType(StrEnum):
     ACCEPTED = "Accepted"
     PROGRAMMED = "Programmed"
     READY = "Ready"
+    ZONES_LISTED = "ZonesListed"
+    """Only on an identity, and only while its discovery of zones fails."""

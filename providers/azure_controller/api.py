@@ -12,6 +12,7 @@ import msgspec
 from azure_controller.budgets import Budgets, Operation
 from azure_controller.refusals import Problem, call_error, problem
 from libdnsapi.api.azure._resources import ZoneScope
+from libdnsapi.engine._answers import decoded
 from libdnsapi.engine.adapter import Priority, RecordKey
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.budget import TokenBudget
@@ -104,7 +105,4 @@ class AzureApi:
 def _decoded(request: ApiRequest, kind: type[ResultT], status: int, content: bytes) -> ResultT:
     if status >= HTTPStatus.MULTIPLE_CHOICES:
         raise call_error(problem(status, content), writes=request.writes)
-    try:
-        return msgspec.json.decode(content, type=kind)
-    except msgspec.MsgspecError:
-        raise ValueError("not an answer of Azure") from None
+    return decoded(content, kind)

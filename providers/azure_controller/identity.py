@@ -6,6 +6,7 @@ from azure_controller.api import ApiPage, AzureApi
 from azure_controller.budgets import Budgets, Operation
 from azure_controller.credentials import Login
 from azure_controller.reading import KnownZone
+from azure_controller.refusals import OF_ONE_SCOPE
 from azure_controller.service import AzureService
 from azure_controller.settings import AzureSettings
 from azure_controller.zones import ApiZone, provider_zone
@@ -68,8 +69,9 @@ class AzureIdentities(RestIdentities[AzureIdentity]):
     async def check(self, identity: AzureIdentity) -> CheckedCredentials:
         """Get a token and list the zones of the resource group."""
         api, discovery = self.service(identity).azure, identity.spec.zone_discovery
+        discovers = discovery is not None and discovery.enabled
         try:
-            if discovery is not None and discovery.enabled:
+            if discovery is not None and discovers:
                 status = await _discover(api, discovery)
             else:
                 await api.get(_LIST_ZONES, ApiPage[ApiZone], Operation.LIST)
@@ -78,10 +80,12 @@ class AzureIdentities(RestIdentities[AzureIdentity]):
             if error.failure is Failure.NO_SUCH_ZONE:
                 message = "The resource group does not exist; check spec.resourceGroup"
                 return CheckedCredentials(unready(Reason.PROVIDER_ACCESS_DENIED, message), identity.status)
-            if not error.forbidden:
+            if error.code not in OF_ONE_SCOPE:
                 raise
             message = "The credentials work but may not list zones. They need a role on each zone that they manage"
-            return CheckedCredentials(ready(message), identity.status)
+            if not discovers:
+                return CheckedCredentials(ready(f"{message}. {error.message}"), AzureIdentityStatus())
+            return CheckedCredentials(ready(message), identity.status, listing_error=error)
         return CheckedCredentials(ready("The credentials work"), status)
 
 

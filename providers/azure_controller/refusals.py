@@ -7,6 +7,7 @@ from http import HTTPStatus
 import msgspec
 
 from libdnsapi.api.printable import printable
+from libdnsapi.engine._answers import plain_words
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 
@@ -39,13 +40,12 @@ _BY_CODE: dict[str, _Meaning] = {
         "allow the identity to read that resource",
     ),
 }
-_BY_STATUS: dict[int, _Meaning] = {
-    HTTPStatus.UNAUTHORIZED: (Failure.ACCESS_DENIED, "Azure does not accept the token", "check the identity in Azure"),
-    HTTPStatus.FORBIDDEN: (Failure.ACCESS_DENIED, "Azure denies this request", _NO_ROLE),
-    HTTPStatus.TOO_MANY_REQUESTS: (Failure.THROTTLED, "Azure asks for fewer requests", None),
-}
+_TOO_MANY: _Meaning = (Failure.THROTTLED, "Azure asks for fewer requests", None)
+OF_ONE_SCOPE = frozenset({"AuthorizationFailed", "DenyAssignmentAuthorizationFailed"})
+"""The codes of Azure RBAC, which can deny the resource group and allow a zone in it."""
 NO_ZONE_CODES = tuple(code for code, (failure, _, _) in _BY_CODE.items() if failure is Failure.NO_SUCH_ZONE)
 _IDS = re.compile(r"/subscriptions/[^\s'\"]*|[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
+_PERMISSION = re.compile(r"Microsoft\.[A-Za-z]+(/[A-Za-z]+){1,3}/(read|write|delete|action)")
 _QUOTA = re.compile(r"quota|limit|maximum|exceed", re.IGNORECASE)
 _BUSY = re.compile(r"another operation|operation group|conflicting changes", re.IGNORECASE)
 _LONGEST = 200
@@ -64,6 +64,8 @@ class Problem:
     status: int
     code: str
     message: str
+    words: str = ""
+    """The message without any names. That of a denial names the caller."""
 
     @property
     def text(self) -> str:
@@ -79,7 +81,7 @@ def problem(status: int, content: bytes) -> Problem:
         found = _Error()
     found = found.error or found
     code, message = (printable(_IDS.sub("…", text))[:_LONGEST] for text in (found.code, found.message))
-    return Problem(status, code, message.rstrip("."))
+    return Problem(status, code, message.rstrip("."), plain_words(found.message, _PERMISSION))
 
 
 def call_error(found: Problem, *, writes: bool) -> ServiceError:
@@ -90,12 +92,22 @@ def call_error(found: Problem, *, writes: bool) -> ServiceError:
         return ServiceError(failure, f"Azure answered with status {status}", code)
     if code == "RetryableErrorDueToAnotherOperation" or _BUSY.search(found.message):
         return ServiceError(Failure.PRIOR_REQUEST_NOT_COMPLETE, "Azure is busy with another change of the zone", code)
-    if known := _BY_CODE.get(code) or _BY_STATUS.get(status):
+    if known := _BY_CODE.get(code) or _by_status(found):
         failure, message, advice = known
-        forbidden = status in {HTTPStatus.FORBIDDEN, HTTPStatus.CONFLICT}
+        forbidden = bool(code) and status in {HTTPStatus.FORBIDDEN, HTTPStatus.CONFLICT}
         return ServiceError(failure, message, code, forbidden=forbidden, advice=advice)
     failure = Failure.CONFLICT if status == HTTPStatus.PRECONDITION_FAILED else Failure.INVALID_REQUEST
     return ServiceError(failure, f"Azure refused the request: {found.text}", code)
+
+
+def _by_status(found: Problem) -> _Meaning | None:
+    cause = replace(found, message=found.words).text
+    if found.status == HTTPStatus.UNAUTHORIZED:
+        return Failure.ACCESS_DENIED, f"Azure does not accept the token: {cause}", "check the identity in Azure"
+    if found.status == HTTPStatus.FORBIDDEN:
+        lacks_role = found.code == "AuthorizationFailed" and "deny assignment" not in found.words
+        return Failure.ACCESS_DENIED, f"Azure denies this request: {cause}", _NO_ROLE if lacks_role else ""
+    return _TOO_MANY if found.status == HTTPStatus.TOO_MANY_REQUESTS else None
 
 
 def write_error(found: Problem, key: RecordKey, *, creates: bool, alias: bool, displaces: bool = False) -> ServiceError:

@@ -7,6 +7,7 @@ import msgspec
 from bridge_controller.values import canonical_name, value_of
 from libdnsapi.api.bridge.identity import TxtForm
 from libdnsapi.dns.presentation import meaning
+from libdnsapi.engine._answers import UnexpectedAnswerError
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 
 
@@ -34,7 +35,7 @@ def read_entries(content: bytes) -> Entries:
     found: dict[RecordKey, list[Entry]] = {}
     for entry in filter(None, _DECODER.decode(content) or ()):
         if entry.dns_name and not entry.record_type:
-            raise ValueError("an entry has no type")
+            raise UnexpectedAnswerError("the field recordType is missing")
         key = RecordKey(canonical_name(entry.dns_name or ""), (entry.record_type or "").upper())
         found.setdefault(key, []).append(entry)
     return found

@@ -13,6 +13,7 @@ from bridge_controller.entries import Entries, Entry, read_entries
 from bridge_controller.filters import DomainFilter, read_filter
 from bridge_controller.transport import SEE_LOG, Transport
 from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._answers import misfit
 from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.clock import Clock
@@ -105,8 +106,9 @@ class Webhook:
             content = await self._send(call, None if body is None else msgspec.json.encode(body))
             try:
                 return read(content)
-            except (ValueError, RecursionError, msgspec.MsgspecError):
+            except (ValueError, RecursionError, msgspec.MsgspecError) as error:
                 message = f"the answer to {call.method} {call.path} does not follow ExternalDNS's webhook protocol"
+                message += f": {misfit(error)}"
                 raise ServiceError(Failure.UNAVAILABLE, message, advice=_WRONG_SERVER, wrote_nothing=True) from None
 
     async def _send(self, call: _Call, body: bytes | None) -> bytes:

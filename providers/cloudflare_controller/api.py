@@ -1,7 +1,6 @@
 """Reads the answers of Cloudflare's API: results, pages and errors."""
 
 from collections.abc import AsyncIterator, Callable
-from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from http import HTTPStatus
@@ -11,6 +10,7 @@ from typing import Generic, TypeVar
 import msgspec
 
 from cloudflare_controller.refusals import ApiProblem, call_error
+from libdnsapi.engine._answers import UnexpectedAnswerError, decoded
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 
@@ -40,6 +40,7 @@ class ApiAnswer(msgspec.Struct, Generic[ResultT], frozen=True):
 
     result: ResultT
     result_info: Paging | None = None
+    success: bool = True
 
 
 class _Refused(msgspec.Struct, frozen=True):
@@ -64,13 +65,22 @@ async def pages(api: RestClient, request: ApiRequest, kind: type[ResultT]) -> As
 
 def _read(kind: type[ResultT], read_error: ErrorReader, status: int, content: bytes) -> ApiAnswer[ResultT]:
     if HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
-        # An answer that does not fit has `success: false`, or comes from a proxy in between.
-        with suppress(msgspec.MsgspecError):
-            return msgspec.json.decode(content, type=ApiAnswer[kind])  # type: ignore[valid-type]
+        try:
+            return _successful(decoded(content, ApiAnswer[kind]))  # type: ignore[valid-type]
+        except UnexpectedAnswerError:
+            if not _problems(content):
+                raise
     problems = _problems(content)
-    if not problems and (status < HTTPStatus.MULTIPLE_CHOICES or status >= HTTPStatus.INTERNAL_SERVER_ERROR):
+    if not problems and status >= HTTPStatus.INTERNAL_SERVER_ERROR:
         raise ValueError("the response does not come from Cloudflare's API")
     raise read_error(status, problems)
+
+
+def _successful(answer: ApiAnswer[ResultT]) -> ApiAnswer[ResultT]:
+    """Raise for a refusal with the status 200, which must not count as an empty list."""
+    if not answer.success:
+        raise UnexpectedAnswerError("the field success is false")
+    return answer
 
 
 def _problems(content: bytes) -> tuple[ApiProblem, ...]:

@@ -28,6 +28,9 @@ from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.identities import RestIdentities
 
 ACTIVE = "active"
+_REFUSALS = frozenset({Failure.ACCESS_DENIED, Failure.INVALID_REQUEST})
+_UNKNOWN_HERE = "1000"
+"""The code for a user's token at an account's endpoint, and the reverse. The other endpoint has the real cause."""
 
 
 class Token(msgspec.Struct, frozen=True):
@@ -61,8 +64,12 @@ class CloudflareIdentities(RestIdentities[CloudflareIdentity]):
         """Ask Cloudflare about the token and its accounts."""
         api = self.client(identity, identity.spec.access_token.secret_ref.key)
         account = await _account(api, identity.spec.account_id)
+        discovery, old = identity.spec.zone_discovery, identity.status
+        kept = CloudflareIdentityStatus()
+        if discovery is not None and discovery.enabled:  # A missing right does not mean that the zones are gone.
+            kept = CloudflareIdentityStatus(zones=old.zones, zones_truncated=old.zones_truncated)
         if isinstance(account, Verdict):
-            return CheckedCredentials(account, CloudflareIdentityStatus())
+            return CheckedCredentials(account, kept)
         token = await _verified(api, account.id)
         self.show_expiry(identity.key, token.expires_on)
         status = CloudflareIdentityStatus(
@@ -70,18 +77,20 @@ class CloudflareIdentities(RestIdentities[CloudflareIdentity]):
             access_token=AccessTokenStatus(
                 id=token.id, status=token.status, expires_on=token.expires_on, not_before=token.not_before
             ),
+            zones=kept.zones,
+            zones_truncated=kept.zones_truncated,
         )
         if token.status != ACTIVE:
             return CheckedCredentials(
                 unready(Reason.PROVIDER_ACCESS_DENIED, f"The API token is {token.status}"), status
             )
-        message, discovery = "The API token works", identity.spec.zone_discovery
+        message = "The API token works"
         if discovery is not None and discovery.enabled:
             try:
                 zones, more = await discover(api, account.id, discovery)
             except ServiceError as error:
-                zones, more = identity.status.zones or (), bool(identity.status.zones_truncated)
                 message = f"{message}; zones could not be listed: {error.message}"
+                return CheckedCredentials(ready(message), status, token.expires_on, listing_error=error)
             status = status.model_copy(update={"zones": zones, "zones_truncated": more or None})
         return CheckedCredentials(ready(message), status, token.expires_on)
 
@@ -95,7 +104,7 @@ async def _as_user(answer: Awaitable[ResultT]) -> ResultT | None:
     try:
         return await answer
     except ServiceError as error:
-        if error.failure not in {Failure.ACCESS_DENIED, Failure.INVALID_REQUEST}:
+        if error.failure not in _REFUSALS:
             raise
         return None
 
@@ -142,6 +151,12 @@ async def _accounts_of_zones(api: RestClient, *, all_pages: bool) -> dict[str, A
 
 async def _verified(api: RestClient, account_id: str) -> Token:
     """Return what Cloudflare says of a token, whether it belongs to a user or to an account."""
-    if token := await _as_user(_token(api, "/user/tokens/verify")):
-        return token
-    return await _token(api, f"/accounts/{account_id}/tokens/verify")
+    refusals = []
+    for owner in ("/user", f"/accounts/{account_id}"):
+        try:
+            return await _token(api, f"{owner}/tokens/verify")
+        except ServiceError as error:
+            if error.failure not in _REFUSALS:
+                raise
+            refusals.append(error)
+    raise min(refusals, key=lambda error: error.code == _UNKNOWN_HERE)

@@ -16,22 +16,23 @@ from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 
 MESSAGE_LIMIT = 200
+PROBLEMS_SHOWN = 3
 QUOTA = 81045
 _ZONE_UNKNOWN = frozenset({1001, 7000, 7003})
 _BAD_TOKEN = frozenset({1000, 6003, 6111, 9103, 9106})
-_DENIED = frozenset({9109, 10000, 10001})
+_NO_CAUSE = 10000
+"""Its message is only "Authentication error"."""
+_DENIED = frozenset({9109, _NO_CAUSE, 10001})
 _NO_NEW_ZONE = {
     1061: (Failure.CONFLICT, "a zone of this name exists already, perhaps one that is partial, secondary or moved"),
     1105: (Failure.LIMIT_EXCEEDED, "Cloudflare blocks this domain for three hours after too many attempts to add it"),
     1118: (Failure.LIMIT_EXCEEDED, "the account has too many zones that are pending, that is, not delegated yet"),
 }
 _ADVICE = {
-    **dict.fromkeys(_BAD_TOKEN, "write a valid API token into the identity's Secret"),
     1061: "adopt that zone if it is a full zone, or delete it at Cloudflare",
     1105: "the controller retries automatically",
     1118: "delegate or delete some of them",
 }
-_CHECK_TOKEN = "check the token in Cloudflare's dashboard"  # noqa: S105 — a message
 _BAD_CONTENT = frozenset({9000, 9002, 9004, 9005, 9006, 9007, 9015, 9021, 9100})
 """Codes that only an edit can solve. Those that depend on the plan or other records, such as 9300, are not here."""
 _WORKER = 81062
@@ -47,7 +48,6 @@ _IN_THE_WAY = {
 OF_RECORDS = frozenset(map(str, (*_GONE, *_IN_THE_WAY, *_BAD_CONTENT, _WORKER, QUOTA)))
 """The error codes that mean a problem with a batch's records, and never with its size."""
 _FULL = "the zone is full: its Cloudflare plan allows no more records (error 81045, record quota exceeded)"
-_NOT_A_TOKEN = "Cloudflare does not accept the API token: it is mistyped, expired, revoked or a global API key"  # noqa: S105 — a message
 _SECRETS = re.compile(r"\b[0-9a-f]{32}\b|\b[A-Za-z0-9_-]{37,}\b|\S+@\S+")
 
 
@@ -92,21 +92,25 @@ def call_error(status: int, problems: Sequence[ApiProblem], *, in_zone: bool) ->
             Failure.UNAVAILABLE,
             f"Cloudflare had an internal error (HTTP {status})",
         ),
-        (codes & _BAD_TOKEN, Failure.ACCESS_DENIED, f"{_NOT_A_TOKEN} (error {code})"),
+        (codes & _BAD_TOKEN, Failure.ACCESS_DENIED, said(problems, status, "does not accept the API token")),
+        (denied, Failure.ACCESS_DENIED, said(problems, status)),
         (unknown, Failure.NO_SUCH_ZONE, "the zone does not exist in this account"),
-        (denied, Failure.ACCESS_DENIED, _denied(code, in_zone=in_zone)),
         (True, Failure.INVALID_REQUEST, said(problems, status)),
     )
     failure, message = next((failure, message) for applies, failure, message in cases if applies)
-    advice = _ADVICE.get(code, _CHECK_TOKEN) if failure is Failure.ACCESS_DENIED else None
+    advice = _advice(codes, in_zone=in_zone) if failure is Failure.ACCESS_DENIED else None
     return ServiceError(failure, message, str(code), advice=advice)
 
 
-def _denied(code: int, *, in_zone: bool) -> str:
-    causes = "has expired, was revoked or has an IP address filter that excludes this cluster"
-    if in_zone:
-        return f"the zone is gone, or the API token lacks a permission for this zone, {causes} (error {code})"
-    return f"the API token lacks a permission, {causes} (error {code})"
+def _advice(codes: set[int], *, in_zone: bool) -> str:
+    """Return what to do about a denial. It lists likely causes only where Cloudflare names none."""
+    if not codes:
+        return "the answer has no error of the API, so check for a proxy or firewall in between"
+    if codes & _BAD_TOKEN:
+        return "write a valid API token into the identity's Secret; a global API key does not work"
+    if codes != {_NO_CAUSE}:
+        return "check the token in Cloudflare's dashboard"
+    return "check the token's permissions, expiry and IP address filter" + ", and that the zone exists" * in_zone
 
 
 def batch_error(
@@ -149,10 +153,15 @@ def _words(problem: ApiProblem) -> tuple[Cause, str]:
     return Cause.MALFORMED if code in _BAD_CONTENT else Cause.OTHER, said((problem,), HTTPStatus.BAD_REQUEST)
 
 
-def said(problems: Sequence[ApiProblem], status: int) -> str:
+def said(problems: Sequence[ApiProblem], status: int, verb: str = "says") -> str:
     """Return Cloudflare's own message without ids, tokens and email addresses."""
     if not problems:
         return f"Cloudflare refused the request with HTTP {status}"
-    inner = problems[0].innermost
+    return f"Cloudflare {verb}: " + "; ".join(
+        dict.fromkeys(_quoted(each.innermost) for each in problems[:PROBLEMS_SHOWN])
+    )
+
+
+def _quoted(inner: ApiProblem) -> str:
     text = printable(_SECRETS.sub("[hidden]", " ".join(inner.message.split())))[:MESSAGE_LIMIT].rstrip(". ")
-    return f"Cloudflare says: {text or 'no reason'} (error {inner.code})"
+    return f"{text or 'no reason'} (error {inner.code})"

@@ -8,9 +8,11 @@ from typing import TypeVar
 
 import msgspec
 
+from google_controller.problems import problems_of
 from google_controller.records import ApiRecordSet, Change
-from google_controller.refusals import call_error, is_throttled, problems_of
+from google_controller.refusals import call_error, is_throttled
 from google_controller.zones import ApiZone
+from libdnsapi.engine._answers import decoded
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 
 ResultT = TypeVar("ResultT")
@@ -30,11 +32,13 @@ class Listed(msgspec.Struct, frozen=True, rename="camel"):
     rrsets: tuple[ApiRecordSet, ...] = ()
     changes: tuple[ApiChange, ...] = ()
     next_page_token: str = ""
+    error: None = None
+    """An error with the status 200 must not count as an empty list."""
 
 
 async def call(api: RestClient, request: ApiRequest, kind: type[ResultT], change: Change | None = None) -> ResultT:
     """Make a call whose result is of this kind. `change` is the batch that it sends. Raises ServiceError."""
-    return await api.call(request, partial(_read, request.action, kind, change))
+    return await api.call(request, partial(_read, request, kind, change))
 
 
 async def pages(api: RestClient, request: ApiRequest) -> AsyncIterator[Listed]:
@@ -46,15 +50,13 @@ async def pages(api: RestClient, request: ApiRequest) -> AsyncIterator[Listed]:
         yield page
 
 
-def _read(action: str, kind: type[ResultT], change: Change | None, status: int, content: bytes) -> ResultT:
+def _read(request: ApiRequest, kind: type[ResultT], change: Change | None, status: int, content: bytes) -> ResultT:
     """Raise ValueError if the answer does not say whether the call was carried out."""
     if HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
-        try:
-            return msgspec.json.decode(content or b"null", type=kind)
-        except msgspec.MsgspecError:
-            raise ValueError("not an answer of Cloud DNS") from None
-    problems = problems_of(content)
+        return decoded(content or b"null", kind)
+    problems = problems_of(content, with_details=status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN})
     is_unclear = status >= HTTPStatus.INTERNAL_SERVER_ERROR or status == HTTPStatus.REQUEST_TIMEOUT
     if is_unclear or not (problems or is_throttled(status, ())):  # a proxy's 404 says nothing about a zone
         raise ValueError("no decision of Cloud DNS")
-    raise call_error(action, status, problems, change)
+    project = request.path.removeprefix("/projects/").partition("/")[0]
+    raise call_error(request.action, status, problems, change, project)

@@ -4,7 +4,8 @@ from functools import partial
 from http import HTTPStatus
 
 from google_controller.api import Listed, call, pages
-from google_controller.refusals import is_throttled, problems_of
+from google_controller.problems import problems_of
+from google_controller.refusals import is_throttled
 from google_controller.service import GoogleService
 from google_controller.settings import GoogleSettings
 from google_controller.tokens import Login, read_key
@@ -34,7 +35,7 @@ class GoogleIdentities(RestIdentities[GoogleIdentity]):
 
     def is_throttled(self, status: int, body: bytes) -> bool:
         """Return True for a rate limit with status 403."""
-        return status == HTTPStatus.FORBIDDEN and is_throttled(status, problems_of(body))
+        return status == HTTPStatus.FORBIDDEN and is_throttled(status, problems_of(body, with_details=True))
 
     def refusal(self, identity: GoogleIdentity) -> Verdict | None:
         """Refuse the controller's own credentials unless the platform allows them."""
@@ -74,7 +75,8 @@ class GoogleIdentities(RestIdentities[GoogleIdentity]):
                 raise
             note = "Google accepts the credentials, but they may not list zones in spec.projectID"
             kept = identity.status if discovers else status  # a missing right does not mean that the zones are gone
-            return CheckedCredentials(ready(f"{note}. Only zones that grant them access can be adopted"), kept)
+            verdict = ready(f"{note}. Only zones that grant them access can be adopted. {error.message}")
+            return CheckedCredentials(verdict, kept, listing_error=error if discovers else None)
         return CheckedCredentials(ready("The credentials work"), status)
 
 

@@ -1,52 +1,37 @@
-"""What the errors of Cloud DNS mean. Pure.
-
-Google's messages can contain the project, so they are only searched and never shown.
-"""
+"""What the errors of Cloud DNS mean. Pure."""
 
 import re
 from collections.abc import Sequence
 from http import HTTPStatus
 
-import msgspec
-
+from google_controller.problems import Problem, with_cause
 from google_controller.records import Change, canonical
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 
-
-class Problem(msgspec.Struct, frozen=True):
-    """One entry of `error.errors` or `error.details`."""
-
-    reason: str = ""
-    message: str = ""
-
-    @property
-    def code(self) -> str:
-        """The reason, if it is safe to show."""
-        return self.reason if re.fullmatch("[A-Za-z_]{1,64}", self.reason) else "unknown"
-
-
-class _Error(msgspec.Struct, frozen=True):
-    message: str = ""
-    errors: tuple[Problem, ...] = ()
-    details: tuple[Problem, ...] = ()
-
-
-class _Answer(msgspec.Struct, frozen=True):
-    error: _Error
-
-
 _THROTTLED = frozenset({"rateLimitExceeded", "userRateLimitExceeded", "RATE_LIMIT_EXCEEDED"})
 _DISABLED = (Failure.ACCESS_DENIED, "the Cloud DNS API is not enabled", "enable dns.googleapis.com in the project")
 _NO_BILLING = (Failure.ACCESS_DENIED, "billing is not active for the project", "enable billing for it")
+_NO_SCOPE = (
+    Failure.ACCESS_DENIED,
+    "the access token lacks the OAuth scope for Cloud DNS",
+    "IAM roles do not help: use Workload Identity, or give the node pool the scope ndev.clouddns.readwrite",
+)
+_NO_ROLE = frozenset({"", "forbidden", "IAM_PERMISSION_DENIED"})
+"""The reasons of IAM, which can deny one zone and allow another."""
 _BY_REASON: dict[str, tuple[Failure, str, str | None]] = {
     "accessNotConfigured": _DISABLED,
     "SERVICE_DISABLED": _DISABLED,
     "inactiveBillingState": _NO_BILLING,
     "BILLING_DISABLED": _NO_BILLING,
-    "quotaExceeded": (Failure.LIMIT_EXCEEDED, "a quota of Cloud DNS is used up", None),
+    "insufficientPermissions": _NO_SCOPE,
+    "ACCESS_TOKEN_SCOPE_INSUFFICIENT": _NO_SCOPE,
     "containerNotEmpty": (Failure.ZONE_NOT_EMPTY, "the managed zone still has record sets of others", None),
-    "managedZoneDnsNameNotAvailable": (Failure.CONFLICT, "Cloud DNS has no name servers left for this domain", None),
+    "managedZoneDnsNameNotAvailable": (
+        Failure.CONFLICT,
+        "Cloud DNS refuses this domain: it is reserved, registered already, prohibited by policy, or in too many zones",
+        "use another domain, delete unused zones of this one, or ask Google's support",
+    ),
     "verifyManagedZoneDnsNameOwnership": (
         Failure.CONFLICT,
         "Google wants proof that you own this domain",
@@ -70,39 +55,42 @@ _ELEMENT = re.compile(
 _FIELDS = {"name": "its name", "type": "its type", "ttl": "its TTL", "rrdata": "a value", "rrdatas": "a value"}
 
 
-def problems_of(body: bytes) -> tuple[Problem, ...]:
-    """Return the problems in an answer. There is none if the answer is no error of Google."""
-    try:
-        error = msgspec.json.decode(body, type=_Answer).error
-    except msgspec.MsgspecError:
-        return ()
-    return error.errors or tuple(each for each in error.details if each.reason) or (Problem("", error.message),)
-
-
 def is_throttled(status: int, problems: Sequence[Problem]) -> bool:
     """Return True if Cloud DNS asks for fewer requests. It also does so with status 403."""
     return status == HTTPStatus.TOO_MANY_REQUESTS or any(each.reason in _THROTTLED for each in problems)
 
 
-def call_error(action: str, status: int, problems: Sequence[Problem], change: Change | None = None) -> ServiceError:
-    """Return the error for a refused call. `change` is the batch, if the call sent one."""
+def call_error(
+    action: str, status: int, problems: Sequence[Problem], change: Change | None = None, project: str = ""
+) -> ServiceError:
+    """Return the error for a refused call. `change` is the batch, if the call sent one. `project` is hidden."""
     code = problems[0].code if problems else str(status)
     if is_throttled(status, problems):
         return ServiceError(Failure.THROTTLED, "Cloud DNS refused the request: there were too many", code)
-    if known := next((_BY_REASON[each.reason] for each in problems if each.reason in _BY_REASON), None):
-        return ServiceError(known[0], known[1], code, advice=known[2])
+    if known := next((each.reason for each in problems if each.reason in _BY_REASON), None):
+        failure, message, advice = _BY_REASON[known]
+        return ServiceError(failure, f"{message} ({known})", code, advice=advice)
+    if quotas := [each for each in problems if each.reason == "quotaExceeded"]:
+        message = with_cause("a quota of Cloud DNS is used up", quotas, project)
+        return ServiceError(Failure.LIMIT_EXCEEDED, message, code)
     if status == HTTPStatus.UNAUTHORIZED:
+        message = with_cause("Cloud DNS does not accept the credentials", problems, project)
         advice = "check that the service account and its key still exist and are enabled"
-        return ServiceError(Failure.ACCESS_DENIED, "Cloud DNS does not accept the credentials", code, advice=advice)
+        return ServiceError(Failure.ACCESS_DENIED, message, code, advice=advice)
     if status == HTTPStatus.FORBIDDEN:
-        advice = "check spec.projectID of the GoogleIdentity, and the IAM roles of its service account"
-        return ServiceError(Failure.ACCESS_DENIED, f"Cloud DNS denied {action}", code, forbidden=True, advice=advice)
-    return _request_error(action, status, problems, change) or ServiceError(
-        Failure.INVALID_REQUEST, f"Cloud DNS refused {action} ({code})", code
+        message = with_cause(f"Cloud DNS denied {action}", problems, project)
+        by_iam = all(each.reason in _NO_ROLE for each in problems)
+        advice = "check spec.projectID of the GoogleIdentity, and the IAM roles of its service account" * by_iam
+        # Any policy may deny a batch for one of its record sets.
+        return ServiceError(Failure.ACCESS_DENIED, message, code, forbidden=by_iam or change is not None, advice=advice)
+    return _request_error(action, status, problems, change, project) or ServiceError(
+        Failure.INVALID_REQUEST, with_cause(f"Cloud DNS refused {action}", problems, project), code
     )
 
 
-def _request_error(action: str, status: int, problems: Sequence[Problem], change: Change | None) -> ServiceError | None:
+def _request_error(
+    action: str, status: int, problems: Sequence[Problem], change: Change | None, project: str
+) -> ServiceError | None:
     text = " ".join(each.message for each in problems)
     if status == HTTPStatus.NOT_FOUND and "'parameters.project'" in text:
         advice = "check spec.projectID of the GoogleIdentity"
@@ -115,18 +103,18 @@ def _request_error(action: str, status: int, problems: Sequence[Problem], change
         return ServiceError(Failure.ZONE_TOKEN_USED, "the managed zone was already created", "alreadyExists")
     if change is None:
         return None
-    refusals = tuple(_refusal(each, change) for each in problems)
+    refusals = tuple(_refusal(each, change, project) for each in problems)
     return ServiceError(Failure.BATCH_REFUSED, refusals[0].message, problems[0].code, refusals)
 
 
-def _refusal(problem: Problem, change: Change) -> Refusal:
+def _refusal(problem: Problem, change: Change, project: str) -> Refusal:
     element = _ELEMENT.search(problem.message)
     key = _key(element, change) if element else RecordKey("", "")
     if problem.reason in _STALE:
         message, conflict = _STALE[problem.reason]
         return Refusal(key.name, key.type, Cause.STALE, message, conflict, about_one=True)
     if element is None:
-        return Refusal("", "", Cause.OTHER, f"the reason is {problem.code}")
+        return Refusal("", "", Cause.OTHER, with_cause("Google rejects the change", (problem,), project))
     cause = Cause.MALFORMED if element["part"] == "additions" else Cause.OTHER  # no edit can mend a deletion
     message = f"{_FIELDS.get(element['field'], 'it')} is not valid ({problem.code})"
     return Refusal(key.name, key.type, cause, message, about_one=True)

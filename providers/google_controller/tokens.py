@@ -19,6 +19,7 @@ from requests import PreparedRequest
 from requests.adapters import HTTPAdapter
 from urllib3.util import create_urllib3_context
 
+from google_controller.problems import Problem, token_problems, with_cause
 from google_controller.settings import GoogleSettings
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.tokens import AccessToken
@@ -72,11 +73,12 @@ class _Transport(Request):
 
     url = ""
     status: int | None = None
+    problems: tuple[Problem, ...] = ()
 
     def __call__(self, url: str, *args: Any, **options: Any) -> Any:  # noqa: ANN401 — the library has no types
         self.url, self.status = url, None
         answer = super().__call__(url, *args, **{"timeout": REQUEST_SECONDS, **options})
-        self.status = answer.status
+        self.status, self.problems = answer.status, token_problems(answer.data)
         return answer
 
 
@@ -141,7 +143,9 @@ class Login:
             what, advice = "the key", "it or its service account was deleted or disabled, or the node's clock is wrong"
         else:
             what, advice = "the controller's own credentials", "check its Workload Identity binding"
-        return ServiceError(Failure.ACCESS_DENIED, f"Google refused {what}", advice=advice)
+        return ServiceError(
+            Failure.ACCESS_DENIED, with_cause(f"Google refused {what}", transport.problems), advice=advice
+        )
 
 
 _REFUSED = frozenset({HTTPStatus.BAD_REQUEST, HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND})

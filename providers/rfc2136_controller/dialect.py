@@ -24,7 +24,12 @@ class Rfc2136Dialect(ZoneFileDialect):
     """The dialect of DNS servers, which use standard zone-file syntax."""
 
     words = Terms(
-        provider="the DNS server", zone="zone", event="Rfc2136", change="UpdateZone", account="server or key name"
+        provider="the DNS server",
+        zone="zone",
+        event="Rfc2136",
+        change="UpdateZone",
+        account="server or key name",
+        missing_zone="Check that it serves the zone, and that its views and allow-query admit the key.",
     )
     traits = Traits(guard=Guard.CONTENT, atomic=True, batch_load=(MAX_MESSAGE,), grants_zones=True, versions=True)
 

@@ -25,6 +25,11 @@ _LENGTH = struct.Struct("!H")
 _LONGEST_MESSAGE = 65_535
 _HEADER_OCTETS = 12
 _RCODE_OCTET, _RCODE_BITS = 3, 0x0F
+_TSIG_CAUSES: dict[type[Exception], str] = {
+    dns.tsig.PeerBadKey: "it knows no key of this name and algorithm (BADKEY): compare both with the server's",
+    dns.tsig.PeerBadSignature: "the signature is wrong (BADSIG): compare the key's secret with the server's",
+}
+"""RFC 8945, 5.2.1 and 5.2.2."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,10 +55,10 @@ class RefusedError(Exception):
 class KeyRefusedError(ServiceError):
     """The server does not know the key, or has another secret or algorithm for it. At PowerDNS, also clock skew."""
 
-    def __init__(self) -> None:
-        """Set the message and the advice."""
+    def __init__(self, cause: str = "") -> None:
+        """Set the message and the advice. Without the server's `cause`, the advice lists all."""
         advice = "compare its name, algorithm and secret with the server's, and check the clocks of server and node"
-        super().__init__(Failure.ACCESS_DENIED, "the DNS server does not accept the TSIG key", advice=advice)
+        super().__init__(Failure.ACCESS_DENIED, "the DNS server does not accept the TSIG key", advice=cause or advice)
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +128,7 @@ def failure(error: dns.exception.DNSException, wire: bytes) -> ServiceError | Re
         message = "the clocks of the DNS server and of this controller differ by minutes"
         return ServiceError(Failure.ACCESS_DENIED, message, advice="correct the time on the server or on the node")
     if isinstance(error, dns.tsig.PeerError):
-        return KeyRefusedError()
+        return KeyRefusedError(_TSIG_CAUSES.get(type(error), ""))
     rcode = Rcode(wire[_RCODE_OCTET] & _RCODE_BITS) if len(wire) >= _HEADER_OCTETS else Rcode.NOERROR
     if rcode == Rcode.NOERROR or isinstance(error, dns.tsig.BadSignature):
         return ServiceError(Failure.UNKNOWN_OUTCOME, "the answer of the DNS server is not signed with the key")

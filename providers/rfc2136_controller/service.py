@@ -134,9 +134,9 @@ class Rfc2136Service(Service):
         try:
             with self.watch("Transfer"):
                 content = await copy.refresh(self.source, whole=whole)
-        except RefusedError:
+        except RefusedError as error:
             await self._serial(domain)  # says so where the zone or the key is the reason
-            message = "the DNS server refuses zone transfers with the TSIG key"
+            message = f"the DNS server refuses zone transfers with the TSIG key ({error})"
             raise ServiceError(Failure.ACCESS_DENIED, message, advice=ALLOW_TRANSFERS) from None
         if least is not None and not Serial(content.soa.serial) >= least:  # serials wrap around (RFC 1982)
             message = "the server for zone transfers does not have the latest changes yet"

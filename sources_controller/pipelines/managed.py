@@ -128,7 +128,8 @@ def managed_objects(
 
 def zone_name(pipeline: Pipeline, zone: FoundZone) -> str:
     """Return the name of the Zone that a pipeline makes for a zone."""
-    return f"{zone.domain[:_NAME_LENGTH].rstrip('.-')}-{hashed(pipeline.label + zone.id)[:8]}"
+    readable = zone.domain.replace("/", "-")  # A classless reverse zone has a slash, which no object's name may have.
+    return f"{readable[:_NAME_LENGTH].rstrip('.-')}-{hashed(pipeline.label + zone.id)[:8]}"
 
 
 def inherited_objects(source: PipelineObject, pipeline: Pipeline, zones: Iterable[Zone]) -> list[ManagedObject]:

@@ -29,7 +29,7 @@ from sources_controller.pipelines.model import Pipeline, PipelineObject
 from sources_controller.pipelines.new_ids import corrections, stands_for
 from sources_controller.pipelines.status import PipelineState, status_of
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
-from sources_controller.pipelines.zone_filter import private_zones
+from sources_controller.pipelines.zone_filter import private_zones, skipped_zones
 from sources_controller.records.patches import replacing
 from sources_controller.records.reconciler import BY_PIPELINE, REFUSED_BY_PIPELINE
 
@@ -115,6 +115,7 @@ class PipelineReconciler:
             tuple(private_zones(source, pipeline, identity)),
             self._record_sets.count(REFUSED_BY_PIPELINE, pipeline.label),
             taken,
+            tuple(skipped_zones(source, pipeline, identity)),
         )
         status = status_of(state)
         if status == source.status:

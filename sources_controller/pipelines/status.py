@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
-from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict, find_condition, with_verdict
+from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, find_condition, with_verdict
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.references import FullRef
 from libdnsapi.api.dns.zone import Zone
@@ -15,7 +15,7 @@ from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.managed import spec_problem
 from sources_controller.pipelines.model import Pipeline, PipelineObject
-from sources_controller.pipelines.status_notes import held, left_out, refused, without_records
+from sources_controller.pipelines.status_notes import held, left_out, refused, skipped, without_records
 from sources_controller.pipelines.visibility import ZONE_TYPE
 from sources_controller.records.outcomes import PASSING
 
@@ -34,6 +34,7 @@ class PipelineState:
     `older_owner` is an older pipeline with the same owner id. `refusal` says what the controller may not create for it.
     `zones` are its Zone objects. `idle` names the field of its spec that selects nothing. `private` are private zones
     that match its filters but are skipped by default. `taken` is another pipeline's Zone for one of its zones.
+    `skipped` are discovered zones that cannot be Zones.
     """
 
     source: PipelineObject
@@ -48,6 +49,7 @@ class PipelineState:
     private: tuple[FoundZone, ...] = ()
     refused: int = 0
     taken: ObjectKey | None = None
+    skipped: tuple[FoundZone, ...] = ()
 
 
 def status_of(state: PipelineState) -> PipelineStatus:
@@ -103,6 +105,9 @@ def _verdict(state: PipelineState) -> Verdict:
         return _ready(ConditionStatus.FALSE, INVALID_SPEC, problem or state.refusal or "")
     verdict = _identity_verdict(state) or _zone_verdict(state)
     notes = [*refused(state.pipeline, state.refused), *held(state.zones), *left_out(state.pipeline, state.private)]
+    notes += skipped(state.skipped)
+    if state.pipeline.zones and (failed := _failed_listing(state)):
+        notes.append(f"new zones are not found. {failed.message}")
     if verdict.is_true and not state.records and (causes := [*without_records(state.pipeline)]):
         notes += ["it has no records", *causes]
     return _ready(verdict.status, verdict.reason, "; ".join((verdict.message, *notes)))
@@ -117,10 +122,18 @@ def _identity_verdict(state: PipelineState) -> Verdict | None:
         condition = find_condition(conditions, type_)
         if condition is not None and condition.is_false:
             return _ready(ConditionStatus.FALSE, reason, f"{condition.reason}: {condition.message}")
+    if not state.pipeline.zones and (failed := _failed_listing(state)):
+        reason = AUTH_FAILED if failed.reason in _AUTHENTICATION else ZONE_NOT_FOUND
+        return _ready(ConditionStatus.FALSE, reason, f"{failed.reason}: {failed.message}")
     if state.identity is None or conditions:
         return None
     advice = ACCOUNT_TYPES[state.source.spec.type].unchecked(state.source.spec, state.identity)
     return _ready(ConditionStatus.FALSE, ZONE_NOT_FOUND, advice) if advice else None
+
+
+def _failed_listing(state: PipelineState) -> Condition | None:
+    found = find_condition(state.identity.status.conditions, ConditionType.ZONES_LISTED) if state.identity else None
+    return found if found is not None and found.is_false else None
 
 
 def _zone_verdict(state: PipelineState) -> Verdict:
@@ -138,8 +151,14 @@ def _zone_verdict(state: PipelineState) -> Verdict:
         nothing = f"; {state.idle}, so nothing of that kind is published" if state.idle is not None else ""
         counted = "1 Zone" if len(zones) == 1 else f"{len(zones)} Zones"
         return _ready(ConditionStatus.TRUE, PROVIDER_INITIALIZED, f"publishes into {counted}{nothing}")
+    return _without_zones(state)
+
+
+def _without_zones(state: PipelineState) -> Verdict:
     if state.source.spec.is_managed:
         hint = "no zone has been found under domainFilter yet"
+        if ACCOUNT_TYPES[state.source.spec.type].hides_zones:
+            hint += "; the provider lists only zones that the credentials may read"
     else:
         hint = "no Zone matches spec.zones, or none of them may be used by this object and type"
     if zone_type := (state.source.spec.config or {}).get(ZONE_TYPE):

@@ -34,15 +34,24 @@ def left_out(pipeline: Pipeline, private: Sequence[FoundZone]) -> Iterator[str]:
     if missing := pipeline.selection.objects.not_running:
         yield f"the controller does not read {', '.join(missing)} of spec.sources: add it to the controller's --source"
     if private:
-        shown = ", ".join(f"{zone.domain} ({zone.id})" for zone in private[:ZONES_SHOWN])
-        more = f" and {len(private) - ZONES_SHOWN} more" if len(private) > ZONES_SHOWN else ""
         yield (
-            f"these private hosted zones match and get no updates: {shown}{more}; set spec.config.{ZONE_TYPE} to any to"
-            " publish there too, or to public to hide this note"
+            f"these private hosted zones match and get no updates: {_shown(private)}; set spec.config.{ZONE_TYPE} to"
+            " any to publish there too, or to public to hide this note"
         )
     is_selective = len(pipeline.visibilities) == 1
     if unknown := [str(zone.key) for zone in pipeline.zones if zone.visibility is None and is_selective]:
         yield f"these Zones do not say yet whether they are public or private: {', '.join(unknown[:ZONES_SHOWN])}"
+
+
+def skipped(zones: Sequence[FoundZone]) -> Iterator[str]:
+    """Yield the discovered zones that cannot be Zones."""
+    if zones:
+        yield f"these zones are skipped, because a Zone cannot have their names: {_shown(zones)}"
+
+
+def _shown(zones: Sequence[FoundZone]) -> str:
+    more = f" and {len(zones) - ZONES_SHOWN} more" if len(zones) > ZONES_SHOWN else ""
+    return ", ".join(f"{zone.domain or '.'} ({zone.id})" for zone in zones[:ZONES_SHOWN]) + more
 
 
 def without_records(pipeline: Pipeline) -> Iterator[str]:

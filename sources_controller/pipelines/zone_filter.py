@@ -4,9 +4,10 @@ from collections.abc import Iterable
 
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.identity import Identity
+from libdnsapi.dns.names import domain_name_problem
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
-from sources_controller.pipelines.managed import is_wanted
+from sources_controller.pipelines.managed import found_zones, is_wanted
 from sources_controller.pipelines.model import Pipeline, PipelineObject
 
 
@@ -17,7 +18,17 @@ def admits_domain(source: PipelineObject, pipeline: Pipeline, domain: str) -> bo
 
 
 def matching_zones(source: PipelineObject, pipeline: Pipeline, found: Iterable[FoundZone]) -> list[FoundZone]:
-    """Return the zones that pass all filters of a managed pipeline."""
+    """Return the zones that pass all filters of a managed pipeline, and that can be Zones."""
+    return [zone for zone in _filtered(source, pipeline, found) if not domain_name_problem(zone.domain)]
+
+
+def skipped_zones(source: PipelineObject, pipeline: Pipeline, identity: Identity | None) -> list[FoundZone]:
+    """Return the zones that pass all filters, but have a name that no Zone may have, such as the root."""
+    found = _filtered(source, pipeline, found_zones(source, identity))
+    return [zone for zone in found if domain_name_problem(zone.domain)]
+
+
+def _filtered(source: PipelineObject, pipeline: Pipeline, found: Iterable[FoundZone]) -> list[FoundZone]:
     return [
         zone
         for zone in found

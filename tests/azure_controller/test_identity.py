@@ -2,6 +2,7 @@
 
 import base64
 import logging
+import re
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -140,6 +141,12 @@ async def test_roles_on_single_zones_are_enough(here: Setting) -> None:
     assert (await here.condition()).startswith("Ready: The credentials work but may not list zones")
 
 
+async def test_a_denied_discovery_names_the_permission(here: Setting) -> None:
+    here.world.may_list_zones = False
+    checked = await here.adapter.check(identity(zoneDiscovery={"enabled": True}))
+    assert "perform action 'Microsoft.Network/dnsZones/read' over scope …" in checked.listing_error.message
+
+
 @pytest.mark.parametrize(
     ("refused", "reason"),
     [
@@ -226,7 +233,7 @@ async def test_failures_say_what_happened_and_show_no_secret_or_id(
             await said({**alias("edited", target), "observedGeneration": generation})
         assert "trafficmanagerprofiles/shop2" in str(world.events)
         here.world.may_write = False
-        assert "ProviderAccessDenied: Azure denies this request; assign the role" in await said(a("b"))
+        assert re.search("ProviderAccessDenied: Azure denies.*dnsZones/write.*; assign the role", await said(a("b")))
         secrets = [SECRET, SUBSCRIPTION, TENANT, CLIENT, *here.world.tokens]
         here.world.revoked, here.world.tokens = True, {}
         assert "ProviderAccessDenied: The client secret is wrong or was revoked" in await said(a("c"))

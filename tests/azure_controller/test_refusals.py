@@ -47,3 +47,17 @@ def test_a_refused_write(status: int, code: str, message: str, meaning: Cause | 
 @pytest.mark.parametrize("content", [b"", b"<html>", b"[]", b'{"error": "x"}', b"\xff"])
 def test_a_404_of_a_proxy_does_not_mean_that_the_zone_is_gone(content: bytes) -> None:
     assert call_error(problem(404, content), writes=False).failure is Failure.INVALID_REQUEST
+
+
+@pytest.mark.parametrize(
+    ("code", "cause"),
+    [
+        ("DenyAssignmentAuthorizationFailed", "is denied because of the deny assignment"),
+        ("AuthorizationFailed", "is denied because of the deny assignment"),
+        ("AnyNewCode", "is blocked"),
+    ],
+)
+def test_a_denial_that_no_role_solves_gives_its_cause_and_advises_no_role(code: str, cause: str) -> None:
+    body = {"code": code, "message": f"The client 'joe@example.com' on '{PROFILE}' {cause}."}
+    error = call_error(problem(403, json.dumps({"error": body}).encode()), writes=True)
+    assert (error.message, error.advice) == (f"Azure denies this request: The client … on … {cause} ({code})", "")

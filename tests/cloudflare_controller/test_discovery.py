@@ -2,8 +2,10 @@
 
 import pytest
 
+from e2e.emulators.cloudflare.errors import CloudflareError, may_not_list_zones, wrong_location
 from libdnsapi.api.cloudflare.identity import CloudflareIdentity, CloudflareIdentityStatus
 from libdnsapi.api.dns.identity import ZoneDiscovery
+from libdnsapi.engine.errors import ServiceError
 from tests.cloudflare_controller.builders import ACCOUNT, TOKEN
 from tests.cloudflare_controller.test_identity import OTHER, identity, setting
 
@@ -50,6 +52,7 @@ async def test_a_list_that_fails_leaves_the_last_one(monkeypatch: pytest.MonkeyP
         found = await here.adapter.check(discovering(status=before))
         assert found.ready.is_true
         assert "zones could not be listed" in found.ready.message
+        assert "answer to ListZones is unexpected: the field result[0].id is missing" in found.ready.message
         assert [one.id for one in found.status.zones] == [zone.id]
 
 
@@ -61,3 +64,37 @@ async def test_zones_are_listed_in_punycode_and_chosen_in_either_form(domain: st
 
         status = (await here.adapter.check(discovering(domain))).status
         assert [one.name for one in status.zones] == ["xn--bcher-kva.example.com"]
+
+
+@pytest.mark.parametrize("status", [403, 200])
+async def test_a_denied_list_is_not_an_empty_one(status: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    async with setting() as here:
+        here.world.add_token(TOKEN, ACCOUNT)
+        denial = may_not_list_zones(OTHER)
+        body, denial.status = denial.body() | {"result": []}, status
+        monkeypatch.setattr(CloudflareError, "body", lambda _: body)
+        here.world.faults.append(("list_zones", denial))
+
+        found = await here.adapter.check(discovering())
+        assert found.status.zones is None
+        assert "token.[hidden]' requires permission 'com.cloudflare.api.account.zone.list'" in str(found.listing_error)
+
+
+async def test_a_token_that_loses_its_account_keeps_the_list() -> None:
+    async with setting() as here:
+        here.world.add_token(TOKEN, ACCOUNT)
+        here.world.add_zone("example.com", ACCOUNT)
+        before = (await here.adapter.check(discovering())).status
+        here.world.add_token(TOKEN, OTHER)
+
+        found = await here.adapter.check(discovering(status=before))
+        assert (found.ready.is_true, found.status.zones) == (False, before.zones)
+
+
+@pytest.mark.parametrize("owner", ["user", "account"])
+async def test_the_endpoint_that_knows_the_token_gives_the_cause(owner: str) -> None:
+    async with setting() as here:
+        here.world.add_token(TOKEN, ACCOUNT, owned=owner == "account")
+        here.world.faults.append((f"verify_{owner}_token", wrong_location("192.0.2.7")))
+        with pytest.raises(ServiceError, match=r"from location: 192\.0\.2\.7 .error 9109"):
+            await here.adapter.check(discovering())

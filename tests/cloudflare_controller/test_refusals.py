@@ -5,6 +5,7 @@ import pytest
 from cloudflare_controller.refusals import ApiProblem, ErrorSource, batch_error, call_error
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Cause, Failure
+from libdnsapi.engine.failures import failure_message
 
 KEY = RecordKey("www.example.com", "A")
 
@@ -20,6 +21,7 @@ KEY = RecordKey("www.example.com", "A")
         (403, 9109, True, Failure.ACCESS_DENIED),
         (403, 10000, True, Failure.ACCESS_DENIED),
         (400, 10000, True, Failure.ACCESS_DENIED),
+        (403, 7003, True, Failure.ACCESS_DENIED),
         (404, 1001, True, Failure.NO_SUCH_ZONE),
         (400, 1001, True, Failure.NO_SUCH_ZONE),
         (404, 7003, True, Failure.NO_SUCH_ZONE),
@@ -92,14 +94,14 @@ def test_messages_show_no_ids_tokens_or_people() -> None:
 @pytest.mark.parametrize(
     ("status", "code", "in_zone", "causes"),
     [
-        (401, 1000, False, ["mistyped", "expired", "revoked", "global API key"]),
-        (403, 9109, False, ["permission", "expired", "revoked", "IP address filter"]),
-        (403, 10000, True, ["permission for this zone", "expired", "IP address filter", "zone is gone"]),
+        (401, 1000, False, ["API token: words", "global API key"]),
+        (403, 9109, False, ["says: words"]),
+        (403, 10000, True, ["says: words", "permissions", "expiry", "IP address filter", "zone exists"]),
         (400, 1105, False, ["too many attempts", "three hours"]),
         (400, 1118, False, ["too many zones", "pending"]),
         (400, 1061, False, ["exists already", "partial"]),
     ],
 )
 def test_a_message_names_the_real_causes(status: int, code: int, in_zone: bool, causes: list[str]) -> None:
-    message = call_error(status, (ApiProblem(code, "words"),), in_zone=in_zone).message
+    message = failure_message(call_error(status, (ApiProblem(code, "words"),), in_zone=in_zone))
     assert [cause for cause in (*causes, f"(error {code})") if cause not in message] == []

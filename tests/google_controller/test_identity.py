@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import trustme
 
-from e2e.emulators.google.errors import ApiError
+from e2e.emulators.google.errors import ApiError, lacks_scope, outside_perimeter, reserved
 from e2e.emulators.google.tokens import FEDERATED, key_file
 from e2e.emulators.google.world import ACCOUNT, PROJECT
 from google_controller.settings import GoogleSettings
@@ -74,10 +74,10 @@ async def test_credentials_get_one_token_for_many_calls(with_source, source: str
 @pytest.mark.parametrize(
     ("source", "revoked", "message"),
     [
-        ("key", ACCOUNT, "Google refused the key"),
-        ("key", OTHER, "Google refused the impersonation"),
-        ("metadata", ACCOUNT, "Google refused the controller's own credentials"),
-        ("federation", FEDERATED, "Google refused the controller's own credentials"),
+        ("key", ACCOUNT, "Google refused the key (invalid_grant)"),
+        ("key", OTHER, "Google refused the impersonation: No access to … (forbidden)"),
+        ("metadata", ACCOUNT, "Google refused the controller's own credentials (invalid_grant)"),
+        ("federation", FEDERATED, "Google refused the controller's own credentials (invalid_grant)"),
     ],
 )
 async def test_a_refusal_names_its_step(with_source, source: str, revoked: str, message: str) -> None:  # noqa: ANN001
@@ -158,6 +158,31 @@ async def test_credentials_that_may_not_list_zones_are_ready_and_keep_what_was_f
     checked = await emulated.adapter.check(asking.model_copy(update={"status": before}))
     assert (checked.ready.is_true, checked.status.zones) == (True, before.zones)
     assert "may not list zones" in checked.ready.message
+    assert checked.listing_error.message == "Cloud DNS denied ListZones (forbidden)"
+
+
+@pytest.mark.parametrize(
+    ("error", "cause"),
+    [
+        (lacks_scope(), "OAuth scope.*ACCESS_TOKEN_SCOPE_INSUFFICIENT"),
+        (ApiError(403, ("forbidden", "Request had insufficient authentication scopes.")), "OAuth scope"),
+        (outside_perimeter(), "prohibited by organization's policy.*SECURITY_POLICY_VIOLATED"),
+        (ApiError(403, ("forbidden", f"{PROJECT} is suspended"), cause="ANY_NEW_ONE"), "is suspended .ANY_NEW_ONE"),
+        (ApiError(403, ("forbidden", PROJECT), cause="SERVICE_DISABLED"), "API is not enabled"),
+        (ApiError(200, ("forbidden", PROJECT)), "answer to ListZones is unexpected: the field error"),
+    ],
+)
+async def test_a_denial_that_no_role_solves_fails_the_check(emulated: Google, error: ApiError, cause: str) -> None:
+    emulated.world.refuses = lambda _: error
+    with pytest.raises(ServiceError, match=cause) as raised:
+        await emulated.adapter.check(identity())
+    assert PROJECT not in repr(raised.value)
+
+
+async def test_a_refused_domain_may_be_reserved(emulated: Google) -> None:
+    emulated.world.refuses = lambda _: reserved("example.com.")
+    with pytest.raises(ServiceError, match="reserved"):
+        await emulated.service().create_zone("example.com", "token")
 
 
 async def test_a_key_with_a_wrong_signature_is_refused() -> None:

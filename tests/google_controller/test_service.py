@@ -140,7 +140,7 @@ async def test_a_refused_change_says_which_record_set_and_why(
     ("status", "body"), [(500, ApiError(500, ("backendError", "")).body()), (404, "<p>"), (200, {})]
 )
 async def test_a_server_error_or_a_proxys_answer_decides_nothing(status: int, body: object) -> None:
-    with pytest.raises(ValueError, match="of Cloud DNS"):
+    with pytest.raises(ValueError, match="the field id is missing" if status == 200 else "of Cloud DNS"):
         await ask("GetZone", status, body)
 
 

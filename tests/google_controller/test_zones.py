@@ -74,7 +74,9 @@ async def test_a_revoked_key_gives_conditions_that_say_so(emulated: Google) -> N
     await world.set_items(a("www"))
     await world.step()
     assert world.programmed("www") == "False ProviderAccessDenied"
-    assert "Google refused the key; it or its service account was deleted or disabled" in world.message("www")
+    assert "Google refused the key (invalid_grant); it or its service account was deleted or disabled" in world.message(
+        "www"
+    )
     assert IDENTITY in emulated.doubted
     with pytest.raises(ServiceError, match="Google refused the key"):
         await emulated.adapter.check(identity())

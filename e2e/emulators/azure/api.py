@@ -95,7 +95,11 @@ def _authorize(world: World, request: Request, operation: str, subscription: str
     if subscription.lower() != SUBSCRIPTION:
         raise ApiError(404, "SubscriptionNotFound", f"The subscription '{subscription}' was not found.", wrapped=True)
     if (operation == "ListZones" and not world.may_list_zones) or (request.method != "GET" and not world.may_write):
-        message = f"The client '{CLIENT}' is not authorized over scope '{request.path}'."
+        action = f"Microsoft.Network/dnsZones/{'read' if request.method == 'GET' else 'write'}"
+        message = (  # [report: external-dns 1973]
+            f"The client '{CLIENT}' with object id '{CLIENT}' does not have authorization to perform action '{action}' "
+            f"over scope '{request.path}' or the scope is invalid."
+        )
         raise ApiError(403, "AuthorizationFailed", message, wrapped=True)
     if group.lower() != GROUP:
         raise ApiError(404, "ResourceGroupNotFound", f"Resource group '{group}' could not be found.", wrapped=True)

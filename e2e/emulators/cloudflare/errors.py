@@ -32,3 +32,14 @@ def invalid(code: int, message: str) -> CloudflareError:
     Since October 2024 the code is not wrapped in a general 1004. Source: Cloudflare's "API deprecations".
     """
     return CloudflareError(400, code, message)
+
+
+def wrong_location(address: str) -> CloudflareError:
+    """Return the refusal by a token's IP address filter. Source: jeessy2/ddns-go#1341."""
+    return CloudflareError(403, 9109, f"Cannot use the access token from location: {address}")
+
+
+def may_not_list_zones(token_id: str) -> CloudflareError:
+    """Return the refusal of a list of zones. Sources: troglobit/inadyn#285; go-acme/lego#1021 for the status."""
+    actor, permission = f"com.cloudflare.api.token.{token_id}", "com.cloudflare.api.account.zone.list"
+    return CloudflareError(403, 0, f"Actor '{actor}' requires permission '{permission}' to list zones")

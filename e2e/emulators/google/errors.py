@@ -8,15 +8,35 @@ Json = dict[str, Any]
 class ApiError(Exception):
     """An HTTP status with one or more problems, each a reason and a message."""
 
-    def __init__(self, status: int, *problems: tuple[str, str]) -> None:
-        """Store both."""
+    def __init__(self, status: int, *problems: tuple[str, str], cause: str = "") -> None:
+        """Store all. `cause` is the reason of an ErrorInfo in `details`."""
         super().__init__(status, problems)
-        self.status, self.problems = status, problems
+        self.status, self.problems, self.cause = status, problems, cause
 
     def body(self) -> Json:
         """Return the body of the answer."""
         errors = [{"domain": "global", "reason": reason, "message": message} for reason, message in self.problems]
-        return {"error": {"code": self.status, "message": self.problems[0][1], "errors": errors}}
+        info = {"@type": "type.googleapis.com/google.rpc.ErrorInfo", "reason": self.cause, "domain": "googleapis.com"}
+        details = {"details": [info]} if self.cause else {}
+        return {"error": {"code": self.status, "message": self.problems[0][1], "errors": errors, **details}}
+
+
+def lacks_scope() -> ApiError:
+    """Return the error for a token without the OAuth scope (hectorj/terraform-provider-googlesiteverification#28)."""
+    problem = "insufficientPermissions", "Request had insufficient authentication scopes."
+    return ApiError(403, problem, cause="ACCESS_TOKEN_SCOPE_INSUFFICIENT")
+
+
+def outside_perimeter() -> ApiError:
+    """Return the error of VPC Service Controls (cloudquery/cloudquery#1062; the reason in `errors` is assumed)."""
+    message = "Request is prohibited by organization's policy. vpcServiceControlsUniqueIdentifier: emulated-1"
+    return ApiError(403, ("forbidden", message), cause="SECURITY_POLICY_VIOLATED")
+
+
+def reserved(domain: str) -> ApiError:
+    """Return the error for a domain that gets no zone (hashicorp/terraform-provider-google#18953, shortened)."""
+    message = f"The domain '{domain}' (or its child domains) may be reserved or registered already."
+    return ApiError(400, ("managedZoneDnsNameNotAvailable", message))
 
 
 def not_found(element: str, name: str) -> tuple[str, str]:

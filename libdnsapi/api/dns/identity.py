@@ -38,7 +38,7 @@ class IdentityStatus(WireModel):
     next_credential_check_time: datetime | None = None
     """About when the next live check is due; absent while none is scheduled."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
-    """Accepted (the spec is usable) and Ready (the credentials work)."""
+    """Accepted (the spec is usable), Ready (the credentials work), and ZonesListed=False while discovery fails."""
 
 
 class Identity(KubernetesObject):

@@ -3,7 +3,7 @@
 The engine decides when to test credentials, writes conditions and times into the status, and emits Events.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Protocol
 
@@ -11,6 +11,7 @@ from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import IdentityStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import IdentityT_contra, ServiceSource
+from libdnsapi.engine.errors import ServiceError
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,12 +21,13 @@ class CheckedCredentials:
     `ready` is the Ready condition, made with `api.verdicts.ready` or `unready`. After ACCOUNT_MISMATCH the engine tests
     again only after an edit. `status` contains the status fields that this kind adds to IdentityStatus; its shared
     fields are ignored. `expires_at` is when the credentials expire. Two weeks earlier, the condition and an Event warn
-    about it.
+    about it. `listing_error` is why the discovery of zones failed; `status` then keeps the last list.
     """
 
     ready: Verdict
     status: IdentityStatus
     expires_at: datetime | None = None
+    listing_error: ServiceError | None = field(default=None, kw_only=True)
 
 
 class IdentityAdapter(ServiceSource[IdentityT_contra], Protocol[IdentityT_contra]):

@@ -5,6 +5,7 @@ from typing import Any
 
 import structlog
 
+from libdnsapi.api.conditions import ConditionType, Verdict
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import unready
 from libdnsapi.engine.errors import ServiceError
@@ -48,4 +49,11 @@ class CredentialObserver:
             ready=ready,
             status=found.status if found else None,
             expires_at=found.expires_at if found else None,
+            listed=_unlisted(found.listing_error) if found and found.listing_error else None,
         )
+
+
+def _unlisted(error: ServiceError) -> Verdict:
+    cause = failed(error)
+    message = f"Zones could not be listed: {cause.message}"
+    return cause.model_copy(update={"type": ConditionType.ZONES_LISTED, "message": message})

@@ -65,7 +65,7 @@ def next_check(check: LiveCheck, intervals: CheckIntervals) -> datetime | None:
     """Return when to test the credentials again, or None if only an edit can help."""
     if check.ready.reason == Reason.ACCOUNT_MISMATCH:
         return None
-    return check.finished_at + (intervals.recheck if check.ready.is_true else intervals.retry)
+    return check.finished_at + (intervals.recheck if check.ready.is_true and check.listed is None else intervals.retry)
 
 
 def failed(error: ServiceError) -> Verdict:
@@ -107,10 +107,13 @@ def _conditions(
     """Return the conditions. Without a credentials test, Ready is removed."""
     generation, now = snapshot.identity.metadata.generation, snapshot.now
     conditions = with_verdict(snapshot.identity.status.conditions, accepted, generation, now)
+    if check is None or check.listed is None:
+        conditions = tuple(each for each in conditions if each.type != ConditionType.ZONES_LISTED)
     if check is None:
         return tuple(each for each in conditions if each.type != ConditionType.READY)
     message = f"{check.ready.message}; {expiry}" if expiry else check.ready.message
-    return with_verdict(conditions, check.ready.model_copy(update={"message": message}), generation, now)
+    conditions = with_verdict(conditions, check.ready.model_copy(update={"message": message}), generation, now)
+    return conditions if check.listed is None else with_verdict(conditions, check.listed, generation, now)
 
 
 def _expiry(check: LiveCheck) -> str:

@@ -37,6 +37,8 @@ class LiveCheck:
     ready: Verdict
     status: IdentityStatus | None = None
     expires_at: datetime | None = None
+    listed: Verdict | None = None
+    """The condition ZonesListed, if the discovery of zones failed."""
 
 
 @dataclass(frozen=True, slots=True)

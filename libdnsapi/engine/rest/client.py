@@ -7,14 +7,17 @@ from http import HTTPStatus
 from typing import TypeVar
 
 import aiohttp
+import structlog
 
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine._answers import misfit
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.engine.rest.tokens import TokenSource
 
+log = structlog.get_logger(__name__)
 ResultT = TypeVar("ResultT")
 TOKEN_REPLACED = "TokenReplaced"  # noqa: S105 — no password
 """The outcome in metrics of a request that was repeated with a new token. It causes no alert."""
@@ -92,8 +95,8 @@ class RestClient:
                 self._doubt(request)
             try:
                 return read(status, content)
-            except ValueError:
-                raise self._lost(request) from None
+            except ValueError as error:
+                raise self._unexpected(request, status, error) from None
 
     async def _await_turn(self, request: ApiRequest) -> None:
         if request.writes and request.zone in self.reserved:
@@ -137,9 +140,14 @@ class RestClient:
             raise ServiceError(Failure.UNAVAILABLE, f"{self.provider} could not be reached") from None
         except (aiohttp.ClientError, TimeoutError, OSError, ValueError):
             # Their texts may hold the request with its headers.
-            raise self._lost(request) from None
+            raise self._lost(request, "did not arrive whole") from None
 
-    def _lost(self, request: ApiRequest) -> ServiceError:
-        if request.writes:
-            return ServiceError(Failure.UNKNOWN_OUTCOME, f"{self.provider}'s answer to a change did not arrive whole")
-        return ServiceError(Failure.UNAVAILABLE, f"{self.provider}'s answer did not arrive whole")
+    def _unexpected(self, request: ApiRequest, status: int, error: ValueError) -> ServiceError:
+        if status >= HTTPStatus.MULTIPLE_CHOICES:
+            return self._lost(request, f"has the unexpected status {status}")
+        log.warning("unexpected answer", action=request.action, identity=self.identity, problem=misfit(error))
+        return self._lost(request, f"is unexpected: {misfit(error)}")
+
+    def _lost(self, request: ApiRequest, problem: str) -> ServiceError:
+        failure = Failure.UNKNOWN_OUTCOME if request.writes else Failure.UNAVAILABLE
+        return ServiceError(failure, f"{self.provider}'s answer to {request.action} {problem}")

@@ -43,6 +43,8 @@ class AccountType(Generic[IdentityT]):
     controller_name: Callable[[PipelineSpec], str] = lambda spec: PIPELINE_PROVIDERS[spec.type].controller_name
     unchecked: Callable[[PipelineSpec, IdentityT], str] = lambda _spec, _identity: ""
     """Returns what to look at while no controller has checked the identity."""
+    hides_zones: bool = False
+    """True if the provider leaves out the zones that the credentials may not read, and reports no error."""
 
 
 def discovery(spec: PipelineSpec) -> JsonObject:

@@ -41,6 +41,7 @@ ACCOUNT = AccountType(
     _identity,
     _zones,
     parameters=ONLY_ADOPTS,
+    hides_zones=True,
     matches_zone_names=lambda spec: not spec.zone_id_filter,
     private_parameters={**ONLY_ADOPTS, "zoneType": "Private"},
 )

@@ -23,5 +23,6 @@ ACCOUNT = AccountType(
     _identity,
     _zones,
     parameters=ONLY_ADOPTS,
+    hides_zones=True,
     matches_zone_names=lambda spec: not spec.zone_id_filter,
 )

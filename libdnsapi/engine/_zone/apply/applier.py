@@ -10,8 +10,9 @@ from libdnsapi.engine._zone.apply.inuse import UseKeeper
 from libdnsapi.engine._zone.apply.live_checks import LiveChecks
 from libdnsapi.engine._zone.apply.notices import ClaimEvents, ProgressLimit, outside_bulks
 from libdnsapi.engine._zone.apply.submission import Submission
+from libdnsapi.engine._zone.apply.tags import change_tags
 from libdnsapi.engine._zone.apply.writes import LedgerWriter
-from libdnsapi.engine._zone.apply.zone_calls import change_network, change_tags, create_zone, delete_zone
+from libdnsapi.engine._zone.apply.zone_calls import change_network, create_zone, delete_zone
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import (
     Action,

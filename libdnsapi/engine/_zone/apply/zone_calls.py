@@ -1,11 +1,10 @@
-"""The calls that change the zone itself: creation, tags, networks and deletion. Failures are stored in the memory."""
+"""The calls that change the zone itself: creation, networks and deletion. Failures are stored in the memory."""
 
 from dataclasses import replace
 
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import (
     ChangeNetwork,
-    ChangeTags,
     CreateProviderZone,
     DeleteProviderZone,
     Notice,
@@ -96,27 +95,6 @@ def _without_reservation(state: UnitState, error: ServiceError) -> UnitState:
     if means.maybe_applied or means.mends is Recovery.SOON:
         return state
     return state.model_copy(update={"account": ""})
-
-
-async def change_tags(
-    action: ChangeTags, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
-) -> tuple[UnitState, list[Notice]]:
-    """Change the zone's tags. Return the state afterwards, and the Events to emit."""
-    try:
-        if memory.backoffs.tagging.failures:  # the failed call may have made the zone a shared one
-            memory.content.tags_read(await service.tags(action.zone_id))
-            if memory.content.is_shared:
-                memory.backoffs.tagging.clear()
-                return state, []
-        await service.change_tags(action.zone_id, dict(action.add), action.remove)
-    except ServiceError as error:
-        if error.failure is Failure.NO_SUCH_ZONE:
-            memory.lookup.zone_in_doubt()
-        else:
-            memory.backoffs.tagging.note(error, snapshot.now, snapshot.settings)
-        return state, []
-    memory.tags_changed(action.add, action.remove)
-    return state.model_copy(update={"tag_keys": action.tag_keys}), []
 
 
 async def delete_zone(

@@ -114,8 +114,8 @@ async def provider() -> AsyncIterator[ProviderSetup]:
 @pytest.mark.parametrize(
     ("method", "failure", "message"),
     [
-        ("GET", Failure.UNAVAILABLE, "Shop's answer did not arrive whole"),
-        ("POST", Failure.UNKNOWN_OUTCOME, "Shop's answer to a change did not arrive whole"),
+        ("GET", Failure.UNAVAILABLE, "Shop's answer to Any is unexpected: it cannot be read"),
+        ("POST", Failure.UNKNOWN_OUTCOME, "Shop's answer to Any is unexpected: it cannot be read"),
     ],
 )
 async def test_an_unreadable_answer_counts_as_lost_and_is_not_shown(

@@ -1,0 +1,67 @@
+"""Writes the tags of a zone. A tag that the provider refuses stops no other."""
+
+from dataclasses import replace
+
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.actions import ChangeTags, Notice
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine.adapter import Service
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.failures import consequence, failure_message
+
+_OF_ONE_TAG = frozenset({Failure.INVALID_REQUEST, Failure.LIMIT_EXCEEDED})
+"""The failures that a single tag can cause."""
+_KEYS_SHOWN = 5
+
+
+async def change_tags(
+    action: ChangeTags, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+) -> tuple[UnitState, list[Notice]]:
+    """Change the zone's tags. Return the state afterwards, and the Events to emit."""
+    try:
+        if memory.backoffs.tagging.failures:  # the failed call may have made the zone a shared one
+            memory.content.tags_read(await service.tags(action.zone_id))
+        if not memory.content.is_shared:
+            await _write(action, memory, service)
+            state = state.model_copy(update={"tag_keys": action.tag_keys})
+    except ServiceError as error:
+        return state, _failed(error, snapshot, memory)
+    memory.backoffs.tagging.clear()
+    return state, []
+
+
+async def _write(action: ChangeTags, memory: ZoneMemory, service: Service) -> None:
+    """Write all tags together, or else each alone. Removals go first, because they make room."""
+    parts = {key: replace(action, add={}, remove=(key,)) for key in action.remove}
+    parts |= {key: replace(action, add={key: value}, remove=()) for key, value in action.add.items()}
+    if len(parts) > 1 and await _send(action, memory, service) is None:
+        return
+    refused = {key: error for key, part in parts.items() if (error := await _send(part, memory, service))}
+    if refused:
+        first, keys = next(iter(refused.values())), ", ".join(f'"{key}"' for key in [*refused][:_KEYS_SHOWN])
+        more = f" and {len(refused) - _KEYS_SHOWN} more" if len(refused) > _KEYS_SHOWN else ""
+        raise replace(first, message=f"{first.message} (refused tags: {keys}{more})")
+
+
+async def _send(action: ChangeTags, memory: ZoneMemory, service: Service) -> ServiceError | None:
+    """Return the error if a tag may be its cause. Raises any other."""
+    try:
+        await service.change_tags(action.zone_id, dict(action.add), action.remove)
+    except ServiceError as error:
+        if error.failure not in _OF_ONE_TAG:
+            raise
+        return error
+    memory.tags_changed(action.add, action.remove)
+    return None
+
+
+def _failed(error: ServiceError, snapshot: ZoneSnapshot, memory: ZoneMemory) -> list[Notice]:
+    if error.failure is Failure.NO_SUCH_ZONE:
+        memory.lookup.zone_in_doubt()
+    elif memory.content.is_shared:  # Its tags are never written again, so no condition will report this.
+        note = f"{failure_message(error)}. The {snapshot.dialect.words.zone} is shared now, so set these tags by hand."
+        return [Notice("Zone", snapshot.zone_key, consequence(error).reason, note, "ChangeTags", "Warning")]
+    else:
+        memory.backoffs.tagging.note(error, snapshot.now, snapshot.settings)
+    return []
