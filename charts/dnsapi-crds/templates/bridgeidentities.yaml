@@ -154,7 +154,8 @@ spec:
                 type: string
                 description: About when the next live check is due; absent while none is scheduled.
               conditions:
-                description: Accepted (the spec is usable) and Ready (the credentials work).
+                description: Accepted (the spec is usable), Ready (the credentials work), and ZonesListed=False
+                  while discovery fails.
                 items:
                   description: One condition as Kubernetes stores it (metav1.Condition).
                   properties:

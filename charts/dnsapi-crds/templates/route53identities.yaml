@@ -226,7 +226,8 @@ spec:
                 - id
                 x-kubernetes-list-type: map
               conditions:
-                description: Accepted (the spec is usable) and Ready (the credentials work).
+                description: Accepted (the spec is usable), Ready (the credentials work), and ZonesListed=False
+                  while discovery fails.
                 items:
                   description: One condition as Kubernetes stores it (metav1.Condition).
                   properties:

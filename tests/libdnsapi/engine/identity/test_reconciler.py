@@ -1,6 +1,7 @@
 """The controller of identities on an API server in memory."""
 
 import base64
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -8,6 +9,7 @@ import pytest
 from libdnsapi.api.conditions import find_condition
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import SECRETS, ObjectKey
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.identity.adapter import CheckedCredentials
 from libdnsapi.engine.identity.gather import IdentityGatherer
 from libdnsapi.engine.identity.observe import CredentialObserver
@@ -74,6 +76,21 @@ async def test_an_identity_becomes_ready_and_then_rests() -> None:
     world.clock.jump(timedelta(seconds=3))
     await world.reconciler.reconcile(KEY)
     assert (world.ready(), world.adapter.checks, world.kubernetes.writes().total()) == ("Ready", 1, 1)
+
+
+async def test_a_failed_discovery_has_a_condition_only_while_it_lasts() -> None:
+    world, error = World(), ServiceError(Failure.ACCESS_DENIED, "denied", advice="grant it")
+    world.put(example())
+    world.adapter.answers = lambda: replace(answer(), listing_error=error)
+    await world.reconciler.reconcile(KEY)
+    listed = find_condition(world.store.get(KEY).status.conditions, "ZonesListed")
+    assert (world.ready(), listed.is_false, listed.reason) == ("Ready", True, "ProviderAccessDenied")
+    assert listed.message == world.events[-1].note == "Zones could not be listed: Denied; grant it"
+
+    world.adapter.answers = answer
+    world.clock.jump(timedelta(minutes=1))
+    await world.reconciler.reconcile(KEY)
+    assert [each.type for each in world.store.get(KEY).status.conditions] == ["Accepted", "Ready"]
 
 
 async def test_credentials_that_changed_during_their_check_are_not_called_ready() -> None:
