@@ -63,6 +63,7 @@ nav:
       - Output of kubectl dns: reference/kubectl-dns.md
       - File formats: reference/file-formats.md
       - Flags of ExternalDNS: reference/external-dns.md
+      - Differences from ExternalDNS: reference/differences.md
       - Protected Zones: reference/protection.md
       - Rules of a restore: reference/restore.md
       - Limits: reference/limits.md

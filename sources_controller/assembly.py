@@ -106,6 +106,7 @@ class Assembly:
             namespaces=self._namespaces,
             add=self._source_queue.add,
             all_hosts=self._publications.all_hosts_soon,
+            has_compatible_pipeline=self._has_compatible_pipeline,
         )
         adapters = {name: adapters_of(name, self._sources) for name in settings.source}
         self.adapters: dict[str, Adapter[Any]] = {one.kind: one for some in adapters.values() for one in some}
@@ -123,7 +124,9 @@ class Assembly:
         self._waiting = WaitingHosts(self.complete, self._host_queue.add, manager.clock)
         self._withheld = Grace[HostKey, Held](manager.clock, settings.gateway_address_grace)
         self._frozen: dict[HostKey, set[SourceKey]] = {}
-        self._events = SourceEvents(manager.recorder, self._reference, self._metrics)
+        self._events = SourceEvents(
+            manager.recorder, self._reference, self._metrics, self._publications.findings_changed
+        )
         self._remarks = Remarks(self._events, self._tables.table, settings.objects()[1])
 
     def _caches(self) -> None:
@@ -175,6 +178,10 @@ class Assembly:
     def _pipelines_differ(self, keys: frozenset[ObjectKey]) -> None:
         self._publications.pipelines_differ(keys)
         self._remarks.pipelines_changed()
+        self._sources.pipelines_changed()
+
+    def _has_compatible_pipeline(self, namespace: str) -> bool:
+        return any(one.reading.is_compatible for one in self._tables.table().candidates(namespace))
 
     def _add_controllers(self) -> None:
         manager, settings = self._manager, self._settings
@@ -214,6 +221,7 @@ class Assembly:
             clock=manager.clock,
             home=self._home,
             idle=self._selectable.idle,
+            reported=lambda: ((one, self._events.of_names(one.source)) for one in self.evaluations),
         )
         self._pipeline_queue.add(TABLE)
         manager.controller(PIPELINES, pipelines, self._pipeline_queue)
@@ -226,8 +234,9 @@ class Assembly:
 
     def _held(self) -> set[SourceKey]:
         """Return the objects whose published records are kept, for a grace time or until a mistake is corrected."""
+        used = (version for one in self.evaluations for version in self._tables.current.in_use(one))
         return {
-            *filter(self._publishes, self.evaluations.held),
+            *filter(self._publishes, (one.source for one in used if one.hold is not None)),
             *(source for _, (source, _), _ in self._withheld.running()),
             *(source for sources in list(self._frozen.values()) for source in sources),
         }

@@ -12,6 +12,7 @@ from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.records.outcomes import LIVE
 
+EVALUATION = "evaluation"
 Lookup = Callable[[SourceKey], ObjectReference | None]
 """A function that returns the reference to a source object, or None if it is gone."""
 
@@ -19,10 +20,17 @@ Lookup = Callable[[SourceKey], ObjectReference | None]
 class SourceEvents:
     """The findings already reported for each object, by origin: its evaluation or one of its host names."""
 
-    def __init__(self, recorder: EventRecorder, lookup: Lookup, metrics: SourcesMetrics) -> None:
+    def __init__(
+        self,
+        recorder: EventRecorder,
+        lookup: Lookup,
+        metrics: SourcesMetrics,
+        changed: Callable[[], None] = lambda: None,
+    ) -> None:
         """Start with no reported findings."""
         self._recorder = recorder
         self._lookup = lookup
+        self._changed = changed
         self._metrics = metrics
         self._told: dict[SourceKey, dict[str, frozenset[SourceFinding]]] = {}
         self._counts: Counter[tuple[str, str]] = Counter()
@@ -41,9 +49,15 @@ class SourceEvents:
         if not origins:
             del self._told[source]
         self._count(before, now)
+        if before != now or origin == EVALUATION:
+            self._changed()
         for finding in sorted(now - before, key=lambda one: (one.reason, one.note)):
             if not finding.quiet:
                 self.emit(source, finding, action, partial(self._confirm, source, origin, finding))
+
+    def of_names(self, source: SourceKey) -> list[tuple[str, SourceFinding]]:
+        """Return the current findings for an object's host names."""
+        return [(name, one) for name, some in self._told.get(source, {}).items() if name != EVALUATION for one in some]
 
     def tell_outcome(
         self,
@@ -95,6 +109,7 @@ class SourceEvents:
 
     def forget(self, source: SourceKey) -> None:
         """Forget an object that is gone."""
+        self._changed()
         self._last_warnings.pop(source, None)
         self._not_live.pop(source, None)
         for findings in self._told.pop(source, {}).values():

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects.claims import Document, ZoneKey, is_preview
 from kubectl_dns.takeover import pipelines, results
+from kubectl_dns.takeover.causes import with_causes
 from kubectl_dns.takeover.pipelines import PipelineRef
 from kubectl_dns.takeover.results import CHANGING, Result, Row
 from kubectl_dns.takeover.zone_requests import ZoneRequests, taken_back
@@ -120,7 +121,8 @@ def _look(cluster: Cluster, ref: PipelineRef, requests: ZoneRequests) -> Compari
     reports = {key: report for key in sorted(answered) if (report := requests.report(zones[key]))}
     domains = dict(zip(keys, (one["domainName"] for one in pipelines.status(pipeline).get("zones") or ()), strict=True))
     record_sets = ref.record_sets(cluster)
-    found = Comparison(ref, pipeline, zones, reports, results.rows(record_sets, domains, zones, reports))
+    rows = with_causes(results.rows(record_sets, domains, zones, reports), record_sets, pipeline)
+    found = Comparison(ref, pipeline, zones, reports, rows)
     problems = tuple(problem for key in keys if (problem := requests.problem(key, zones.get(key))))
     problems += tuple(pipelines.ambiguous_zones(domains, {key: zones[key] for key in answered}))
     if found.is_preview and (published := sum(not is_preview(one) for one in record_sets)):

@@ -12,6 +12,8 @@ from kubectl_dns.takeover.results import CHANGING, WORDS, Result, Row
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.externaldns._compatibility import MAX_OMITTED
+from libdnsapi.api.externaldns._differences import DIFFERENCES
 
 VERDICTS = {
     ExitCode.DONE: "unchanged",
@@ -46,6 +48,8 @@ def show(found: Comparison, flags: Sequence[str]) -> None:
         headings, cells = identities(found)
         said = ((*first, WORDS[row.result], _detail(row)) for first, row in zip(cells, found.rows, strict=True))
         output.table((*headings, "RESULT", "DETAIL"), said)
+    for difference in sorted({one for row in found.rows for one in row.differences}):
+        output.say(f"{difference}: {DIFFERENCES[difference]}")
     counts = found.counts
     parts = "; ".join(f"{counts[result]} {WORDS[result]}" for result in Result if counts[result])
     output.say(f"{found.ref}{' (preview)' if found.is_preview else ''}: {parts or 'no records'}.")
@@ -72,8 +76,16 @@ def identities(found: Comparison) -> tuple[list[str], list[list[str]]]:
 
 
 def _detail(row: Row) -> str:
+    causes = f" (cause: {' or '.join(row.differences)})" if row.differences else ""
+    return _result_detail(row) + causes
+
+
+def _result_detail(row: Row) -> str:
     if row.result in _WITH_CAUSE and row.reason:
         return f"{row.reason}: {row.message}"
+    if row.result is Result.UNMANAGED and (row.message or row.differences):
+        reason = f"{row.reason}: " if row.reason else ""
+        return f"{reason}{row.message or 'The pipeline does not publish it.'} It stays as it is."
     if row.result is Result.UNMANAGED:
         return "It has the marker, but no object requests this name. It stays as it is."
     return row.message if row.result in _WITH_DIFFERENCE else ""
@@ -98,6 +110,8 @@ def warnings(found: Comparison) -> Iterator[str]:
     """Yield what the rows do not show."""
     if found.unlisted:
         yield f"{found.unlisted} more records are no longer managed. A Zone lists only the first ones."
+    if found.counts[Result.UNMANAGED] and len(status(found.pipeline).get("omitted") or ()) >= MAX_OMITTED:
+        yield "The pipeline lists only the first names that it omits. For other causes, see the Events of your objects."
     if hint := settings_hint(found):
         yield hint
 

@@ -9,6 +9,7 @@ from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.problems import is_queued
 from kubectl_dns.takeover.pipelines import annotations
 from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, Summary
@@ -73,6 +74,7 @@ class Row:
     reason: str = ""
     message: str = ""
     set_identifier: str = ""
+    differences: tuple[Difference, ...] = ()
 
     @property
     def key(self) -> tuple[ZoneKey, str, str, str]:
@@ -84,7 +86,8 @@ class Row:
         zone, owner = (key and {"namespace": key[0], "name": key[1]} for key in (self.zone, self.owner))
         said = {"result": self.result.value, "reason": self.reason, "message": self.message}
         member = {"setIdentifier": self.set_identifier} if self.set_identifier else {}
-        return {"name": self.name, "type": self.type, **member, **said, "zone": zone, "owner": owner}
+        causes = {"differences": list(map(str, self.differences))} if self.differences else {}
+        return {"name": self.name, "type": self.type, **member, **said, **causes, "zone": zone, "owner": owner}
 
 
 def rows(

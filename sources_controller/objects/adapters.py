@@ -12,8 +12,10 @@ from sources_controller.objects.annotations import Annotations
 from sources_controller.objects.claimant import Claimant, Rules, template_data
 from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets, legal_hostnames
 from sources_controller.objects.metadata import SourceMetadata
+from sources_controller.objects.readings import DEFAULT, Reading
 from sources_controller.objects.references import References
 from sources_controller.objects.target_from import declared_targets
+from sources_controller.objects.variants import with_variants
 from sources_controller.objects.watches import Watch
 
 T = TypeVar("T", bound=KubernetesObject)
@@ -53,6 +55,7 @@ class Claimants:
         *,
         lapsed: Container[SourceHold],
         legacy_ingress: bool = False,
+        reading: Reading = DEFAULT,
     ) -> Claimant:
         """Return the shared part of a view. This resolves the object's references."""
         annotations = Annotations(source.metadata.annotations)
@@ -61,7 +64,8 @@ class Claimants:
             key=key,
             annotations=annotations,
             created=source.metadata.creation_timestamp,
-            declared=self.declared(key, annotations, key.namespace, legacy_ingress=legacy_ingress),
+            declared=self.declared(key, annotations, key.namespace, reading, legacy_ingress=legacy_ingress),
+            reading=reading,
             document=document,
             lapsed=lapsed,
             ignored=legal_hostnames(annotations.items("hostname"))[0] if self.rules.ignore_hostname_annotation else (),
@@ -69,7 +73,13 @@ class Claimants:
         )
 
     def declared(
-        self, key: SourceKey, annotations: Annotations, namespace: str, *, legacy_ingress: bool = False
+        self,
+        key: SourceKey,
+        annotations: Annotations,
+        namespace: str,
+        reading: Reading = DEFAULT,
+        *,
+        legacy_ingress: bool = False,
     ) -> Targets | SourceHold | None:
         """Return the targets from annotations. References without a namespace use `namespace`."""
         return declared_targets(
@@ -77,6 +87,7 @@ class Claimants:
             lambda reference: self._references.look(key, namespace, reference),
             namespace=namespace,
             legacy_ingress=legacy_ingress,
+            wide=reading.is_compatible,
         )
 
     def begin(self, key: SourceKey) -> None:
@@ -147,5 +158,11 @@ class Adapter(Generic[T]):
         if not self._is_ready():
             return SourceEvaluation(source, hold=NOT_READ)
         raw = self._watch.raw(key)
-        claimant = self._claimants.claimant(source, found, raw, lapsed=lapsed, legacy_ingress=self._legacy_ingress)
-        return replace(self._evaluate(claimant, found, self._claimants.rules), metadata=claimant.metadata)
+
+        def read(reading: Reading) -> SourceEvaluation:
+            claimant = self._claimants.claimant(
+                source, found, raw, lapsed=lapsed, legacy_ingress=self._legacy_ingress, reading=reading
+            )
+            return replace(self._evaluate(claimant, found, self._claimants.rules), metadata=claimant.metadata)
+
+        return with_variants(read)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from sources_controller.objects.routing_wish import ANNOTATION, SETTINGS
 
@@ -73,6 +74,8 @@ class SourceFinding:
     pipelines: str = ""
     quiet: bool = False
     patient: bool = False
+    difference: Difference | None = None
+    """The deliberate difference from ExternalDNS that it reports."""
 
 
 class Annotations:

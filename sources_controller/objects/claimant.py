@@ -6,6 +6,7 @@ from datetime import datetime
 from functools import cached_property
 
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey
 from libdnsapi.api.selectors import LabelSelector
 from sources_controller.objects.annotations import Annotations, SourceFinding
@@ -26,9 +27,11 @@ from sources_controller.objects.endpoints import (
     endpoints_of,
     legal_hostnames,
     read_options,
+    sort_targets,
 )
 from sources_controller.objects.go_fields import with_go_fields
 from sources_controller.objects.metadata import SourceMetadata
+from sources_controller.objects.readings import DEFAULT, Reading
 from sources_controller.templates import MissingKey, TemplateError, TextTemplate
 from sources_controller.templates.values import as_value
 
@@ -95,6 +98,20 @@ class Claimant:
     lapsed: Container[SourceHold] = frozenset()
     ignored: tuple[str, ...] = ()
     metadata: SourceMetadata = field(default_factory=SourceMetadata)
+    reading: Reading = DEFAULT
+    differences: tuple[Difference, ...] = ()
+
+    def differing(self, *differences: Difference) -> "Claimant":
+        """Return the object with differences from ExternalDNS, which all its endpoints carry."""
+        return replace(self, differences=self.differences + differences) if differences else self
+
+    def legal(self, names: Iterable[str]) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
+        """Return the canonical names that the reading allows, and a finding for each other one."""
+        return legal_hostnames(names, wide=self.reading.is_compatible)
+
+    def targets(self, values: Iterable[str]) -> tuple[Targets, tuple[SourceFinding, ...]]:
+        """Return the targets that the reading allows, and a finding for each other one."""
+        return sort_targets(values, wide=self.reading.is_compatible)
 
     @property
     def dismissed(self) -> SourceEvaluation | None:
@@ -109,7 +126,7 @@ class Claimant:
         withheld: tuple[SourceEndpoint, ...] = (),
     ) -> SourceEvaluation:
         """Return the evaluation; while some of its names are unknown, the object keeps all published ones."""
-        if hold is None and (_names_are_lost(findings) or any(map(_is_illegal, endpoints))):
+        if hold is None and (_names_are_lost(findings) or any(_is_illegal(one, self.reading) for one in endpoints)):
             note = "a name cannot be published; published records are kept"
             hold = SourceHold(INVALID_HOSTNAME, note, quiet=True, lost_names=True)
         asked = {one.name for one in (*endpoints, *withheld)}
@@ -123,7 +140,7 @@ class Claimant:
     @cached_property
     def _options(self) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
         options, findings = read_options(self.annotations)
-        return replace(options, metadata=self.metadata), findings
+        return replace(options, metadata=self.metadata, differences=self.differences), findings
 
     def names(self, own: Iterable[str], rules: Rules) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
         """Return the object's canonical names: its own, those of the annotation, then those of the template."""
@@ -132,7 +149,7 @@ class Claimant:
         if rules.fqdn_template is not None and (not names or rules.combine_fqdn_annotation):
             made, findings = self._templated(rules.fqdn_template)
             names += made
-        legal, illegal = legal_hostnames(names)
+        legal, illegal = self.legal(names)
         return legal, findings + illegal
 
     def picked_names(
@@ -228,9 +245,10 @@ def _names_are_lost(findings: Iterable[SourceFinding]) -> bool:
     return any(finding.reason in UNNAMED for finding in findings)
 
 
-def _is_illegal(endpoint: SourceEndpoint) -> bool:
+def _is_illegal(endpoint: SourceEndpoint, reading: Reading) -> bool:
     """Return True if a name such as `_a` is valid only for other types. That is reported once the zone is known."""
-    return endpoint.type in ALIAS_TYPES and bool(endpoint.values) and "_" in endpoint.name
+    sign = "/" if reading.is_compatible else "_"
+    return endpoint.type in ALIAS_TYPES and bool(endpoint.values) and sign in endpoint.name
 
 
 def template_data(kind: str, source: KubernetesObject, raw: JsonObject) -> JsonObject:

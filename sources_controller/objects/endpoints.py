@@ -7,19 +7,22 @@ from datetime import datetime
 from typing import Self
 
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.names import is_subdomain, target_name_problem
 from sources_controller.objects.annotations import Annotations, SourceFinding, ttl_seconds, yes_or_no
 from sources_controller.objects.cloudflare import NOTHING, CloudflareWish
-from sources_controller.objects.hostnames import canonical, hostname_problem
+from sources_controller.objects.hostnames import canonical, hostname_problem, is_record_name
 from sources_controller.objects.metadata import SourceMetadata
+from sources_controller.objects.readings import COMPATIBLE, Reading
 from sources_controller.objects.routing_wish import ANNOTATION, SIMPLE, RoutingWish
-from sources_controller.objects.underscores import narrow_problem
+from sources_controller.objects.underscores import ALLOWED_WITH, narrow_problem
 
 ALIAS_TYPES = (RecordType.A, RecordType.AAAA)
 TARGET_TYPES = (*ALIAS_TYPES, RecordType.CNAME)
 """Types that replace each other when an object's targets change."""
 INVALID_HOSTNAME = "InvalidHostname"
+INVALID_TARGET = "InvalidTarget"
 LEFT_OUT_BY_FILTER = "LeftOutByFilter"
 NOT_SELECTED = "NotSelected"
 _CLUSTER_ONLY = ("svc", "localhost")
@@ -83,6 +86,8 @@ class EndpointOptions:
     wish: Wish = field(default_factory=Wish)
     asked: bool = False
     metadata: SourceMetadata = field(default_factory=SourceMetadata)
+    differences: tuple[Difference, ...] = ()
+    """The differences from ExternalDNS that only the code of the object's kind can see."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,6 +143,12 @@ class SourceEndpoint:
     through: Through | None = None
     written: bool | None = None
     withheld: WithheldCause | None = None
+    reading: Reading | None = None
+    """Set if the pipelines of the name read the object differently."""
+
+    def is_for(self, reading: Reading) -> bool:
+        """Whether pipelines with this reading get the endpoint."""
+        return self.reading is None or self.reading == reading
 
 
 @dataclass(frozen=True, slots=True)
@@ -178,6 +189,33 @@ class SourceEvaluation:
     metadata: SourceMetadata | None = None
     has_lapsed: bool = False
     """True if the grace time of one of its holds is over."""
+    omitted: tuple[tuple[str, Difference], ...] = ()
+    """The names that only ExternalDNS publishes for the object."""
+    varies_for: tuple[Reading, ...] = ()
+    """The readings for which the code of its kind may give another result."""
+    variants: tuple[tuple[Reading, "SourceEvaluation"], ...] = ()
+
+    def under(self, reading: Reading) -> "SourceEvaluation":
+        """Return the result for the pipelines with this reading."""
+        if not self.variants or not reading.is_compatible:
+            return self
+        variants = dict(self.variants)
+        return variants.get(reading, variants[COMPATIBLE])
+
+    @property
+    def versions(self) -> tuple["SourceEvaluation", ...]:
+        """This result and its variants."""
+        return (self, *(variant for _, variant in self.variants))
+
+    @property
+    def names(self) -> set[str]:
+        """The names that the object asks any pipeline for."""
+        return {one.name for version in self.versions for one in (*version.endpoints, *version.withheld)}
+
+    def omitting(self, names: Iterable[str], difference: Difference) -> Self:
+        """Return the result with these names in `omitted`."""
+        more = tuple((name, difference) for name in sorted(set(names)))
+        return replace(self, omitted=self.omitted + more) if more else self
 
 
 def interchangeable(type_: RecordType) -> tuple[RecordType, ...]:
@@ -218,16 +256,20 @@ def alias_wish(text: str | None) -> tuple[bool | None, frozenset[RecordType]]:
     return True if types else yes_or_no(asked), types
 
 
-def legal_hostnames(names: Iterable[str]) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
-    """Return the names in canonical form, each once, and a finding for each that is not a valid host name."""
+def legal_hostnames(names: Iterable[str], *, wide: bool = False) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
+    """Return the names in canonical form, each once, and a finding for each that is not a valid host name.
+
+    `wide` allows every name that a RecordSet may have.
+    """
     legal: dict[str, None] = {}
     findings = []
     for name in names:
         host = canonical(name)
         problem = hostname_problem(host)
-        if problem is None:
+        if problem is None or (wide and is_record_name(host)):
             legal[host] = None
         else:
+            problem += ALLOWED_WITH if is_record_name(host) else ""
             note = f'host name "{name[:80]}" {problem}; published records stay until it is corrected'
             findings.append(SourceFinding(INVALID_HOSTNAME, note))
     return tuple(legal), tuple(findings)
@@ -256,7 +298,7 @@ def outside(targets: Targets, cluster_domain: str) -> Targets:
     return replace(targets, names=tuple(name for name in targets.names if not any(is_subdomain(name, o) for o in own)))
 
 
-def sort_targets(values: Iterable[str]) -> tuple[Targets, tuple[SourceFinding, ...]]:
+def sort_targets(values: Iterable[str], *, wide: bool = False) -> tuple[Targets, tuple[SourceFinding, ...]]:
     """Sort values into IPv4 (A), IPv6 (AAAA) and host names (CNAME), with a finding for each that is none of these."""
     ipv4: set[str] = set()
     ipv6: set[str] = set()
@@ -267,12 +309,11 @@ def sort_targets(values: Iterable[str]) -> tuple[Targets, tuple[SourceFinding, .
         address = _address(text)
         if address is not None:
             (ipv4 if address.version == 4 else ipv6).add(str(address))  # noqa: PLR2004 — the protocol's version
-        elif _is_host_name(text):
+        elif _is_host_name(text) and (wide or narrow_problem(text, underscores=True) is None):
             names.add(text)
         else:
-            findings.append(
-                SourceFinding("InvalidTarget", f'target "{value[:80]}" is neither an IP address nor a host name')
-            )
+            note = f'target "{value[:80]}" is neither an IP address nor a host name'
+            findings.append(SourceFinding(INVALID_TARGET, note + ALLOWED_WITH if _is_host_name(text) else note))
     return Targets(tuple(sorted(ipv4)), tuple(sorted(ipv6)), tuple(sorted(names))), tuple(findings)
 
 
@@ -331,8 +372,7 @@ def _address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
 
 
 def _is_host_name(text: str) -> bool:
-    wrong = target_name_problem(text, underscores=True) or narrow_problem(text, underscores=True)
-    return wrong is None and not _is_mistyped_address(text)
+    return target_name_problem(text, underscores=True) is None and not _is_mistyped_address(text)
 
 
 def _is_mistyped_address(text: str) -> bool:

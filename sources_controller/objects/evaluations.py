@@ -3,10 +3,12 @@
 Used from one event loop. After a start, nothing is deleted until every object has been evaluated.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from sources_controller.objects.addresses import Addresses
 from sources_controller.objects.endpoints import SourceEndpoint, SourceEvaluation, SourceKey
+from sources_controller.objects.readings import Reading
 from sources_controller.records.recordsets import HostKey
 
 
@@ -20,10 +22,9 @@ class Evaluations:
         self._fresh: set[SourceKey] = set()
         self.addresses = Addresses()
 
-    @property
-    def held(self) -> list[SourceKey]:
-        """The objects that currently keep their published records unchanged."""
-        return [key for key, evaluation in list(self._evaluations.items()) if evaluation.hold is not None]
+    def __iter__(self) -> Iterator[SourceEvaluation]:
+        """Iterate over a copy of the evaluations."""
+        return iter(list(self._evaluations.values()))
 
     @property
     def has_pending(self) -> bool:
@@ -44,8 +45,8 @@ class Evaluations:
         key = evaluation.source
         before = self.remove(key)
         self._evaluations[key] = evaluation
-        self.addresses.add(evaluation.endpoints)
-        now = hosts_of(_asked(evaluation))
+        self.addresses.add(one for version in evaluation.versions for one in version.endpoints)
+        now = _hosts(evaluation)
         for host in now:
             self._by_host.setdefault(host, set()).add(key)
         return before | now
@@ -56,8 +57,8 @@ class Evaluations:
         old = self._evaluations.pop(key, None)
         if old is None:
             return set()
-        self.addresses.remove(old.endpoints)
-        hosts = hosts_of(_asked(old))
+        self.addresses.remove(one for version in old.versions for one in version.endpoints)
+        hosts = _hosts(old)
         for host in hosts:
             sources = self._by_host[host]
             sources.discard(key)
@@ -73,33 +74,34 @@ class Evaluations:
         """Return all host names that any object publishes."""
         return list(self._by_host)
 
-    def endpoints(self, host: HostKey) -> tuple[SourceEndpoint, ...]:
+    def endpoints(self, host: HostKey, readings: Sequence[Reading]) -> tuple[SourceEndpoint, ...]:
         """Return the endpoints of a host name, including withheld ones, in the order of their objects."""
         sources = sorted(self._by_host.get(host, ()), key=str)
-        return tuple(
-            endpoint
-            for source in sources
-            for endpoint in _asked(self._evaluations[source])
-            if endpoint.name == host.hostname
-        )
+        return tuple(one for source in sources for one in _as_read(self._evaluations[source], host, readings))
 
     def lapsed(self, host: HostKey) -> set[SourceKey]:
         """Return the objects that ask for a host name, and have a hold whose grace time is over."""
         return {source for source in self._by_host.get(host, ()) if self._evaluations[source].has_lapsed}
 
-    def is_held(self, key: SourceKey, host: HostKey) -> bool:
+    def is_held(self, key: SourceKey, host: HostKey, reading: Reading) -> bool:
         """Whether an object must keep its records of a name: it is held, or not evaluated yet."""
         evaluation = self._evaluations.get(key)
-        if key in self._fresh or evaluation is None or evaluation.hold is None:
+        if key in self._fresh or evaluation is None or (hold := evaluation.under(reading).hold) is None:
             return key in self._fresh
-        return not (evaluation.hold.lost_names and key in self._by_host.get(host, ()))
+        return not (hold.lost_names and _asked(evaluation.under(reading), host))
 
 
-def _asked(evaluation: SourceEvaluation) -> tuple[SourceEndpoint, ...]:
-    """Return all endpoints that an object requests, including withheld ones."""
-    return (*evaluation.endpoints, *evaluation.withheld)
+def _as_read(evaluation: SourceEvaluation, host: HostKey, readings: Sequence[Reading]) -> list[SourceEndpoint]:
+    """Return an object's endpoints of a name. If the readings disagree, each gets its own."""
+    first, *others = found = [_asked(evaluation.under(reading), host) for reading in readings]
+    if all(some == first for some in others):
+        return first
+    return [replace(one, reading=reading) for reading, some in zip(readings, found, strict=True) for one in some]
 
 
-def hosts_of(endpoints: Iterable[SourceEndpoint]) -> set[HostKey]:
-    """Return the host names of endpoints, each in the namespace of its object."""
-    return {HostKey(endpoint.source.namespace, endpoint.name) for endpoint in endpoints}
+def _asked(evaluation: SourceEvaluation, host: HostKey) -> list[SourceEndpoint]:
+    return [one for one in (*evaluation.endpoints, *evaluation.withheld) if one.name == host.hostname]
+
+
+def _hosts(evaluation: SourceEvaluation) -> set[HostKey]:
+    return {HostKey(evaluation.source.namespace, name) for name in evaluation.names}

@@ -6,8 +6,8 @@ Canonical is lower-case ASCII without a final dot; a wildcard is a whole first l
 import dns.exception
 import dns.name
 
-from libdnsapi.api.dns.bodies import DOMAIN_NAME_MAX_LENGTH
-from libdnsapi.dns.names import is_address, is_subdomain
+from libdnsapi.api.dns.bodies import DOMAIN_NAME_MAX_LENGTH, RecordType
+from libdnsapi.dns.names import is_address, is_subdomain, record_name_problem
 
 WILDCARD = "*."
 LABEL_MAX_LENGTH = 63
@@ -38,6 +38,12 @@ def hostname_problem(name: str) -> str | None:
     if "*" in rest:
         return "may have * only as its whole first label"
     return next((problem for label in rest.split(".") if (problem := _label_problem(label))), None)
+
+
+def is_record_name(name: str) -> bool:
+    """Whether a RecordSet of some type may have this full name. That allows more than `hostname_problem`."""
+    is_full = "." in name and len(name) <= DOMAIN_NAME_MAX_LENGTH and not is_address(name.partition("/")[0])
+    return is_full and record_name_problem(name, RecordType.CNAME) is None
 
 
 def is_fully_qualified(name: str) -> bool:

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 import structlog
@@ -17,6 +18,7 @@ from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, S
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace
 from sources_controller.objects.lost_names import LostNames, Published
+from sources_controller.objects.readings import ALL_COMPATIBLE, DEFAULT, Reading
 from sources_controller.objects.remarks import Remarks
 from sources_controller.records.recordsets import HostKey
 
@@ -50,7 +52,7 @@ class SourceReconciler:
         self._published = published
         self._enqueue = enqueue
         self._grace = Grace[SourceKey, SourceHold](clock, grace)
-        self._lost = LostNames(naming)
+        self._lost = {reading: LostNames(naming) for reading in (DEFAULT, *ALL_COMPATIBLE)}
 
     async def reconcile(self, key: SourceKey) -> Result:
         """Evaluate an object and queue its host names, including those that it published before."""
@@ -63,22 +65,31 @@ class SourceReconciler:
         left = min((end.left for end in ends.values() if not end.is_over), default=None)
         if evaluation is not None:
             before = self._evaluations.get(key)
-            evaluation = self._lost.with_lost(evaluation, before, self._published)
+            evaluation = self._with_lost(evaluation, before)
             if evaluation == before:
                 return Result(requeue_after=left)  # RecordSets that changed meanwhile have their names planned anyway
         hosts = set(self._published(key))
         if evaluation is not None:
             is_published = bool(hosts)
             hosts |= self._evaluations.put(evaluation)
-            self._remarks.put(key, evaluation.metadata, self._findings(evaluation, ends, published=is_published))
+            self._remarks.put(evaluation, partial(self._findings, ends=ends, published=is_published))
         else:
             hosts |= self._evaluations.remove(key)
             self._remarks.forget(key)
-            self._lost.forget(key)
+            for lost in self._lost.values():
+                lost.forget(key)
         delay = WITHDRAWAL_DELAY if evaluation is None else timedelta()
         for host in sorted(hosts, key=str):
             self._enqueue(host, delay)
         return Result(requeue_after=left)
+
+    def _with_lost(self, evaluation: SourceEvaluation, before: SourceEvaluation | None) -> SourceEvaluation:
+        def completed(reading: Reading) -> SourceEvaluation:
+            earlier = before.under(reading) if before is not None else None
+            return self._lost[reading].with_lost(evaluation.under(reading), earlier, self._published)
+
+        variants = tuple((reading, completed(reading)) for reading, _ in evaluation.variants)
+        return replace(completed(DEFAULT), variants=variants) if variants else completed(DEFAULT)
 
     def _evaluate(self, key: SourceKey) -> tuple[SourceEvaluation | None, dict[SourceHold, End]]:
         """Return the evaluation and when the grace time of each cause that holds the object ends.
@@ -87,7 +98,7 @@ class SourceReconciler:
         """
         evaluation = found = self._look(key, frozenset())
         causes: list[SourceHold] = []
-        while (hold := _expiring(found)) is not None and hold not in causes:
+        while (hold := _expiring(found, causes)) is not None:
             causes.append(hold)
             found = self._look(key, causes)
         ends = self._grace.ends(key, causes)
@@ -124,6 +135,6 @@ class SourceReconciler:
         return [*evaluation.findings, SourceFinding(hold.reason, hold.note, patient=hold.patient)]
 
 
-def _expiring(evaluation: SourceEvaluation | None) -> SourceHold | None:
-    hold = evaluation.hold if evaluation is not None else None
-    return hold if hold is not None and hold.expires else None
+def _expiring(evaluation: SourceEvaluation | None, known: Collection[SourceHold]) -> SourceHold | None:
+    holds = (version.hold for version in evaluation.versions) if evaluation is not None else ()
+    return next((hold for hold in holds if hold is not None and hold.expires and hold not in known), None)

@@ -5,6 +5,7 @@ polled one by one. An unreadable object is reported, and the published records s
 """
 
 import asyncio
+import contextlib
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -134,6 +135,7 @@ class References:
         """Find out how a kind can be read in a namespace, then watch or poll it."""
         while True:
             try:
+                await self._check_grant(place)
                 await self._manager.client.list_page(place.resource, namespace=place.namespace, limit=1)
             except ForbiddenError:
                 await self._read_each(place, reader)
@@ -144,6 +146,15 @@ class References:
                 await self._watch(place, reader)
             self._tell_all(place)
             await self._manager.clock.sleep(RETRY)
+
+    async def _check_grant(self, place: ReferencePlace) -> None:
+        """Raise ForbiddenError for pods that may be listed only for headless Services.
+
+        A template could publish their variables. Only `sources.references` grants `get`, so that right is the consent.
+        """
+        if (place.resource.group, place.resource.plural) == ("", "pods"):
+            with contextlib.suppress(NotFoundError):
+                await self._manager.client.get(place.resource, ObjectKey(place.namespace, "dnsapi-access-check"))
 
     async def _watch(self, place: ReferencePlace, reader: _PlaceReader) -> None:
         informer = Informer(

@@ -4,14 +4,17 @@ An object that no pipeline reads gets no such Event, and an annotation that a fi
 mistake.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Sequence
 
 from libdnsapi.api.selectors import LabelSelector
-from sources_controller.events import SourceEvents
+from sources_controller.events import EVALUATION, SourceEvents
 from sources_controller.objects.annotations import UNSUPPORTED, Annotations, SourceFinding
-from sources_controller.objects.endpoints import SourceKey
+from sources_controller.objects.endpoints import SourceEvaluation, SourceKey
 from sources_controller.objects.metadata import SourceMetadata
 from sources_controller.pipelines.model import PipelineTable
+
+Findings = Callable[[SourceEvaluation], Sequence[SourceFinding]]
+"""Returns the findings of an evaluation or of one of its variants."""
 
 
 class Remarks:
@@ -22,16 +25,15 @@ class Remarks:
         self._events = events
         self._table = table
         self._selected_by = frozenset(part.key for part in annotations.match_expressions)
-        self._found: dict[SourceKey, tuple[SourceMetadata | None, tuple[SourceFinding, ...]]] = {}
+        self._found: dict[SourceKey, tuple[SourceEvaluation, Findings]] = {}
 
-    def put(self, source: SourceKey, metadata: SourceMetadata | None, findings: Iterable[SourceFinding]) -> None:
+    def put(self, evaluation: SourceEvaluation, findings: Findings) -> None:
         """Report the findings of an object. Without `metadata` it could not be read, and all are reported."""
-        found = tuple(findings)
-        if found:
-            self._found[source] = metadata, found
+        if any(map(findings, evaluation.versions)):
+            self._found[evaluation.source] = evaluation, findings
         else:
-            self._found.pop(source, None)
-        self._tell(source, metadata, found)
+            self._found.pop(evaluation.source, None)
+        self._tell(evaluation, findings)
 
     def forget(self, source: SourceKey) -> None:
         """Forget an object that is gone."""
@@ -40,13 +42,16 @@ class Remarks:
 
     def pipelines_changed(self) -> None:
         """Report the findings that have become relevant through a change of the pipelines."""
-        for source, (metadata, findings) in self._found.items():
-            self._tell(source, metadata, findings)
+        for evaluation, findings in self._found.values():
+            self._tell(evaluation, findings)
 
-    def _tell(self, source: SourceKey, metadata: SourceMetadata | None, findings: tuple[SourceFinding, ...]) -> None:
+    def _tell(self, evaluation: SourceEvaluation, find: Findings) -> None:
+        source, metadata = evaluation.source, evaluation.metadata
+        used = self._table().in_use(evaluation) if evaluation.variants else [evaluation]
+        findings = tuple(one for version in used for one in find(version))
         if findings and metadata is not None:
             findings = self._relevant(source, metadata, findings)
-        self._events.tell(source, "evaluation", findings, "Evaluate")
+        self._events.tell(source, EVALUATION, findings, "Evaluate")
 
     def _relevant(
         self, source: SourceKey, metadata: SourceMetadata, findings: tuple[SourceFinding, ...]

@@ -16,7 +16,7 @@ T = TypeVar("T", bound=KubernetesObject)
 class SourceWatches:
     """The watches of all kinds, with methods that queue objects for evaluation."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — the parts of the controller, each by keyword
         self,
         *,
         evaluations: Evaluations,
@@ -25,16 +25,19 @@ class SourceWatches:
         namespaces: Store[Namespace],
         add: Callable[[SourceKey], None],
         all_hosts: Callable[[], None],
+        has_compatible_pipeline: Callable[[str], bool],
     ) -> None:
         """Store the dependencies. `make` creates a watch, `add` queues an object, and `all_hosts` queues every name."""
         self.claimants = claimants
         self.namespaces = namespaces
+        self.has_compatible_pipeline = has_compatible_pipeline
         self.watches: list[Watch[Any]] = []
         self._evaluations = evaluations
         self._make = make
         self._add = add
         self._all_hosts = all_hosts
         self._relabelled: list[Callable[[str], None]] = []
+        self._pipelines_changed: list[Callable[[], None]] = []
 
     def watch(self, kind: WatchedKind[T]) -> Watch[T]:
         """Return the watch of a kind. All callers share it."""
@@ -43,6 +46,10 @@ class SourceWatches:
             known = self._make(kind)
             self.watches.append(known)
         return known
+
+    def watch_later(self, kind: WatchedKind[T]) -> Watch[T]:
+        """Return a watch that the caller starts. Objects of other kinds never wait for it."""
+        return self._make(kind)
 
     def watch_sources(self, kind: WatchedKind[T]) -> Watch[T]:
         """Return the watch of a kind whose objects are sources: each is evaluated whenever it changes."""
@@ -68,6 +75,15 @@ class SourceWatches:
         """Notify the kinds that read the labels of namespaces."""
         for look in self._relabelled:
             look(namespace)
+
+    def on_pipelines_changed(self, look: Callable[[], None]) -> None:
+        """Register a listener for changes of the table of pipelines."""
+        self._pipelines_changed.append(look)
+
+    def pipelines_changed(self) -> None:
+        """Notify those listeners."""
+        for look in self._pipelines_changed:
+            look()
 
     def _changed(self, kind: str, change: Change[Any]) -> None:
         source = SourceKey(kind, *change.key)

@@ -115,6 +115,7 @@ def declared_targets(
     *,
     namespace: str = "",
     legacy_ingress: bool = False,
+    wide: bool = False,
 ) -> Targets | SourceHold | None:
     """Return the targets from an object's own annotations, or None if the source must provide them.
 
@@ -123,7 +124,7 @@ def declared_targets(
     """
     literal = annotations.items("target")
     if literal:
-        targets, findings = sort_targets(literal)
+        targets, findings = sort_targets(literal, wide=wide)
         return SourceHold(findings[0].reason, findings[0].note) if findings else targets
     text = annotations.written("target-from")
     if text is None and legacy_ingress and (name := annotations.get("ingress")) is not None:

@@ -1,6 +1,6 @@
 """Where the sources allow underscores and slashes in the names of A, AAAA, TXT, CNAME, MX, CAA and NS. Pure.
 
-RecordSets allow more. The sources do not, because an upgrade would otherwise start to publish objects with such names.
+RecordSets allow more. A pipeline needs `spec.compatibility` for that, or an upgrade would start to publish such names.
 """
 
 import re
@@ -8,7 +8,9 @@ import re
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.dns.names import UNDERSCORE_TYPES
 from libdnsapi.dns.problems import Problem
+from sources_controller.objects.readings import WITH_OPT_IN
 
+ALLOWED_WITH = f" (allowed with {WITH_OPT_IN})"
 _SERVICE_LABEL = re.compile(r"_[a-z0-9][^_]*")
 
 

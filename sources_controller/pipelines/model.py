@@ -1,6 +1,6 @@
 """One immutable table of all DNSProviders and ClusterDNSProviders, in the form that routing needs. Pure."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Literal
@@ -25,9 +25,10 @@ from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.names import is_subdomain
 from sources_controller.objects.cloudflare import NOTHING, CloudflareWish
-from sources_controller.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey
+from sources_controller.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceEvaluation, SourceKey
 from sources_controller.objects.hostnames import WILDCARD, canonical, domains_around
 from sources_controller.objects.metadata import SourceMetadata
+from sources_controller.objects.readings import DEFAULT, Reading
 from sources_controller.pipelines.object_filter import RunningSources
 from sources_controller.pipelines.regex_filter import RegexFilter
 from sources_controller.pipelines.selection import PipelineSelection, selection_of
@@ -107,6 +108,7 @@ class Pipeline:
     visibilities: tuple[Visibility, ...] = tuple(Visibility)
     routing_policies: bool = False
     namespace_handover: bool = False
+    reading: Reading = field(default=DEFAULT, kw_only=True)
     duplicates: frozenset[ObjectKey] = frozenset()
     """Its Zones that can publish nothing, because another of its Zones has their zone at the provider."""
     replaced: tuple[tuple[ObjectKey, str], ...] = ()
@@ -148,6 +150,11 @@ class Pipeline:
         is_included = _below_any(bare, self.include) if self.include else bool(self.zones_containing(name))
         is_listed = is_included and not _below_any(bare, self.exclude)
         return is_listed and self.problem is None and self.regex.admits(name)
+
+    def reads(self, source: SourceKey, metadata: SourceMetadata | None) -> bool:
+        """Whether an object may use the pipeline and passes its filters."""
+        is_near = self.key.namespace in ("", source.namespace)
+        return is_near and self.selection.objects.rejecting_field(source, metadata or SourceMetadata()) is None
 
     def takes_type(self, endpoint: SourceEndpoint) -> bool:
         """Whether it selects a type that the endpoint can have: at Route 53 a host name may become an alias."""
@@ -204,10 +211,32 @@ class PipelineTable:
         usable = (one for key, one in self.pipelines.items() if key.namespace in ("", namespace))
         return tuple(sorted(usable, key=lambda one: one.key))
 
+    def readings(self, namespace: str, name: str) -> list[Reading]:
+        """Return the readings of the pipelines that a host name can go to; at least one."""
+        return _readings(self.candidates(namespace), (name,))
+
+    def reading_of(self, key: ObjectKey | None) -> Reading:
+        """Return the reading of a pipeline that may be gone."""
+        return self.pipelines[key].reading if key is not None and key in self.pipelines else DEFAULT
+
+    def in_use(self, evaluation: SourceEvaluation) -> list[SourceEvaluation]:
+        """Return an object's results for the pipelines that it can go to."""
+        if not evaluation.variants:
+            return [evaluation]
+        readers = [one for one in self.pipelines.values() if one.reads(evaluation.source, evaluation.metadata)]
+        return [evaluation.under(reading) for reading in _readings(readers, evaluation.names)]
+
     def ignores(self, source: SourceKey, metadata: SourceMetadata) -> bool:
         """Return True if an object has pipelines that it could use, and all of them filter it out."""
         usable = self.candidates(source.namespace)
         return bool(usable) and all(one.selection.objects.rejecting_field(source, metadata) for one in usable)
+
+
+def _readings(pipelines: Collection[Pipeline], names: Collection[str]) -> list[Reading]:
+    found = {one.reading for one in pipelines}
+    if len(found) > 1:
+        found = {one.reading for one in pipelines if any(map(one.covers, names))} or found
+    return sorted(found) or [DEFAULT]
 
 
 def pipeline_of(
@@ -250,6 +279,7 @@ def pipeline_of(
         zone_ids=ids,
         problem=problem,
         namespace_handover=bool(spec.namespace_handover),
+        reading=Reading.of(spec.compatibility),
         visibilities=visibilities,
         routing_policies=config.get(ROUTING_POLICIES) == "true",
     )

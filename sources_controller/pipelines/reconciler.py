@@ -1,7 +1,7 @@
 """One pipeline: the objects that it manages, and its status. The table of all pipelines is rebuilt here too."""
 
 import contextlib
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import timedelta
 
 from libdnsapi.api.dns.recordset import RecordSet
@@ -27,6 +27,7 @@ from sources_controller.pipelines.managed import (
 )
 from sources_controller.pipelines.model import Pipeline, PipelineObject
 from sources_controller.pipelines.new_ids import corrections, stands_for
+from sources_controller.pipelines.omitted import Reported, omitted_names
 from sources_controller.pipelines.status import PipelineState, status_of
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
 from sources_controller.pipelines.zone_filter import private_zones, skipped_zones
@@ -53,12 +54,14 @@ class PipelineReconciler:
         clock: Clock,
         home: str,
         idle: Callable[[Pipeline], str | None],
+        reported: Callable[[], Iterable[Reported]],
     ) -> None:
         """Store the dependencies. `changed` is called with the pipelines that changed.
 
         `home` is the controller's own namespace. `idle` returns which field of a pipeline's spec selects nothing.
         """
         self._idle = idle
+        self._reported = reported
         self._client = client
         self._stores = stores
         self._tables = tables
@@ -116,13 +119,18 @@ class PipelineReconciler:
             self._record_sets.count(REFUSED_BY_PIPELINE, pipeline.label),
             taken,
             tuple(skipped_zones(source, pipeline, identity)),
+            omitted_names(pipeline, self._reported()) if pipeline.preview else (),
         )
         status = status_of(state)
         if status == source.status:
             return
         patch: JsonObject = {
             "metadata": {"resourceVersion": source.metadata.resource_version},
-            "status": {"refusedRecords": None, **status.model_dump(mode="json", by_alias=True, exclude_none=True)},
+            "status": {
+                "refusedRecords": None,
+                "omitted": None,
+                **status.model_dump(mode="json", by_alias=True, exclude_none=True),
+            },
         }
         resource = pipeline_resource(source.key)
         raw = await self._client.merge_patch(resource, source.key, patch, subresource="status")

@@ -150,6 +150,8 @@ def _unlisted(endpoint: SourceEndpoint, pipeline: str) -> Routing:
 
 
 def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
+    if not endpoint.is_for(pipeline.reading):
+        return Routing()
     name = endpoint.name
     choice = choose_zones(pipeline, name)
     shown = f"{pipeline.kind} {pipeline.key.name}"

@@ -8,6 +8,7 @@ from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.references import FullRef
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns._compatibility import OmittedName
 from libdnsapi.api.externaldns.dnsprovider import DNSProvider, PipelineStatus, PipelineZone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
@@ -50,6 +51,7 @@ class PipelineState:
     refused: int = 0
     taken: ObjectKey | None = None
     skipped: tuple[FoundZone, ...] = ()
+    omitted: tuple[OmittedName, ...] = ()
 
 
 def status_of(state: PipelineState) -> PipelineStatus:
@@ -66,6 +68,7 @@ def status_of(state: PipelineState) -> PipelineStatus:
         last_sync_time=old.last_sync_time,
         records=state.records,
         refused_records=state.refused or None,
+        omitted=state.omitted or None,
         zones=zones,
         conditions=conditions,
     )

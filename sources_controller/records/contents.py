@@ -10,6 +10,7 @@ from datetime import UTC, datetime
 
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.names import FOLLOWS_ALIAS_ANNOTATION
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import WarningReason
@@ -21,7 +22,7 @@ from libdnsapi.dns.validations import RecordSetValidation
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.cloudflare import with_options
 from sources_controller.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey, interchangeable
-from sources_controller.objects.underscores import owner_problem, target_problems
+from sources_controller.objects.underscores import ALLOWED_WITH, owner_problem, target_problems
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.pipelines.routing import ZonePlacement
 from sources_controller.records.precedence import precedence
@@ -66,15 +67,26 @@ class Merged:
     refused: set[tuple[SourceKey, RecordType]] = field(default_factory=set)
     live: tuple[RecordSet, ...] = ()
     """The RecordSets that exist at the name. Their values may stay, even if a new RecordSet could not have them."""
+    wide: bool = False
+    """True if the pipeline publishes every name that a RecordSet may have."""
 
-    def tell(self, sources: Iterable[SourceKey], reason: str, note: str) -> None:
+    def tell(self, sources: Iterable[SourceKey], reason: str, note: str, difference: Difference | None = None) -> None:
         """Add a finding for each of these objects."""
-        self.findings += [(source, SourceFinding(reason, note)) for source in dict.fromkeys(sources)]
+        self.findings += [
+            (source, SourceFinding(reason, note, difference=difference)) for source in dict.fromkeys(sources)
+        ]
 
-    def refuse(self, sources: Iterable[SourceKey], type_: RecordType, reason: str, note: str) -> None:
+    def refuse(
+        self,
+        sources: Iterable[SourceKey],
+        type_: RecordType,
+        reason: str,
+        note: str,
+        difference: Difference | None = None,
+    ) -> None:
         """Note that a requested record set cannot be created. The objects keep the records that it would replace."""
         refused = tuple(sources)
-        self.tell(refused, reason, note)
+        self.tell(refused, reason, note, difference)
         self.refused |= {(source, one) for source in refused for one in interchangeable(type_)}
 
 
@@ -85,7 +97,7 @@ def merge(
 
     They go to this placement. `live` are the RecordSets that exist there now.
     """
-    merged = Merged(live=tuple(live))
+    merged = Merged(live=tuple(live), wide=placement.pipeline.reading.is_compatible)
     by_type: dict[RecordType, list[SourceEndpoint]] = {}
     asked = tuple(endpoints)
     unable = frozenset(one for one in asked if one.type is RecordType.CNAME and not _can_stand(name, placement, one))
@@ -249,9 +261,10 @@ def _alias(name: str, placement: ZonePlacement, options: EndpointOptions, target
 
 
 def _is_alias_within(placement: ZonePlacement, options: EndpointOptions, target: str) -> bool:
-    """Whether an object asks for an alias to a name of the same Zone; names with underscores cannot be targets."""
+    """Whether an object asks for an alias to a name of the same Zone."""
     asked = placement.zone.is_route53 and options.alias and options.alias_hosted_zone_id is None
-    return bool(asked) and "_" not in target and placement.pipeline.leads_into(placement.zone, target)
+    is_allowed = placement.pipeline.reading.is_compatible or "_" not in target
+    return bool(asked) and is_allowed and placement.pipeline.leads_into(placement.zone, target)
 
 
 def _add_aliases(
@@ -329,6 +342,9 @@ def _add(
             wishes = (*(one.options.cloudflare for one in same), placement.pipeline.cloudflare)
             fields = with_options(type_, fields, wishes)
         merged.contents.append(Content(type_, fields, sources))
+    elif _problem(replace(merged, wide=True), name, type_, fields) is None:
+        note = f"{name} {type_}: {problem}{ALLOWED_WITH}"
+        merged.refuse(sources, type_, "InvalidRecord", note, Difference.UNUSUAL_NAMES)
     else:
         merged.refuse(sources, type_, "InvalidRecord", f"{name} {type_}: {problem}")
 
@@ -336,7 +352,7 @@ def _add(
 def _problem(
     merged: Merged, name: str, type_: RecordType, fields: JsonObject, disabled: frozenset[str] = frozenset()
 ) -> str | None:
-    wrong = record_name_problem(name, type_) or owner_problem(name, type_)
+    wrong = record_name_problem(name, type_) or (None if merged.wide else owner_problem(name, type_))
     return wrong or _content_problem(merged, name, type_, fields, disabled)
 
 
@@ -352,7 +368,7 @@ def _content_problem(
     stored = (one.spec for one in merged.live)
     problems = (
         *content_problems(name, type_, content, disabled),
-        *target_problems(content),
+        *(() if merged.wide else target_problems(content)),
         *new_value_problems(content, stored),
     )
     return str(problems[0]) if problems else None

@@ -8,6 +8,7 @@ from collections.abc import Collection, Sequence
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns._differences import Difference
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import ALIAS_TYPES, TARGET_TYPES, SourceEndpoint
 from sources_controller.records.contents import Content, Merged
@@ -71,4 +72,4 @@ def _finding(name: str, type_: RecordType, member: str, *, is_published: bool) -
     family = "IPv4" if type_ is RecordType.A else "IPv6"
     result = f"the other members get all {family} clients" if is_published else f"no {type_} record is published"
     note = f"{name}: member {member!r} has no {family}, so {result}. Give all members the same address families"
-    return SourceFinding(UNEVEN, note, warning=is_published, patient=True)
+    return SourceFinding(UNEVEN, note, warning=is_published, patient=True, difference=Difference.UNEVEN_FAMILIES)

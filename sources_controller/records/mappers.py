@@ -155,6 +155,12 @@ class PublicationMappers:
         if change.new is None and change.old is not None:
             self._recorder.emit(deletion_notice(change.old))
 
+    def findings_changed(self) -> None:
+        """Queue the previews, whose status lists the names that get no record."""
+        for key, pipeline in self._tables.current.pipelines.items():
+            if pipeline.preview:
+                self._pipelines.add_after(key, STATUS_DELAY)
+
     def pipelines_differ(self, keys: frozenset[ObjectKey]) -> None:
         """Queue these pipelines, which changed in the new table, and the names that this can affect."""
         for key in keys:

@@ -42,7 +42,8 @@ class RecordIdentity:
     def names(self) -> list[str]:
         """Return the usual name, then the spare ones. Each has a readable part followed by a hash."""
         identity = f"{self.owner}|{self.zone}|{self.provider}|{self.hostname}|{self.type}"
-        readable = _NOT_IN_NAMES.sub("", self.hostname.replace("*", "any").replace("_", "")).strip(".-") or "record"
+        labels = _NOT_IN_NAMES.sub("", self.hostname.replace("*", "any")).split(".")
+        readable = ".".join(filter(None, (label.strip("-") for label in labels))) or "record"
         words = [self.type.value.lower()]
         if self.identifier:
             # Hashed first, so that no identifier can end like a spare name.

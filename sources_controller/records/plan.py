@@ -19,6 +19,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
+    DIFFERENCES_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
     ORPHANED_LABEL,
     SETTINGS_ANNOTATION,
@@ -259,7 +260,9 @@ def difference(existing: RecordSet, wanted: DesiredRecordSet) -> JsonObject:
         patch["spec"] = {key: replacing(spec.get(key), value) for key, value in changed.items()}
     labels = _changed(existing.metadata.labels, wanted.labels, (ORPHANED_LABEL,))
     annotations = _changed(
-        existing.metadata.annotations, wanted.annotations, (SETTINGS_ANNOTATION, FOLLOWS_ALIAS_ANNOTATION)
+        existing.metadata.annotations,
+        wanted.annotations,
+        (SETTINGS_ANNOTATION, FOLLOWS_ALIAS_ANNOTATION, DIFFERENCES_ANNOTATION),
     )
     if labels or annotations:
         patch["metadata"] = {

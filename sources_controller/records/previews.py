@@ -34,9 +34,11 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
     table, existing = snapshot.table, {one.key: one for one in snapshot.existing}
     previews = {key: one for key, one in existing.items() if is_preview(one.spec.adoption)}
     publishing = PipelineTable({key: one for key, one in table.pipelines.items() if not one.preview})
+    readings = publishing.readings(snapshot.host.namespace, snapshot.host.hostname)
+    endpoints = tuple(one for one in snapshot.endpoints if any(map(one.is_for, readings)))
     wanted = desired(
         snapshot.host,
-        snapshot.endpoints,
+        endpoints,
         publishing,
         snapshot.existing,
         snapshot.naming,
@@ -49,7 +51,7 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
         switched = desired(snapshot.host, snapshot.endpoints, table, snapshot.existing, snapshot.naming)
         compared, wanted.findings = [one for one in switched.record_sets if one.pipeline.preview], switched.findings
     published = tuple(one for key, one in existing.items() if key not in previews)
-    real = replace(snapshot, table=publishing, existing=published)
+    real = replace(snapshot, endpoints=endpoints, table=publishing, existing=published)
     plan = plan_desired(real, wanted)
     if first := in_order(inheritances(real, wanted, table)):
         return replace(plan, actions=first)  # these writes queue the name again

@@ -63,6 +63,8 @@ class Publication:
         return refusals
 
     async def _attempt(self, action: Action) -> Refusals:
+        if isinstance(action, Create | Update) and (refusal := action.desired.refusal) is not None:
+            return [(source, refusal) for source in action.desired.contributors]
         try:
             return await self._do(action)
         except NamespaceTerminatingError:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.reconciler import Result
@@ -12,9 +13,10 @@ from libdnsapi.runtime.store import Store
 from sources_controller.events import SourceEvents
 from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import SourceKey, WithheldCause
+from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, WithheldCause
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace
+from sources_controller.objects.readings import DEFAULT, Reading
 from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.model import PipelineTable
 from sources_controller.records.deleted_members import DeletedMembers
@@ -22,7 +24,7 @@ from sources_controller.records.outcomes import is_settled, live_finding
 from sources_controller.records.plan import HostPlan, HostSnapshot
 from sources_controller.records.previews import plan_host
 from sources_controller.records.publication import Publication
-from sources_controller.records.published import comes_from, contributors_of
+from sources_controller.records.published import comes_from, contributors_of, pipeline_key
 from sources_controller.records.recordsets import HostKey
 from sources_controller.records.spent_grace import with_spent_grace
 from sources_controller.records.withholding import Held
@@ -147,12 +149,17 @@ class HostReconciler:
     def _gather(self, key: HostKey) -> HostSnapshot:
         keys = self._record_sets.by_index(BY_HOST, str(key))
         existing = tuple(found for one in keys if (found := self._record_sets.get(one)) is not None)
-        contributors = {contributor for record_set in existing for contributor in contributors_of(record_set)}
-        unseen = frozenset(one for one in contributors if self._is_unseen(one, key))
+        table = self._table()
+        # A hold that only a preview's reading has must not pin the records of other pipelines.
+        published = [one for one in existing if not is_preview(one.spec.adoption)]
+        readers = {(each, table.reading_of(pipeline_key(one))) for one in published for each in contributors_of(one)}
+        known = dict(readers)
+        readers |= {(each, DEFAULT) for one in existing for each in contributors_of(one) if each not in known}
+        unseen = frozenset(one for one, reading in readers if self._is_unseen(one, key, reading))
         return HostSnapshot(
             host=key,
-            endpoints=self._evaluations.endpoints(key),
-            table=self._table(),
+            endpoints=self._endpoints(key),
+            table=table,
             existing=existing,
             unseen=unseen,
             ages={one: made for one in unseen if (made := self._made(one)) is not None},
@@ -161,19 +168,22 @@ class HostReconciler:
             rivals=self._rivals(key),
         )
 
+    def _endpoints(self, key: HostKey) -> tuple[SourceEndpoint, ...]:
+        return self._evaluations.endpoints(key, self._table().readings(key.namespace, key.hostname))
+
     def _rivals(self, key: HostKey) -> tuple[RecordSet, ...]:
         keys = self._record_sets.by_index(KEPT_BY_HOSTNAME, key.hostname)
         hosts = ((one, HostKey(one.namespace, key.hostname)) for one in keys if one.namespace != key.namespace)
-        found = ((self._record_sets.get(one), self._evaluations.endpoints(host)) for one, host in hosts)
+        found = ((self._record_sets.get(one), self._endpoints(host)) for one, host in hosts)
         return tuple(one for one, asked in found if one and any(comes_from(one, each.source) for each in asked))
 
-    def _is_unseen(self, contributor: str, host: HostKey) -> bool:
+    def _is_unseen(self, contributor: str, host: HostKey, reading: Reading) -> bool:
         """Whether an object is held, not evaluated yet, or of a kind that is not watched completely."""
         source = SourceKey.parse(contributor)
         adapter = self._adapters.get(source.kind)
         if adapter is None or not adapter.watch_seen:
             return True
-        return self._evaluations.is_held(source, host)
+        return self._evaluations.is_held(source, host, reading)
 
     def _made(self, contributor: str) -> datetime | None:
         """Return an object's creation time, or None if it does not exist."""

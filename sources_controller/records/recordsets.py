@@ -34,6 +34,7 @@ from sources_controller.pipelines.routing import Routing, ZonePlacement, route
 from sources_controller.pipelines.routing_policies import policy_refusal
 from sources_controller.pipelines.unselected import unselected
 from sources_controller.records.contents import Content
+from sources_controller.records.differences import differences_annotation
 from sources_controller.records.families import even_out
 from sources_controller.records.kept_ttls import with_kept_ttl
 from sources_controller.records.members import merge_members
@@ -41,6 +42,7 @@ from sources_controller.records.object_names import RecordIdentity, object_name
 from sources_controller.records.parents import head_start, is_taken_above, needs_delegation, parents_of
 from sources_controller.records.precedence import rejoined
 from sources_controller.records.published import SetKey, settings_annotation, standing_in
+from sources_controller.records.unusual_aliases import alias_refusal
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +74,8 @@ class DesiredRecordSet:
     labels: dict[str, str]
     annotations: dict[str, str]
     spec: JsonObject
+    refusal: SourceFinding | None = None
+    """If set, it is not written, as if the API server had refused it."""
 
     @property
     def type(self) -> RecordType:
@@ -283,10 +287,12 @@ def _record_set(
             PIPELINE_ANNOTATION: pipeline.full_name,
             HOSTNAME_ANNOTATION: host.hostname,
             CONTRIBUTORS_ANNOTATION: contributors,
+            **differences_annotation(placement, content, asked),
             **settings_annotation(naming),
             **({POLICY_ANNOTATION: pipeline.policy} if pipeline.policy != "sync" else {}),
             **({FOLLOWS_ALIAS_ANNOTATION: "true"} if content.follows_alias else {}),
             **({NEEDS_DELEGATION_ANNOTATION: "true"} if needs_delegation(placement, existing) else {}),
         },
         spec=spec,
+        refusal=alias_refusal(host.hostname, pipeline, content, standing_in(pipeline.key, zone.key, existing)),
     )

@@ -35,6 +35,7 @@ def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set
         for one, only in wanted.withheld
         if one.withheld is not None
         and not one.withheld.over
+        and one.is_for(pipeline.reading)
         and only in (None, key)
         and comes_from(record_set, one.source)
         and (is_left_out or (one.source, key) not in wanted.given or targets_of(record_set) & set(one.values))

@@ -129,10 +129,10 @@ REFUSED = {
         "no TXT records are written",
     ),
     "no Gateways to choose": (dns_provider(spec__gateways={}), "spec.gateways", "select Gateways by selector"),
-    "a Gateway without a namespace": (
-        cluster_dns_provider(spec__gateways={"refs": [{"name": "internal"}]}),
+    "matchAll without a field": (
+        cluster_dns_provider(spec__gateways={"matchAll": True}),
         "spec.gateways",
-        "gateways.refs need a namespace",
+        "select Gateways by",
     ),
     "no name of a class": (
         dns_provider(spec__ingressClassNames=["Nginx_1"]),

@@ -7,7 +7,7 @@ for the addresses of all sources, and their record types. Two that both say whic
 import ipaddress
 from collections.abc import Iterable
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import pairwise, product, starmap
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsprovider import GatewaySelection, PipelineSpec, TargetNetFilter
@@ -81,20 +81,27 @@ def _other_gateways(one: Selected, other: Selected) -> bool:
     known here.
     """
     mine, theirs = one.gateways, other.gateways
-    if mine is None or theirs is None or len(_members(mine) | _members(theirs)) != 1:
+    if mine is None or theirs is None:
         return False
-    if mine.selector is not None and theirs.selector is not None:
-        return _exclude_each_other(mine.selector, theirs.selector)
-    return _named(mine, one.home).isdisjoint(_named(theirs, other.home))
+    keys = product((ref.key(one.home) for ref in mine.refs or ()), (ref.key(other.home) for ref in theirs.refs or ()))
+    disjoint = {
+        "selector": _exclude_each_other(mine.selector or LabelSelector(), theirs.selector or LabelSelector()),
+        "refs": not any(starmap(_may_be_same, keys)),
+        "class_names": set(mine.class_names or ()).isdisjoint(theirs.class_names or ()),
+        "namespaces": set(mine.namespaces or ()).isdisjoint(theirs.namespaces or ()),
+    }
+    return any(disjoint[name] for name in _required(mine) & _required(theirs))
 
 
-def _members(selection: GatewaySelection) -> frozenset[str]:
-    members = {"selector": selection.selector, "refs": selection.refs, "classNames": selection.class_names}
-    return frozenset(name for name, member in members.items() if member is not None)
+def _required(selection: GatewaySelection) -> set[str]:
+    """Return the fields that every selected Gateway matches."""
+    given = {name for name in ("selector", "refs", "class_names", "namespaces") if getattr(selection, name) is not None}
+    return given if selection.match_all or len(given) == 1 else set()
 
 
-def _named(selection: GatewaySelection, home: str) -> frozenset[ObjectKey | str]:
-    return frozenset((*(ref.key(home) for ref in selection.refs or ()), *(selection.class_names or ())))
+def _may_be_same(one: ObjectKey, other: ObjectKey) -> bool:
+    """Compare two Gateways. An empty namespace stands for any."""
+    return one.name == other.name and len({one.namespace, other.namespace} - {""}) <= 1
 
 
 def _exclude_each_other(one: LabelSelector, other: LabelSelector) -> bool:

@@ -21,7 +21,7 @@ class Compatibility(WireModel):
 
 
 class OmittedName(WireModel):
-    """A name at or below which ExternalDNS may publish more than this pipeline."""
+    """A name for which ExternalDNS may publish more than this pipeline."""
 
     name: str = Field(max_length=253)
     """The full name."""

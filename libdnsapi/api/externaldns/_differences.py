@@ -34,6 +34,9 @@ class Difference(StrEnum):
     ENDPOINT_ANNOTATIONS = "endpoint-annotations"
     ENDPOINT_CONTROLLER = "endpoint-controller"
     NEGATED_HOST = "negated-host"
+    OWN_ANNOTATIONS = "own-annotations"
+    SEVERAL_TARGETS = "several-targets"
+    UNEVEN_FAMILIES = "uneven-families"
 
 
 class Effect(Flag):
@@ -158,7 +161,7 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
     ),
     Difference.ENDPOINTS_WITHOUT_PODS: Explanation(
         "publishes all ready endpoints of a headless Service",
-        "skips those that are not pods",
+        "skips those that are not its pods, and takes one address of each",
         "Remove the name from the Service",
         Effect.ADDS | Effect.CHANGES,
         ("A", "AAAA"),
@@ -220,5 +223,24 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         "publishes it",
         "Add it to the annotation `hostname`",
         Effect.OMITS,
+    ),
+    Difference.OWN_ANNOTATIONS: Explanation(
+        "reads `target-from`, `alias-hosted-zone-id`, `provider`, a type in `alias`, and choices in any case",
+        "ignores them",
+        "Remove the annotation",
+        _ANY,
+    ),
+    Difference.SEVERAL_TARGETS: Explanation(
+        "uses the first host name in alphabetical order, and none beside addresses",
+        "can choose another target",
+        "Give the name one host name, or only addresses",
+        _ANY,
+    ),
+    Difference.UNEVEN_FAMILIES: Explanation(
+        "begins an address family in a group only if every member has it",
+        "publishes the families of each member",
+        "Give all members the same families",
+        Effect.OMITS,
+        ("A", "AAAA"),
     ),
 }

@@ -78,6 +78,7 @@ ORDINARY_NAMES = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?
 """The default of `allowedRecords.name.pattern`. It excludes the apex and wildcards."""
 _SUFFIX = Annotated[str, Field(min_length=1, max_length=254)]
 _WORD = Annotated[str, Field(min_length=1, max_length=63)]
+_ZONE_ID = Annotated[str, Field(min_length=1, max_length=512)]
 _CLASS = Annotated[
     str,
     Field(
@@ -331,7 +332,9 @@ class PipelineSpec(WireModel):
     """Existing Zones to publish into; omitted: the controller makes the Zones from config and credentialsRef."""
     domain_filter: DomainFilter | None = None
     """Which names the pipeline is responsible for."""
-    zone_id_filter: tuple[_WORD, ...] | None = Field(default=None, alias="zoneIDFilter", min_length=1, max_length=100)
+    zone_id_filter: tuple[_ZONE_ID, ...] | None = Field(
+        default=None, alias="zoneIDFilter", min_length=1, max_length=100
+    )
     """The ids of the provider's zones that the pipeline may use, or the ends of these ids; omitted: all."""
     sources: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=32)
     """The kinds of objects that are published, named as in --source; omitted: all that the controller reads."""

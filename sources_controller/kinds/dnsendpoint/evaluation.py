@@ -3,7 +3,9 @@
 from dataclasses import replace
 
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
+from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.dns import _generic
 from sources_controller.objects.annotations import NOTE_MAX_LENGTH, TTL_MAX, SourceFinding, choice_problem, yes_or_no
 from sources_controller.objects.claimant import Claimant, Rules
@@ -18,16 +20,17 @@ from sources_controller.objects.endpoints import (
     alias_wish,
     endpoints_of,
     legal_hostnames,
-    sort_targets,
     unpublished,
 )
 from sources_controller.objects.hostnames import canonical
+from sources_controller.objects.readings import COMPATIBLE, WITH_OPT_IN, Reading
 from sources_controller.objects.routing_wish import PROPERTY, SETTINGS, RoutingWish
 
 ADDRESS_TYPES = frozenset({"", "A", "AAAA", "CNAME"})
 TYPES = frozenset(RecordType)
-CLOUDFLARE = "external-dns.alpha.kubernetes.io/"
-"""ExternalDNS's prefix for Cloudflare's properties."""
+NEWER, CLOUDFLARE = ANNOTATION_PREFIXES
+"""The prefixes of Cloudflare's properties. The newer one is read only with `spec.compatibility`."""
+_RENAMED = {NEWER + name: CLOUDFLARE + name for name in (PROXIED, COMMENT, TAGS)}
 OPTIONS = {
     "alias": "alias",
     "aws/evaluate-target-health": "aws-evaluate-target-health",
@@ -49,7 +52,10 @@ PROPERTIES = frozenset(
 def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of all entries, with findings for those that cannot be published."""
     if (dismissed := claimant.dismissed) is not None:
-        return dismissed
+        names, _ = legal_hostnames((entry.dns_name for entry in source.spec.endpoints), wide=True)
+        return dismissed.omitting(names, Difference.ENDPOINT_CONTROLLER)
+    if claimant.annotations.ask_for_dns:
+        claimant = claimant.differing(Difference.ENDPOINT_ANNOTATIONS)
     options, findings = claimant.options()
     endpoints: list[SourceEndpoint] = []
     for entry in source.spec.endpoints:
@@ -57,26 +63,34 @@ def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules)
         endpoints += made
         findings += problems
     endpoints += _untold(claimant, source, endpoints, options)
-    return claimant.evaluation(tuple(endpoints), findings=findings, withheld=_left_out(claimant, source, rules))
+    found = claimant.evaluation(tuple(endpoints), findings=findings, withheld=_left_out(claimant, source, rules))
+    return replace(found, varies_for=(COMPATIBLE,)) if any(map(_newer, source.spec.endpoints)) else found
+
+
+def _newer(entry: EndpointEntry) -> dict[str, str]:
+    """Return the properties with the newer prefix, under their older names."""
+    return {
+        _RENAMED[one.name]: one.value for one in entry.provider_specific if one.name in _RENAMED and one.value.strip()
+    }
 
 
 def _entry(
     entry: EndpointEntry, claimant: Claimant, options: EndpointOptions, rules: Rules
 ) -> tuple[list[SourceEndpoint], tuple[SourceFinding, ...]]:
-    names, findings = legal_hostnames((entry.dns_name,))
-    own = _options(entry, options)
+    names, findings = claimant.legal((entry.dns_name,))
+    own = _options(entry, options, claimant.reading)
     refused = _refusal(entry)
     if refused is not None:
         kept = (one for name in names for one in unpublished(name, _types(entry), claimant.key, claimant.created, own))
         return list(kept), (*findings, refused)
-    findings += _remarks(entry)
+    findings += _remarks(entry, claimant.reading)
     made: list[SourceEndpoint] = []
     for name in names:
         if entry.record_type not in ADDRESS_TYPES:
             type_ = RecordType(entry.record_type)
             made.append(SourceEndpoint(name, type_, _texts(type_, entry.targets), claimant.key, claimant.created, own))
             continue
-        targets, problems = sort_targets(entry.targets)
+        targets, problems = claimant.targets(entry.targets)
         like = SourceEndpoint(name, RecordType.A, (), claimant.key, claimant.created, own)
         fitting = endpoints_of(like, rules.nets.only(targets))
         problems += _misfits(entry, [one for one in fitting if not _fits(one, entry)])
@@ -91,8 +105,8 @@ def _left_out(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> tuple[So
     wanted: dict[str, Targets] = {}
     for entry in source.spec.endpoints:
         if entry.record_type in ADDRESS_TYPES:
-            for name in legal_hostnames((entry.dns_name,))[0]:
-                wanted[name] = wanted.get(name, Targets()) | sort_targets(entry.targets)[0]
+            for name in claimant.legal((entry.dns_name,))[0]:
+                wanted[name] = wanted.get(name, Targets()) | claimant.targets(entry.targets)[0]
     return claimant.left_out(wanted, rules)
 
 
@@ -100,7 +114,7 @@ def _untold(
     claimant: Claimant, source: DNSEndpoint, endpoints: list[SourceEndpoint], options: EndpointOptions
 ) -> list[SourceEndpoint]:
     """Return endpoints that keep the existing records of entries whose names are invalid."""
-    nameless = [entry for entry in source.spec.endpoints if not legal_hostnames((entry.dns_name,))[0]]
+    nameless = [entry for entry in source.spec.endpoints if not claimant.legal((entry.dns_name,))[0]]
     lost = {type_ for entry in nameless for type_ in _types(entry)}
     covered = {(one.name, one.type) for one in endpoints}
     key, created = claimant.key, claimant.created
@@ -135,7 +149,7 @@ def _refusal(entry: EndpointEntry) -> SourceFinding | None:
     return None
 
 
-def _remarks(entry: EndpointEntry) -> tuple[SourceFinding, ...]:
+def _remarks(entry: EndpointEntry, reading: Reading) -> tuple[SourceFinding, ...]:
     """Report the parts of an entry that have no effect: an invalid TTL, and unsupported properties."""
     shown = entry.dns_name[:80]
     found = []
@@ -143,14 +157,17 @@ def _remarks(entry: EndpointEntry) -> tuple[SourceFinding, ...]:
         found.append(
             SourceFinding("InvalidTTL", f"{shown}: recordTTL is {entry.record_ttl}, but must be 1 to {TTL_MAX} seconds")
         )
-    unknown = sorted({one.name for one in entry.provider_specific} - PROPERTIES)
+    unknown = sorted({one.name for one in entry.provider_specific} - PROPERTIES - _RENAMED.keys())
+    if _newer(entry) and not reading.is_compatible:
+        note = f"{shown}: properties that begin with {NEWER} are ignored without {WITH_OPT_IN}"
+        found.append(SourceFinding("PropertyNotSupported", note))
     if unknown:
         note = f"{shown}: not supported, ignored: {', '.join(unknown)}"
         found.append(SourceFinding("PropertyNotSupported", note[:NOTE_MAX_LENGTH]))
     options = (
-        choice_problem(f"{shown}: {one.name}", OPTIONS[one.name], one.value)
+        choice_problem(f"{shown}: {one.name}", option, one.value)
         for one in entry.provider_specific
-        if one.name in OPTIONS
+        if (option := OPTIONS.get(_RENAMED.get(one.name, one.name)))
     )
     return (*found, *(problem for problem in options if problem is not None))
 
@@ -164,9 +181,13 @@ def _misfits(entry: EndpointEntry, misfits: list[SourceEndpoint]) -> tuple[Sourc
     )
 
 
-def _options(entry: EndpointEntry, options: EndpointOptions) -> EndpointOptions:
+def _options(entry: EndpointEntry, options: EndpointOptions, reading: Reading) -> EndpointOptions:
     """Return the object's options, overridden by the entry's own."""
     properties = {one.name: one.value for one in entry.provider_specific}
+    if reading.is_compatible:
+        properties |= _newer(entry)
+    elif _newer(entry):
+        options = replace(options, differences=(*options.differences, Difference.PROPERTY_PREFIX))
     health = yes_or_no(properties.get("aws/evaluate-target-health"))
     alias, typed = alias_wish(properties.get("alias"))
     if alias is None:

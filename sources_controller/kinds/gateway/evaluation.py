@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from libdnsapi.api.externaldns._differences import Difference
 from sources_controller.kinds.gateway.attachment import Attachment, attached
 from sources_controller.kinds.gateway.model import ROUTES_WITH_HOSTNAMES
 from sources_controller.kinds.gateway.names import names_by_attachment
@@ -15,6 +16,8 @@ HOSTNAME_SOURCE = "gateway-hostname-source"
 
 def evaluate_route(view: RouteView, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of a route, or the hold that keeps what it has published."""
+    if view.claimant.annotations.get("target") is not None:
+        view = replace(view, claimant=view.claimant.differing(Difference.ROUTE_TARGET))
     claimant = view.claimant
     if (dismissed := claimant.dismissed) is not None:
         return dismissed
@@ -30,6 +33,9 @@ def evaluate_route(view: RouteView, rules: Rules) -> SourceEvaluation:
         return claimant.evaluation(hold=hold, findings=findings)
     endpoints, lacking = _given(view, names_by_attachment(names, found.attachments), rules)
     evaluation = claimant.evaluation(endpoints, hold or lacking, findings, withheld(view, names, found, rules))
+    if names and not own and not _picks(claimant):
+        of_listeners = {name for _, some in names_by_attachment((), found.attachments) for name in some}
+        evaluation = evaluation.omitting(of_listeners - {one.name for one in endpoints}, Difference.LISTENER_NAME)
     return replace(evaluation, borrows_names=not names)
 
 

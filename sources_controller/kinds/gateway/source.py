@@ -24,7 +24,7 @@ from sources_controller.kinds.gateway.targets import RouteView
 from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import Annotations
 from sources_controller.objects.claimant import Claimant, Rules
-from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets
+from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, Targets
 from sources_controller.objects.sources import SourceWatches
 from sources_controller.objects.watches import WatchedKind
 
@@ -93,7 +93,7 @@ class _Routes:
 
     def _evaluate(self, claimant: Claimant, route: GatewayRoute, rules: Rules) -> SourceEvaluation:
         around = self._around(route, rules)
-        by_gateways, by_sets = (self._declared(claimant.key, some) for some in (around.gateways, around.sets.found))
+        by_gateways, by_sets = (self._declared(claimant, some) for some in (around.gateways, around.sets.found))
         return evaluate_route(RouteView(claimant, route, around, by_gateways, by_sets), rules)
 
     def _around(self, route: GatewayRoute, rules: Rules) -> Surroundings:
@@ -110,11 +110,13 @@ class _Routes:
         return found.metadata.labels if found is not None else {}
 
     def _declared(
-        self, source: SourceKey, parents: Mapping[ObjectKey, KubernetesObject]
+        self, route: Claimant, parents: Mapping[ObjectKey, KubernetesObject]
     ) -> dict[ObjectKey, Targets | SourceHold]:
         """Return the targets from the annotations of a route's Gateways and ListenerSets."""
         found = {
-            key: self._sources.claimants.declared(source, Annotations(parent.metadata.annotations), key.namespace)
+            key: self._sources.claimants.declared(
+                route.key, Annotations(parent.metadata.annotations), key.namespace, route.reading
+            )
             for key, parent in parents.items()
         }
         return {key: targets for key, targets in found.items() if targets is not None}

@@ -1,9 +1,13 @@
 """Services: load balancers, external IPs, headless ones, node ports and external names. Pure."""
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import replace
 
-from sources_controller.kinds.service.model import EndpointSlice, KubernetesNode, KubernetesService, SliceEndpoint
+from sources_controller.kinds.service.differences import differences
+from sources_controller.kinds.service.headless import ENDPOINTS_TYPE, PODS_IGNORED, member_targets
+from sources_controller.kinds.service.model import KubernetesNode, KubernetesService
+from sources_controller.kinds.service.nodes import available, depend_on_reading, node_targets
+from sources_controller.kinds.service.view import HEADLESS, ServiceView
 from sources_controller.objects.annotations import Annotations, SourceFinding
 from sources_controller.objects.claimant import LEFT_OUT_ANNOTATION, Claimant, Rules
 from sources_controller.objects.endpoints import (
@@ -15,11 +19,7 @@ from sources_controller.objects.endpoints import (
     legal_hostnames,
     sort_targets,
 )
-
-HEADLESS = "None"
-ENDPOINTS_TYPE = "endpoints-type"
-NODE_ADDRESSES = {"hostip": "InternalIP", "nodeexternalip": "ExternalIP"}
-"""The values of a headless Service's annotation `endpoints-type`, each with its type of node address."""
+from sources_controller.objects.readings import ALL_COMPATIBLE, COMPATIBLE
 
 
 def needs_nodes(service: KubernetesService) -> bool:
@@ -28,18 +28,18 @@ def needs_nodes(service: KubernetesService) -> bool:
     return service.spec.type == "NodePort" or (service.spec.cluster_ip == HEADLESS and asked is not None)
 
 
-@dataclass(frozen=True, slots=True)
-class ServiceView:
-    """A Service and all input for its evaluation."""
-
-    claimant: Claimant
-    service: KubernetesService
-    slices: tuple[EndpointSlice, ...] = ()
-    nodes: tuple[KubernetesNode, ...] = ()
-
-
 def evaluate_service(view: ServiceView, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of a Service, or the hold that keeps what it has published."""
+    found = _evaluate(replace(view, claimant=view.claimant.differing(*differences(view))), rules)
+    if not found.endpoints and not found.withheld:
+        return found
+    if view.has_pods:
+        ignored = () if view.claimant.reading.is_compatible else (PODS_IGNORED,)
+        found = replace(found, findings=found.findings + ignored, varies_for=(COMPATIBLE,))
+    return replace(found, varies_for=ALL_COMPATIBLE) if depend_on_reading(view.nodes) else found
+
+
+def _evaluate(view: ServiceView, rules: Rules) -> SourceEvaluation:
     claimant = view.claimant
     if (dismissed := claimant.dismissed) is not None:
         return dismissed
@@ -82,7 +82,7 @@ def _internal_names(claimant: Claimant, rules: Rules) -> tuple[tuple[str, ...], 
     """
     if rules.ignore_hostname_annotation:
         return (), ()
-    return legal_hostnames(claimant.annotations.items("internal-hostname"))
+    return claimant.legal(claimant.annotations.items("internal-hostname"))
 
 
 def _ignored(view: ServiceView, rules: Rules) -> tuple[SourceEndpoint, ...]:
@@ -103,11 +103,9 @@ def _wanted(view: ServiceView, names: tuple[str, ...], rules: Rules) -> dict[str
     if not names:
         return {}
     declared = view.claimant.declared
-    if declared is None and view.service.spec.cluster_ip == HEADLESS:
-        if (mistyped := _mistyped_type(view)) is not None:
-            return mistyped
+    if view.publishes_members:
         waiting = _without_pod(view.service)
-        return _headless(view, names) or ({} if view.claimant.is_over(waiting) else waiting)
+        return member_targets(view, names) or ({} if view.claimant.is_over(waiting) else waiting)
     targets = view.claimant.settled(_native(view, rules) if declared is None else declared)
     return targets if isinstance(targets, SourceHold) else dict.fromkeys(names, targets)
 
@@ -117,21 +115,21 @@ def _native(view: ServiceView, rules: Rules) -> Targets | SourceHold:
     spec = view.service.spec
     match spec.type:
         case "LoadBalancer" | "ExternalName" if spec.external_ips:
-            return _given(spec.external_ips)
+            return _given(view, spec.external_ips)
         case "LoadBalancer":
             return view.service.status.load_balancer.targets(rules.cluster_domain) or _without_address(view.service)
         case "NodePort":
             access = (view.claimant.annotations.get("access") or "").lower()
-            return node_targets(_serving_nodes(view), access) or _without_node(view.service)
+            return node_targets(_serving_nodes(view), access, view.claimant.reading) or _without_node(view.service)
         case "ExternalName":
-            return _given((spec.external_name,))
+            return _given(view, (spec.external_name,))
         case _:
             return Targets()
 
 
-def _given(values: tuple[str, ...]) -> Targets | SourceHold:
+def _given(view: ServiceView, values: tuple[str, ...]) -> Targets | SourceHold:
     """Return the targets from a spec. An invalid one holds the published records."""
-    targets, findings = sort_targets(values)
+    targets, findings = view.claimant.targets(values)
     return SourceHold(findings[0].reason, findings[0].note) if findings else targets
 
 
@@ -163,72 +161,10 @@ def _without_pod(service: KubernetesService) -> SourceHold:
     )
 
 
-def _headless(view: ServiceView, names: tuple[str, ...]) -> dict[str, Targets]:
-    """Return the ready addresses for each name. Pods with a host name are also published as `hostname.name`."""
-    wanted: dict[str, Targets] = {}
-    for member in _ready(view):
-        targets = _published(view, member)
-        for name in names:
-            wanted[name] = wanted.get(name, Targets()) | targets
-            if member.hostname and not name.startswith("*"):
-                own = f"{member.hostname}.{name}"
-                wanted[own] = wanted.get(own, Targets()) | targets
-    return wanted
-
-
-def _mistyped_type(view: ServiceView) -> SourceHold | None:
-    """Return a hold if `endpoints-type` is mistyped: the pods' own addresses may not be meant for the public."""
-    asked = view.claimant.annotations.get(ENDPOINTS_TYPE)
-    if asked is None or asked.lower() in NODE_ADDRESSES:
-        return None
-    note = f"{ENDPOINTS_TYPE} is {asked[:40]!r}: use HostIP or NodeExternalIP; its published records stay until then"
-    return SourceHold("InvalidOption", note)
-
-
-def _published(view: ServiceView, member: SliceEndpoint) -> Targets:
-    """Return the addresses of a pod, or those of its node that the annotation `endpoints-type` asks for."""
-    asked = view.claimant.annotations.get(ENDPOINTS_TYPE)
-    if asked is None:
-        return sort_targets(member.addresses)[0]
-    wanted = NODE_ADDRESSES.get(asked.lower())
-    addresses = (one for node in view.nodes if node.metadata.name == member.node_name for one in node.status.addresses)
-    return sort_targets(one.address for one in addresses if one.type == wanted)[0]
-
-
-def _ready(view: ServiceView) -> Iterable[SliceEndpoint]:
-    unready_too = view.service.spec.publish_not_ready_addresses
-    addresses = [piece for piece in view.slices if piece.address_type in ("IPv4", "IPv6")]
-    return (member for piece in addresses for member in piece.members if unready_too or member.is_ready)
-
-
-def _serving_nodes(view: ServiceView) -> tuple[KubernetesNode, ...]:
-    """Return the nodes that answer: all, or with externalTrafficPolicy Local those that run a ready pod.
-
-    Nodes that are not ready or are cordoned are left out, unless there are no others.
-    """
+def _serving_nodes(view: ServiceView) -> Sequence[KubernetesNode]:
+    """Return the available nodes that answer: all, or with externalTrafficPolicy Local those that run a ready pod."""
     nodes = view.nodes
     if view.service.spec.external_traffic_policy == "Local":
-        serving = {member.node_name for member in _ready(view)}
+        serving = {member.node_name for member in view.ready()}
         nodes = tuple(node for node in nodes if node.metadata.name in serving)
-    ready = tuple(node for node in nodes if node.status.is_ready) or nodes
-    return tuple(node for node in ready if not node.spec.unschedulable) or ready
-
-
-def node_targets(nodes: tuple[KubernetesNode, ...], access: str = "") -> Targets:
-    """Return the nodes' external addresses, or their internal ones if they have none.
-
-    `access` is the annotation of that name: `public` selects only external addresses, `private` only internal ones.
-    """
-    by_type: Mapping[str, list[str]] = {"ExternalIP": [], "InternalIP": []}
-    for node in nodes:
-        for address in node.status.addresses:
-            if address.type in by_type:
-                by_type[address.type].append(address.address)
-    match access:
-        case "public":
-            chosen = by_type["ExternalIP"]
-        case "private":
-            chosen = by_type["InternalIP"]
-        case _:
-            chosen = by_type["ExternalIP"] or by_type["InternalIP"]
-    return sort_targets(chosen)[0]
+    return available(nodes, view.claimant.reading)

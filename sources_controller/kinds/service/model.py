@@ -1,8 +1,8 @@
-"""Models of Services, EndpointSlices and Nodes, with only the fields that provide addresses."""
+"""Models of Services, EndpointSlices, Pods and Nodes, with only the fields that provide addresses."""
 
 from pydantic import Field
 
-from libdnsapi.api.meta import KubernetesObject, WireModel
+from libdnsapi.api.meta import KubernetesObject, ObjectKey, WireModel
 from sources_controller.objects.endpoints import Targets, outside, sort_targets
 
 SERVICE_NAME_LABEL = "kubernetes.io/service-name"
@@ -59,6 +59,13 @@ class EndpointConditions(WireModel):
     ready: bool | None = None
 
 
+class MemberReference(WireModel):
+    """The object behind an address."""
+
+    kind: str = ""
+    name: str = ""
+
+
 class SliceEndpoint(WireModel):
     """Addresses of one pod."""
 
@@ -66,6 +73,12 @@ class SliceEndpoint(WireModel):
     hostname: str | None = None
     node_name: str | None = None
     conditions: EndpointConditions = Field(default_factory=EndpointConditions)
+    target_ref: MemberReference | None = None
+
+    @property
+    def pod(self) -> str:
+        """The name of its pod, or "" if it is something else."""
+        return self.target_ref.name if self.target_ref is not None and self.target_ref.kind == "Pod" else ""
 
     @property
     def is_ready(self) -> bool:
@@ -83,6 +96,23 @@ class EndpointSlice(KubernetesObject):
     def members(self) -> tuple[SliceEndpoint, ...]:
         """The endpoints. Empty if the list is null."""
         return self.endpoints or ()
+
+    @property
+    def pods(self) -> list[ObjectKey]:
+        """The keys of its pods. Only its own namespace counts, so that nobody can publish what others' pods say."""
+        return [ObjectKey(self.metadata.namespace, member.pod) for member in self.members if member.pod]
+
+
+class PodSpec(WireModel):
+    """A pod's own name in DNS."""
+
+    hostname: str = ""
+
+
+class Pod(KubernetesObject):
+    """A pod."""
+
+    spec: PodSpec = Field(default_factory=PodSpec)
 
 
 class NodeAddress(WireModel):

@@ -1,12 +1,13 @@
 """Services as sources: which other kinds are watched, and when Services are evaluated again."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from pydantic import JsonValue
 
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.runtime.store import Change
-from sources_controller.kinds.service.evaluation import HEADLESS, ServiceView, evaluate_service, needs_nodes
+from sources_controller.kinds.service.evaluation import evaluate_service, needs_nodes
 from sources_controller.kinds.service.model import (
     NODE_READY,
     SERVICE_NAME_LABEL,
@@ -14,6 +15,8 @@ from sources_controller.kinds.service.model import (
     KubernetesNode,
     KubernetesService,
 )
+from sources_controller.kinds.service.pods import Pods
+from sources_controller.kinds.service.view import HEADLESS, ServiceView
 from sources_controller.objects.adapters import NOT_READ, Adapter
 from sources_controller.objects.claimant import Claimant, Rules
 from sources_controller.objects.endpoints import SourceEvaluation
@@ -21,6 +24,7 @@ from sources_controller.objects.sources import SourceWatches
 from sources_controller.objects.watches import WatchedKind
 
 BY_SERVICE = "service"
+BY_POD = "pod"
 BY_NODES = "nodes"
 AT_NODES = "yes"
 """The index value for Services whose addresses are those of nodes."""
@@ -43,14 +47,20 @@ class _Services:
         self._nodes.add_listener(self._node_changed)
         for watch in (self._slices, self._nodes):
             watch.on_seen(lambda: sources.evaluate_all(self._services))
+        self._pods = Pods(sources, self._pod_changed, lambda: sources.evaluate_all(self._services))
         self.adapter = Adapter(self._services, sources.claimants, self._evaluate)
 
     def _slice_changed(self, change: Change[EndpointSlice]) -> None:
         """Queue the Service that a slice belongs or belonged to."""
-        for one in (change.old, change.new):
-            name = one.metadata.labels.get(SERVICE_NAME_LABEL) if one is not None else None
-            if name:
-                self._sources.evaluate(self._services, [ObjectKey(change.key.namespace, name)])
+        self._look_behind(filter(None, (change.old, change.new)))
+
+    def _pod_changed(self, key: ObjectKey) -> None:
+        self._look_behind(self._slices.objects(self._slices.by_index(BY_POD, str(key))))
+
+    def _look_behind(self, slices: Iterable[EndpointSlice]) -> None:
+        for one in slices:
+            if name := one.metadata.labels.get(SERVICE_NAME_LABEL):
+                self._sources.evaluate(self._services, [ObjectKey(one.metadata.namespace, name)])
 
     def _node_changed(self, change: Change[KubernetesNode]) -> None:
         """Queue the Services that use node addresses, if a node's addresses or availability changed."""
@@ -66,7 +76,11 @@ class _Services:
             return SourceEvaluation(claimant.key, hold=NOT_READ)
         slices = self._slices.objects(self._slices.by_index(BY_SERVICE, str(service.key)) if needs_slices else ())
         nodes = self._nodes.objects(None if at_nodes else ())
-        return evaluate_service(ServiceView(claimant, service, tuple(slices), tuple(nodes)), rules)
+        view = ServiceView(claimant, service, tuple(slices), tuple(nodes))
+        if claimant.reading.is_compatible and view.has_pods:
+            self._pods.ask(service.metadata.namespace)
+            view = replace(view, pods=self._pods.of(view.slices))
+        return evaluate_service(view, rules)
 
 
 def _slice_service(piece: EndpointSlice) -> Iterable[str]:
@@ -105,6 +119,10 @@ SERVICES = WatchedKind(
     _trim_service,
 )
 ENDPOINT_SLICES = WatchedKind(
-    "EndpointSlice", "discovery.k8s.io", "endpointslices", EndpointSlice, {BY_SERVICE: _slice_service}
+    "EndpointSlice",
+    "discovery.k8s.io",
+    "endpointslices",
+    EndpointSlice,
+    {BY_SERVICE: _slice_service, BY_POD: lambda piece: map(str, piece.pods)},
 )
 NODES = WatchedKind("Node", "", "nodes", KubernetesNode, trim=_trim_node)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from pydantic import Field
 
+from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
 from sources_controller.kinds.same_targets import at_targets
 from sources_controller.kinds.traefik.matchers import RuleError, RuleHost, rule_hosts
@@ -62,6 +63,7 @@ def evaluate_ingress_route(claimant: Claimant, route: IngressRoute, rules: Rules
         return claimant.evaluation(findings=(*(findings if asked else ()), *claimant.options()[1], *lacking))
     found = at_targets(claimant, names, claimant.declared, rules, findings)
     excluded, _ = legal_hostnames(host.name for host in hosts if host.negated)
+    found = found.omitting({*excluded} - {*names}, Difference.NEGATED_HOST)
     return replace(found, withheld=found.withheld + claimant.withheld(sorted({*excluded} - {*names}), NEGATED))
 
 

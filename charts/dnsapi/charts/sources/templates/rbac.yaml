@@ -6,7 +6,7 @@ gateway-grpcroute: {gateway.networking.k8s.io: [gateways, listenersets, grpcrout
 gateway-tlsroute: {gateway.networking.k8s.io: [gateways, listenersets, tlsroutes]}
 gateway-tcproute: {gateway.networking.k8s.io: [gateways, listenersets, tcproutes]}
 gateway-udproute: {gateway.networking.k8s.io: [gateways, listenersets, udproutes]}
-service: {"": [services, nodes], discovery.k8s.io: [endpointslices]}
+service: {"": [services, nodes, pods], discovery.k8s.io: [endpointslices]}
 ingress: {networking.k8s.io: [ingresses]}
 crd: {externaldns.k8s.io: [dnsendpoints]}
 istio-gateway: {networking.istio.io: [gateways], "": [services]}

@@ -1,0 +1,33 @@
+"""Finds the differences from ExternalDNS that apply to a Service. Pure."""
+
+from collections.abc import Iterator
+
+from libdnsapi.api.externaldns._differences import Difference
+from sources_controller.kinds.service.headless import ENDPOINTS_TYPE, HOST_IP
+from sources_controller.kinds.service.view import ServiceView
+
+
+def differences(view: ServiceView) -> Iterator[Difference]:
+    """Yield them. An annotated target leaves none."""
+    if view.claimant.declared is not None:
+        return
+    is_internal = view.claimant.annotations.get("internal-hostname") is not None
+    if is_internal and len(view.service.spec.cluster_ips) > 1:
+        yield Difference.CLUSTER_IP_FAMILIES
+    if view.publishes_members:
+        yield from _of_members(view)
+    elif view.service.spec.type == "NodePort":
+        yield Difference.NODE_PORT_SRV
+        if is_internal:
+            yield Difference.NODE_PORT_INTERNAL
+        if any(node.spec.unschedulable or not node.status.is_ready for node in view.nodes):
+            yield Difference.UNREADY_NODES
+
+
+def _of_members(view: ServiceView) -> Iterator[Difference]:
+    if view.has_pods and not view.claimant.reading.is_compatible:
+        yield Difference.POD_RECORDS
+    if any(not member.pod or len(member.addresses) > 1 for member in view.ready()):
+        yield Difference.ENDPOINTS_WITHOUT_PODS
+    if (view.claimant.annotations.get(ENDPOINTS_TYPE) or "").lower() == HOST_IP:
+        yield Difference.HOST_IP_FAMILIES

@@ -1,0 +1,28 @@
+"""Evaluates an object again for each reading that can give another result. Most objects have none. Pure."""
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from libdnsapi.api.externaldns._differences import Difference
+from sources_controller.objects.endpoints import INVALID_HOSTNAME, INVALID_TARGET, SourceEvaluation, WithheldCause
+from sources_controller.objects.readings import COMPATIBLE, DEFAULT, NEEDS_COMPATIBILITY, WITH_OPT_IN, Reading
+
+_NOT_ASKED_FOR = WithheldCause(NEEDS_COMPATIBILITY, f"it needs {WITH_OPT_IN}", warning=False)
+
+
+def with_variants(evaluate: Callable[[Reading], SourceEvaluation]) -> SourceEvaluation:
+    """Return the default evaluation, with the others as its variants."""
+    found = evaluate(DEFAULT)
+    is_refused = any(one and one.reason in (INVALID_HOSTNAME, INVALID_TARGET) for one in (found.hold, *found.findings))
+    if not is_refused and not found.varies_for:
+        return found
+    compatible = evaluate(COMPATIBLE)
+    others = [(reading, evaluate(reading)) for reading in compatible.varies_for if reading != COMPATIBLE]
+    names = {one.name for one in found.endpoints if one.values}
+    more = [one for one in compatible.endpoints if one.values and one.name not in names]
+    if is_refused:
+        found = found.omitting((one.name for one in more), Difference.UNUSUAL_NAMES)
+    elif found.hold is None:
+        # So these names get the grace time if somebody removes the field.
+        found = replace(found, withheld=(*found.withheld, *(replace(one, withheld=_NOT_ASKED_FOR) for one in more)))
+    return replace(found, variants=((COMPATIBLE, compatible), *others))

@@ -1,0 +1,165 @@
+"""`spec.compatibility`: what it adds, and that nothing of it happens without the field."""
+
+import re
+
+import pytest
+
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER
+from tests.sources_controller.services import ELB, endpoint, named, service
+from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, HTTP_ROUTES, NODES, PREFIX, SERVICES, Document, World, gateway, http_route
+
+LEVEL = {"level": 1}
+FIELD = "spec.compatibility.level: 1"
+OLDER = "external-dns.alpha.kubernetes.io/"
+CLOUDFRONT = "d111111abcdef8.cloudfront.net"
+POLICIES = {"aws-routing-policies": "true"}
+
+
+async def opt_in(world: World, **spec: object) -> None:
+    world.cluster_provider("main", "example-com", **{"compatibility": LEVEL, **spec})
+    await world.settle()
+
+
+def node(name: str, *internal: str, external: str, cordoned: bool = False) -> Document:
+    addresses = [{"type": "ExternalIP", "address": external}, *({"type": "InternalIP", "address": one} for one in internal)]
+    return {"metadata": {"name": name}, "spec": {"unschedulable": cordoned}, "status": {"addresses": addresses}}
+
+
+@pytest.mark.parametrize(
+    ("name", "type_", "target"),
+    [
+        ("_acme-challenge_ab12", "CNAME", "ab12.authorize.example.net"),
+        ("_a", "A", "192.0.2.1"),
+        ("a_b", "AAAA", "2001:db8::1"),
+        ("a-_._.b", "TXT", "text"),
+        ("*.a_b", "A", "192.0.2.1"),
+        ("_acme-challenge", "NS", "ns.example.net"),
+        ("a", "CNAME", "s1_x._domainkey.example.net"),
+        ("a", "MX", "10 _dc-mx.example.net"),
+        ("0/26", "NS", "ns.example.net"),
+        ("1", "CNAME", "1.0/26.2.0.192.in-addr.arpa"),
+    ],
+)
+async def test_every_name_of_a_record_set_is_published_but_only_with_the_field(world: World, name: str, type_: str, target: str) -> None:
+    domain = "2.0.192.in-addr.arpa" if "/" in name + target else "example.com"
+    world.zone(domain, "example-com")
+    world.install(DNS_ENDPOINTS)
+    world.put(DNS_ENDPOINTS, endpoint(type_, target, dnsName=f"{name}.{domain}"))
+    await world.start()
+    assert world.records() == {}
+    assert FIELD in world.notes()
+
+    await opt_in(world)
+    assert list(world.records()) == [f"apps/{name} {type_}"]
+    assert re.fullmatch(r"[a-z0-9]+((-+|\.)[a-z0-9]+)*", world.record_sets()[0]["metadata"]["name"])
+
+    await opt_in(world, compatibility=None)
+    assert list(world.records()) == [f"apps/{name} {type_}"]
+
+
+async def test_each_pipeline_keeps_its_own_rules_for_one_object(world: World) -> None:
+    world.zone("example.org")
+    world.cluster_provider("new", "example-org", compatibility=LEVEL)
+    world.put(SERVICES, service({"hostname": "com.example.com,org.example.org"}))
+    await world.start()
+
+    world.put(SERVICES, service({"hostname": "c_om.example.com,o_rg.example.org"}))
+    await world.settle()
+
+    assert set(world.records()) == {"apps/com A", "apps/o_rg A"}
+
+
+async def test_a_pipeline_of_other_domains_causes_no_warning_and_no_hold(world: World) -> None:
+    world.zone("example.org")
+    world.cluster_provider("new", "example-org", compatibility=LEVEL)
+    world.put(SERVICES, service({"hostname": "a_b.example.org", "target": "c_d.example.net"}))
+    await world.start()
+
+    assert world.records() == {"apps/a_b CNAME": ["c_d.example.net"]}
+    assert world.events() == [("Service/svc", "RecordSetCreated")]
+    assert world.manager.metrics.registry.get_sample_value("dnsapi_sources_held") == 0
+
+
+async def test_properties_with_the_newer_prefix_win_but_only_with_the_field(world: World) -> None:
+    properties = {
+        PREFIX + "cloudflare-proxied": "false",
+        PREFIX + "cloudflare-record-comment": "game",
+        PREFIX + "cloudflare-tags": "a:b",
+        OLDER + "cloudflare-proxied": "true",
+    }
+    world.zone("example.com", provider=CLOUDFLARE_PROVIDER)
+    world.install(DNS_ENDPOINTS)
+    listed = [{"name": name, "value": value} for name, value in properties.items()]
+    world.put(DNS_ENDPOINTS, endpoint("A", "192.0.2.1", providerSpecific=listed))
+    await world.start()
+    assert world.record_sets()[0]["spec"]["options"] == {"proxied": True, "ttl": "Auto"}
+    assert FIELD in world.notes()
+
+    await opt_in(world)
+    assert world.record_sets()[0]["spec"]["options"] == {"comment": "game", "tags": ["a:b"]}
+
+
+async def test_failover_with_cloudfront_gets_its_primary_only_with_the_field(world: World) -> None:
+    world.cluster_provider("main", "example-com", config=POLICIES)
+    for role, target in (("primary", CLOUDFRONT), ("secondary", ELB)):
+        member = service(named(set_identifier=role, aws_failover=role, target=target))
+        world.put(SERVICES, member | {"metadata": member["metadata"] | {"name": role}})
+    await world.start()
+    assert [one["spec"]["setIdentifier"] for one in world.record_sets()] == ["secondary"]
+    assert ("Service/primary", "NeedsCompatibility") in world.events()
+
+    for compatibility in (LEVEL, None):
+        await opt_in(world, config=POLICIES, compatibility=compatibility)
+        options = [one["spec"]["options"] for one in world.record_sets()]
+        assert sorted((one["failover"], one["alias"]["evaluateTargetHealth"]) for one in options) == [("Primary", False), ("Secondary", True)]
+
+
+async def test_an_alias_moves_to_a_name_with_an_underscore_only_with_the_field(world: World) -> None:
+    world.put(SERVICES, service(named(target=ELB)))
+    await world.start()
+    world.put(SERVICES, service(named(target="_b.example.com", alias_hosted_zone_id="Z2FDTNDATAQYW3")))
+    await world.settle()
+    assert world.records() == {"apps/a A": [f"alias {ELB}."]}
+
+    await opt_in(world)
+    assert world.records() == {"apps/a A": ["alias _b.example.com."]}
+
+
+@pytest.mark.parametrize(
+    ("compatibility", "addresses"),
+    [
+        (None, ["192.0.2.1"]),
+        (LEVEL, ["192.0.2.1"]),
+        (LEVEL | {"exposeInternalIPv6": True}, ["192.0.2.1", "fd00::1"]),
+        (LEVEL | {"excludeUnschedulable": False}, ["192.0.2.1", "192.0.2.2"]),
+        (LEVEL | {"excludeUnschedulable": False, "exposeInternalIPv6": True}, ["192.0.2.1", "192.0.2.2", "fd00::1", "fd00::2"]),
+    ],
+)
+async def test_the_pipeline_chooses_the_addresses_of_nodes(world: World, compatibility: Document | None, addresses: list[str]) -> None:
+    world.cluster_provider("main", "example-com", compatibility=compatibility)
+    world.put(NODES, node("one", "10.0.0.1", "fd00::1", external="192.0.2.1"))
+    world.put(NODES, node("two", "10.0.0.2", "fd00::2", external="192.0.2.2", cordoned=True))
+    world.put(SERVICES, service(named(), spec={"type": "NodePort"}))
+    await world.start()
+
+    assert sorted(one for some in world.records().values() for one in some) == addresses
+
+
+@pytest.mark.parametrize(
+    ("gateways", "count"),
+    [
+        ({"refs": [{"name": "gw"}]}, 1),
+        ({"refs": [{"name": "other"}]}, 0),
+        ({"namespaces": ["infra"]}, 1),
+        ({"refs": [{"name": "gw"}], "namespaces": ["apps"]}, 1),
+        ({"refs": [{"name": "gw"}], "namespaces": ["apps"], "matchAll": True}, 0),
+        ({"refs": [{"name": "gw"}], "namespaces": ["infra"], "selector": {}, "matchAll": True}, 1),
+    ],
+)
+async def test_gateways_are_selected_like_the_flags_of_external_dns(world: World, gateways: Document, count: int) -> None:
+    world.cluster_provider("main", "example-com", gateways=gateways)
+    world.put(GATEWAYS, gateway())
+    world.put(HTTP_ROUTES, http_route(hosts=("a.example.com",)))
+    await world.start()
+
+    assert len(world.records()) == count
