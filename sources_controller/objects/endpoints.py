@@ -204,7 +204,7 @@ class SourceEvaluation:
 
     @property
     def versions(self) -> tuple["SourceEvaluation", ...]:
-        """This result and its variants."""
+        """The default result and its variants."""
         return (self, *(variant for _, variant in self.variants))
 
     @property

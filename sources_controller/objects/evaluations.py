@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from sources_controller.objects.addresses import Addresses
 from sources_controller.objects.endpoints import SourceEndpoint, SourceEvaluation, SourceKey
-from sources_controller.objects.readings import Reading
+from sources_controller.objects.readings import DEFAULT, Reading
 from sources_controller.records.recordsets import HostKey
 
 
@@ -83,7 +83,7 @@ class Evaluations:
         """Return the objects that ask for a host name, and have a hold whose grace time is over."""
         return {source for source in self._by_host.get(host, ()) if self._evaluations[source].has_lapsed}
 
-    def is_held(self, key: SourceKey, host: HostKey, reading: Reading) -> bool:
+    def is_held(self, key: SourceKey, host: HostKey, reading: Reading = DEFAULT) -> bool:
         """Whether an object must keep its records of a name: it is held, or not evaluated yet."""
         evaluation = self._evaluations.get(key)
         if key in self._fresh or evaluation is None or (hold := evaluation.under(reading).hold) is None:

@@ -25,7 +25,7 @@ class SourceWatches:
         namespaces: Store[Namespace],
         add: Callable[[SourceKey], None],
         all_hosts: Callable[[], None],
-        has_compatible_pipeline: Callable[[str], bool],
+        has_compatible_pipeline: Callable[[str], bool] = lambda _: False,
     ) -> None:
         """Store the dependencies. `make` creates a watch, `add` queues an object, and `all_hosts` queues every name."""
         self.claimants = claimants

@@ -6,7 +6,18 @@ import pytest
 
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from tests.sources_controller.services import ELB, endpoint, named, service
-from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, HTTP_ROUTES, NODES, PREFIX, SERVICES, Document, World, gateway, http_route
+from tests.sources_controller.world import (
+    DNS_ENDPOINTS,
+    GATEWAYS,
+    HTTP_ROUTES,
+    NODES,
+    PREFIX,
+    SERVICES,
+    Document,
+    World,
+    gateway,
+    http_route,
+)
 
 LEVEL = {"level": 1}
 FIELD = "spec.compatibility.level: 1"
@@ -21,7 +32,10 @@ async def opt_in(world: World, **spec: object) -> None:
 
 
 def node(name: str, *internal: str, external: str, cordoned: bool = False) -> Document:
-    addresses = [{"type": "ExternalIP", "address": external}, *({"type": "InternalIP", "address": one} for one in internal)]
+    addresses = [
+        {"type": "ExternalIP", "address": external},
+        *({"type": "InternalIP", "address": one} for one in internal),
+    ]
     return {"metadata": {"name": name}, "spec": {"unschedulable": cordoned}, "status": {"addresses": addresses}}
 
 
@@ -40,7 +54,9 @@ def node(name: str, *internal: str, external: str, cordoned: bool = False) -> Do
         ("1", "CNAME", "1.0/26.2.0.192.in-addr.arpa"),
     ],
 )
-async def test_every_name_of_a_record_set_is_published_but_only_with_the_field(world: World, name: str, type_: str, target: str) -> None:
+async def test_every_name_of_a_record_set_is_published_but_only_with_the_field(
+    world: World, name: str, type_: str, target: str
+) -> None:
     domain = "2.0.192.in-addr.arpa" if "/" in name + target else "example.com"
     world.zone(domain, "example-com")
     world.install(DNS_ENDPOINTS)
@@ -111,7 +127,10 @@ async def test_failover_with_cloudfront_gets_its_primary_only_with_the_field(wor
     for compatibility in (LEVEL, None):
         await opt_in(world, config=POLICIES, compatibility=compatibility)
         options = [one["spec"]["options"] for one in world.record_sets()]
-        assert sorted((one["failover"], one["alias"]["evaluateTargetHealth"]) for one in options) == [("Primary", False), ("Secondary", True)]
+        assert sorted((one["failover"], one["alias"]["evaluateTargetHealth"]) for one in options) == [
+            ("Primary", False),
+            ("Secondary", True),
+        ]
 
 
 async def test_an_alias_moves_to_a_name_with_an_underscore_only_with_the_field(world: World) -> None:
@@ -132,10 +151,15 @@ async def test_an_alias_moves_to_a_name_with_an_underscore_only_with_the_field(w
         (LEVEL, ["192.0.2.1"]),
         (LEVEL | {"exposeInternalIPv6": True}, ["192.0.2.1", "fd00::1"]),
         (LEVEL | {"excludeUnschedulable": False}, ["192.0.2.1", "192.0.2.2"]),
-        (LEVEL | {"excludeUnschedulable": False, "exposeInternalIPv6": True}, ["192.0.2.1", "192.0.2.2", "fd00::1", "fd00::2"]),
+        (
+            LEVEL | {"excludeUnschedulable": False, "exposeInternalIPv6": True},
+            ["192.0.2.1", "192.0.2.2", "fd00::1", "fd00::2"],
+        ),
     ],
 )
-async def test_the_pipeline_chooses_the_addresses_of_nodes(world: World, compatibility: Document | None, addresses: list[str]) -> None:
+async def test_the_pipeline_chooses_the_addresses_of_nodes(
+    world: World, compatibility: Document | None, addresses: list[str]
+) -> None:
     world.cluster_provider("main", "example-com", compatibility=compatibility)
     world.put(NODES, node("one", "10.0.0.1", "fd00::1", external="192.0.2.1"))
     world.put(NODES, node("two", "10.0.0.2", "fd00::2", external="192.0.2.2", cordoned=True))
@@ -156,7 +180,9 @@ async def test_the_pipeline_chooses_the_addresses_of_nodes(world: World, compati
         ({"refs": [{"name": "gw"}], "namespaces": ["infra"], "selector": {}, "matchAll": True}, 1),
     ],
 )
-async def test_gateways_are_selected_like_the_flags_of_external_dns(world: World, gateways: Document, count: int) -> None:
+async def test_gateways_are_selected_like_the_flags_of_external_dns(
+    world: World, gateways: Document, count: int
+) -> None:
     world.cluster_provider("main", "example-com", gateways=gateways)
     world.put(GATEWAYS, gateway())
     world.put(HTTP_ROUTES, http_route(hosts=("a.example.com",)))

@@ -12,7 +12,19 @@ from libdnsapi.api.meta import ObjectKey, ResourceType
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.test_compatibility import CLOUDFRONT, OLDER, POLICIES, node
 from tests.sources_controller.test_pods import members
-from tests.sources_controller.world import DNS_ENDPOINTS, ENDPOINT_SLICES, GATEWAYS, HTTP_ROUTES, NODES, PREFIX, SERVICES, Document, World, gateway, http_route
+from tests.sources_controller.world import (
+    DNS_ENDPOINTS,
+    ENDPOINT_SLICES,
+    GATEWAYS,
+    HTTP_ROUTES,
+    NODES,
+    PREFIX,
+    SERVICES,
+    Document,
+    World,
+    gateway,
+    http_route,
+)
 
 Objects = list[tuple[ResourceType, Document]]
 NEW, CHANGED, LEFT = Result.CREATED, Result.OVERWRITTEN, Result.UNMANAGED
@@ -41,7 +53,12 @@ CASES: list[tuple[str, Objects, str, Result]] = [
     ("unusual-names", crd(dnsName="a_b.example.com"), "a_b A", LEFT),
     ("unusual-names", crd(dnsName="_b.example.com"), "_b A", LEFT),
     ("unusual-names", svc(target="a_b.example.net"), "a CNAME", LEFT),
-    ("property-prefix", crd(providerSpecific=[{"name": PREFIX + "cloudflare-proxied", "value": "false"}]), "a A", CHANGED),
+    (
+        "property-prefix",
+        crd(providerSpecific=[{"name": PREFIX + "cloudflare-proxied", "value": "false"}]),
+        "a A",
+        CHANGED,
+    ),
     ("unusual-aliases", svc(set_identifier="p", aws_failover="primary", target=CLOUDFRONT), "a A", LEFT),
     ("either-prefix", [(SERVICES, service({OLDER + "hostname": "a.example.com"}))], "a A", NEW),
     ("mixed-prefixes", svc(**{OLDER + "target": "lb.example.net"}), "a A", LEFT),
@@ -81,8 +98,13 @@ async def previewed(world: World, objects: Objects, record: str, result: Result)
     await world.settle(5)
     (name, type_), zone, made = record.split(" "), ("dns", "example-com"), world.record_sets()
     asked = Row(f"{name}.example.com".lstrip("."), type_, result, zone)
-    rows = [Row(one["metadata"]["annotations"][HOSTNAME_ANNOTATION], one["spec"]["type"], result, zone, key_of(one)) for one in made]
-    (row,) = (one for one in with_causes(rows + [asked] * (result is LEFT), made, pipeline(world)) if one.key == asked.key)
+    rows = [
+        Row(one["metadata"]["annotations"][HOSTNAME_ANNOTATION], one["spec"]["type"], result, zone, key_of(one))
+        for one in made
+    ]
+    (row,) = (
+        one for one in with_causes(rows + [asked] * (result is LEFT), made, pipeline(world)) if one.key == asked.key
+    )
     return row
 
 
@@ -91,12 +113,18 @@ def test_every_id_is_explained() -> None:
 
 
 @pytest.mark.parametrize(("difference", "objects", "record", "result"), CASES, ids=[case[0] for case in CASES])
-async def test_the_preview_names_the_difference(world: World, difference: str, objects: Objects, record: str, result: Result) -> None:
+async def test_the_preview_names_the_difference(
+    world: World, difference: str, objects: Objects, record: str, result: Result
+) -> None:
     assert difference in (await previewed(world, objects, record, result)).differences
 
 
-@pytest.mark.parametrize(("objects", "result"), [(svc(), CHANGED), (svc(target=ELB), CHANGED), (svc(alias="true"), Result.ADOPTED)])
-async def test_a_difference_that_cannot_explain_the_result_is_not_named(world: World, objects: Objects, result: Result) -> None:
+@pytest.mark.parametrize(
+    ("objects", "result"), [(svc(), CHANGED), (svc(target=ELB), CHANGED), (svc(alias="true"), Result.ADOPTED)]
+)
+async def test_a_difference_that_cannot_explain_the_result_is_not_named(
+    world: World, objects: Objects, result: Result
+) -> None:
     assert (await previewed(world, objects, "a A", result)).differences == ()
 
 

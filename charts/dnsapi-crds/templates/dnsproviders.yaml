@@ -171,7 +171,7 @@ spec:
                     > 0) || (has(self.exclude) && size(self.exclude) > 0))'
               zoneIDFilter:
                 items:
-                  maxLength: 63
+                  maxLength: 512
                   minLength: 1
                   type: string
                 maxItems: 100
@@ -715,7 +715,7 @@ spec:
                 format: int64
               omitted:
                 items:
-                  description: A name at or below which ExternalDNS may publish more than this pipeline.
+                  description: A name for which ExternalDNS may publish more than this pipeline.
                   properties:
                     name:
                       description: The full name.
