@@ -14,6 +14,7 @@ _EFFECTS = {
     Result.CORRECTED: Effect.CHANGES,
     Result.OVERWRITTEN: Effect.CHANGES,
     Result.BLOCKED: Effect.CHANGES,
+    Result.LEFT: Effect.UNMARKED,
     Result.UNMANAGED: Effect.OMITS,
 }
 
@@ -22,12 +23,15 @@ def with_causes(rows: Sequence[Row], record_sets: Iterable[Document], pipeline: 
     """Add to each row the differences that can explain its result."""
     noted = {key_of(one): annotations(one).get(DIFFERENCES_ANNOTATION, "").split(",") for one in record_sets}
     by_name: dict[str, set[str]] = {}
+    namespaces: dict[str, str] = {}
     for row in rows:
         by_name.setdefault(row.name, set()).update(noted[row.owner] if row.owner else ())
+        if row.owner and namespaces.setdefault(row.name, row.owner[0]) != row.owner[0]:
+            by_name[row.name].add(Difference.SHARED_NAME)
     omitted: dict[str, Document] = {}
     for one in status(pipeline).get("omitted") or ():
         by_name.setdefault(one["name"], set()).add(one["cause"])
-        omitted.setdefault(one["name"], one)
+        omitted[one["name"]] = one  # the reasons of Events come last
     return [replace(_with_object(row, omitted.get(row.name)), differences=_differences(row, by_name)) for row in rows]
 
 
@@ -44,9 +48,11 @@ def _differences(row: Row, by_name: Mapping[str, set[str]]) -> tuple[Difference,
     # A pod's name has one label more than its Service's, and an SRV record has two.
     parent = row.name.split(".", 2 if row.type == "SRV" else 1)[-1]
     above = by_name.get(parent, ()) if effect is Effect.OMITS else ()
-    return tuple(
+    found = tuple(
         id_
         for id_, one in DIFFERENCES.items()
         if not one.types or row.type in one.types
         if (id_ in by_name[row.name] and effect in one.effect) or (id_ in above and Effect.OMITS_BELOW in one.effect)
     )
+    # Every annotated object has some prefix, so that is the last guess.
+    return tuple(one for one in found if one is not Difference.EITHER_PREFIX) or found

@@ -76,7 +76,7 @@ def identities(found: Comparison) -> tuple[list[str], list[list[str]]]:
 
 
 def _detail(row: Row) -> str:
-    causes = f" (cause: {' or '.join(row.differences)})" if row.differences else ""
+    causes = f" (possible cause: {' or '.join(row.differences)})" if row.differences else ""
     return _result_detail(row) + causes
 
 

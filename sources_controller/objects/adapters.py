@@ -5,10 +5,11 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, Generic, TypeVar
 
+from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
 from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.runtime import rest
-from sources_controller.objects.annotations import Annotations
+from sources_controller.objects.annotations import Annotations, spelled_out
 from sources_controller.objects.claimant import Claimant, Rules, template_data
 from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets, legal_hostnames
 from sources_controller.objects.metadata import SourceMetadata
@@ -38,14 +39,13 @@ class Claimants:
         self._takes_solvers = any(one.key == SOLVER_LABEL for one in self._labels.match_expressions)
 
     def admits(self, source: KubernetesObject) -> bool:
-        """Return True if an object passes the filters and is not being deleted.
-
-        cert-manager's challenge solvers are skipped, unless the label filter mentions their label.
-        """
+        """Return True if an object passes the filters and is not being deleted."""
         meta = source.metadata
-        if meta.labels.get(SOLVER_LABEL) == "true" and not self._takes_solvers:
-            return False
         return not meta.deleting and self._labels.matches(meta.labels) and self._annotations.matches(meta.annotations)
+
+    def skips_solver(self, source: KubernetesObject) -> bool:
+        """Return True for a challenge solver of cert-manager, unless the label filter mentions their label."""
+        return source.metadata.labels.get(SOLVER_LABEL) == "true" and not self._takes_solvers
 
     def claimant(
         self,
@@ -58,7 +58,10 @@ class Claimants:
         reading: Reading = DEFAULT,
     ) -> Claimant:
         """Return the shared part of a view. This resolves the object's references."""
-        annotations = Annotations(source.metadata.annotations)
+        written = source.metadata.annotations
+        annotations = Annotations(
+            {name: spelled_out(name, text) for name, text in written.items()} if reading.is_compatible else written
+        )
         document = template_data(key.kind, source, rest.read_object(raw)) if self._templated and raw else {}
         return Claimant(
             key=key,
@@ -165,4 +168,7 @@ class Adapter(Generic[T]):
             )
             return replace(self._evaluate(claimant, found, self._claimants.rules), metadata=claimant.metadata)
 
+        if self._claimants.skips_solver(found):
+            asked = read(DEFAULT)
+            return SourceEvaluation(source, metadata=asked.metadata).omitting(asked.names, Difference.ACME_SOLVERS)
         return with_variants(read)

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from sources_controller.objects.readings import WITH_OPT_IN
 from sources_controller.objects.routing_wish import ANNOTATION, SETTINGS
 
 CONTROLLER = "dns-controller"
@@ -44,6 +45,8 @@ DUALSTACK = (
 )
 """Annotations of the AWS Load Balancer Controller, and the values that give the load balancer IPv6 addresses too."""
 YES_OR_NO = ("true", "false")
+_SHORT = {"1": "true", "t": "true", "0": "false", "f": "false"}
+INVALID_OPTION = "InvalidOption"
 CHOICES = {
     "access": ("public", "private"),
     "alias": (*YES_OR_NO, "A", "AAAA"),
@@ -112,6 +115,12 @@ class Annotations:
         """Return a boolean annotation, or None if it is neither true nor false."""
         return yes_or_no(self.get(name))
 
+    @property
+    def prefix_differences(self) -> tuple[Difference, ...]:
+        """How the object can differ in ExternalDNS, which reads only one prefix."""
+        used = [any(key.startswith(prefix) for key in self._annotations) for prefix in ANNOTATION_PREFIXES]
+        return (Difference.MIXED_PREFIXES if all(used) else Difference.EITHER_PREFIX,) if any(used) else ()
+
     def disagreements(self) -> tuple[SourceFinding, ...]:
         """Report the annotations that have different values under the two prefixes."""
         first, second = ANNOTATION_PREFIXES
@@ -169,14 +178,20 @@ def yes_or_no(text: str | None) -> bool | None:
     return {"true": True, "false": False}.get(text.strip().lower()) if text is not None else None
 
 
+def spelled_out(key: str, text: str) -> str:
+    """Return the value of an annotation or property, with the short forms that ExternalDNS takes written in full."""
+    return _SHORT.get(text.strip().lower(), text) if key.endswith("cloudflare-proxied") else text
+
+
 def choice_problem(shown: str, option: str, text: str) -> SourceFinding | None:
     """Return a message if an option's value is invalid. `shown` is the option's name as the user wrote it."""
     choices = CHOICES[option]
     if text.strip().lower() in map(str.lower, ("", *choices)):
         return None
-    return SourceFinding(
-        "InvalidOption", f"{shown} is {text[:40]!r}, which is ignored: use one of {', '.join(choices)}"
-    )
+    note = f"{shown} is {text[:40]!r}, which is ignored: use one of {', '.join(choices)}"
+    if spelled_out(option, text) != text:
+        return SourceFinding(INVALID_OPTION, f"{note}, or set {WITH_OPT_IN}", difference=Difference.SHORT_BOOLEANS)
+    return SourceFinding(INVALID_OPTION, note, difference=Difference.INVALID_VALUES)
 
 
 def ttl_seconds(text: str) -> int | None:

@@ -116,7 +116,11 @@ class Claimant:
     @property
     def dismissed(self) -> SourceEvaluation | None:
         """The evaluation of an object that belongs to another controller, or None."""
-        return None if self.annotations.is_for_us else SourceEvaluation(self.key)
+        if self.annotations.is_for_us:
+            return None
+        is_mixed = Difference.MIXED_PREFIXES in self.annotations.prefix_differences
+        names, _ = self.legal(self.annotations.items("hostname") if is_mixed else ())
+        return SourceEvaluation(self.key).omitting(names, Difference.MIXED_PREFIXES)
 
     def evaluation(
         self,

@@ -71,6 +71,11 @@ class RoutingWish:
         """The settings that are set, under the names that the object's owner used."""
         return [self.prefix + name for name in self._given()]
 
+    @property
+    def is_geoproximity(self) -> bool:
+        """Whether it asks for the one policy of ExternalDNS that is not supported."""
+        return any(name in _UNSUPPORTED for name, _ in self.settings)
+
     def options(self) -> JsonObject:
         """Return the member's part of a RecordSet's options. Raises RoutingWishError."""
         given = self._given()

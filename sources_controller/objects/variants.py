@@ -14,7 +14,8 @@ def with_variants(evaluate: Callable[[Reading], SourceEvaluation]) -> SourceEval
     """Return the default evaluation, with the others as its variants."""
     found = evaluate(DEFAULT)
     is_refused = any(one and one.reason in (INVALID_HOSTNAME, INVALID_TARGET) for one in (found.hold, *found.findings))
-    if not is_refused and not found.varies_for:
+    is_short = any(one.difference is Difference.SHORT_BOOLEANS for one in found.findings)
+    if not (is_refused or is_short or found.varies_for):
         return found
     compatible = evaluate(COMPATIBLE)
     others = [(reading, evaluate(reading)) for reading in compatible.varies_for if reading != COMPATIBLE]

@@ -1,4 +1,4 @@
-"""Lists why names get no RecordSet in a preview, for its status. Pure."""
+"""Lists why a preview leaves out names or values, for its status. Pure."""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -11,6 +11,13 @@ from sources_controller.pipelines.model import Pipeline
 
 Reported = tuple[SourceEvaluation, Sequence[tuple[str, SourceFinding]]]
 """An object, and the current findings for its host names."""
+_BY_REASON = {
+    "InvalidOption": Difference.INVALID_VALUES,
+    "InvalidTarget": Difference.INVALID_VALUES,
+    "NodesWithoutAddress": Difference.UNREADY_NODES,
+    "RouteStatusOutdated": Difference.OUTDATED_ROUTES,
+    "TargetIsItself": Difference.UNUSABLE_TARGETS,
+}
 
 
 def omitted_names(pipeline: Pipeline, objects: Iterable[Reported]) -> tuple[OmittedName, ...]:
@@ -28,9 +35,17 @@ def omitted_names(pipeline: Pipeline, objects: Iterable[Reported]) -> tuple[Omit
 
 def _causes(evaluation: SourceEvaluation, findings: Sequence[tuple[str, SourceFinding]]) -> Iterator[tuple[str, str]]:
     yield from evaluation.omitted
-    yield from ((name, one.difference or one.reason) for name, one in findings if one.difference or one.warning)
+    yield from ((name, one.difference) for name, one in findings if one.difference)
+    yield from ((name, one.difference) for one in evaluation.findings if one.difference for name in evaluation.names)
+    yield from ((one.name, difference) for one in evaluation.withheld for difference in one.options.differences)
     explained = {name for name, _ in evaluation.omitted}
+    for name, reason in (*_unpublished(evaluation), *((name, one.reason) for name, one in findings if one.warning)):
+        if name not in explained:
+            yield from ((name, reason), (name, _BY_REASON.get(reason, reason)))
+
+
+def _unpublished(evaluation: SourceEvaluation) -> Iterator[tuple[str, str]]:
+    """Yield the names for which an object has no values, each with the reason of its Event."""
     first = evaluation.hold or next(iter(evaluation.findings), ALREADY_REPORTED)
     for one in (*evaluation.withheld, *(each for each in evaluation.endpoints if not each.values)):
-        if one.name not in explained:
-            yield one.name, one.withheld.reason if one.withheld and one.withheld != ALREADY_REPORTED else first.reason
+        yield one.name, one.withheld.reason if one.withheld and one.withheld != ALREADY_REPORTED else first.reason

@@ -4,6 +4,7 @@ Earlier releases published no object with a set identifier, and ignored the othe
 neither, so a pipeline has to opt in.
 """
 
+from libdnsapi.api.externaldns._differences import Difference
 from sources_controller.objects.annotations import UNSUPPORTED, SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint
 from sources_controller.objects.routing_wish import ANNOTATION, RoutingWishError
@@ -28,7 +29,8 @@ def policy_refusal(endpoint: SourceEndpoint, pipeline: Pipeline, zone: TargetZon
     try:
         wish.options()
     except RoutingWishError as error:
-        return SourceFinding("InvalidRoutingPolicy", f"{name}: {error}. {_HELD}", pipelines=whose)
+        cause = Difference.GEOPROXIMITY if wish.is_geoproximity else Difference.INVALID_VALUES
+        return SourceFinding("InvalidRoutingPolicy", f"{name}: {error}. {_HELD}", pipelines=whose, difference=cause)
     return None
 
 

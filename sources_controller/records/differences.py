@@ -4,9 +4,10 @@ from collections.abc import Iterator, Sequence
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES, DIFFERENCES_ANNOTATION
+from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION
 from libdnsapi.dns._alias_zones import alias_zone
 from sources_controller.objects.annotations import Annotations
+from sources_controller.objects.claimant import PICKED
 from sources_controller.objects.endpoints import ALIAS_TYPES, SourceEndpoint
 from sources_controller.pipelines.routing import ZonePlacement
 from sources_controller.records.contents import Content
@@ -42,11 +43,10 @@ def _of_name(placement: ZonePlacement, same: Sequence[SourceEndpoint]) -> Iterat
 
 
 def _of_annotations(endpoint: SourceEndpoint) -> Iterator[Difference]:
-    written = dict(endpoint.options.metadata.annotations)
-    annotations = Annotations(written)
-    newer, older = (any(key.startswith(prefix) for key in written) for prefix in ANNOTATION_PREFIXES)
-    if older:
-        yield Difference.MIXED_PREFIXES if newer else Difference.EITHER_PREFIX
+    annotations = Annotations(dict(endpoint.options.metadata.annotations))
+    yield from annotations.prefix_differences
+    if annotations.written("ingress-hostname-source") not in (None, *PICKED):
+        yield Difference.INVALID_VALUES
     if any(map(annotations.get, _OURS)) or any(annotations.written(name) not in _EXACT for name in _CHOICES):
         yield Difference.OWN_ANNOTATIONS
 

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from libdnsapi.api.meta import ResourceType
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
@@ -189,3 +190,33 @@ async def test_gateways_are_selected_like_the_flags_of_external_dns(
     await world.start()
 
     assert len(world.records()) == count
+
+
+async def test_a_short_boolean_switches_the_proxy_only_with_the_field(world: World) -> None:
+    world.zone("example.com", provider=CLOUDFLARE_PROVIDER)
+    world.install(DNS_ENDPOINTS)
+    world.put(
+        DNS_ENDPOINTS,
+        endpoint("A", "192.0.2.1", providerSpecific=[{"name": OLDER + "cloudflare-proxied", "value": "T"}]),
+    )
+    world.put(SERVICES, service(named(hostname="b.example.com", cloudflare_proxied="1")))
+    await world.start()
+    assert [one["spec"].get("options") for one in world.record_sets()] == [None, None]
+    assert FIELD in world.notes()
+
+    await opt_in(world)
+    assert [one["spec"]["options"]["proxied"] for one in world.record_sets()] == [True, True]
+
+
+async def test_a_tcp_route_at_a_tls_listener_is_published_only_with_the_field(world: World) -> None:
+    routes = ResourceType(GATEWAYS.group, "v1alpha2", "TCPRoute", "tcproutes")
+    world.install(routes)
+    world.put(GATEWAYS, gateway(listeners=[gateway()["spec"]["listeners"][0] | {"protocol": "TLS"}]))
+    world.put(routes, http_route(annotations=named()))
+    await world.start()
+    await world.settle(30)
+    assert world.records() == {}
+    assert FIELD in world.notes()
+
+    await opt_in(world)
+    assert world.records() == {"apps/a A": ["192.0.2.1"]}

@@ -31,6 +31,8 @@ NEW, CHANGED, LEFT = Result.CREATED, Result.OVERWRITTEN, Result.UNMANAGED
 HEADLESS, NODE_PORT = {"clusterIP": "None"}, {"type": "NodePort", "clusterIP": "10.0.0.1"}
 NODE = (NODES, node("one", "10.0.0.9", "fd00::1", external="192.0.2.1"))
 WILDCARD = gateway()["spec"]["listeners"][0] | {"hostname": "*.example.com"}
+SOLVER = service(named())
+SOLVER["metadata"]["labels"] = {"acme.cert-manager.io/http01-solver": "true"}
 INTERNAL = {"internal_hostname": "b.example.com"}
 
 
@@ -80,6 +82,21 @@ CASES: list[tuple[str, Objects, str, Result]] = [
     ("endpoint-annotations", crd(annotations={"ttl": "60"}), "a A", Result.CORRECTED),
     ("endpoint-controller", crd(annotations={"controller": "other"}), "a A", LEFT),
     ("own-annotations", svc(target=ELB, alias="AAAA"), "a A", LEFT),
+    ("unusable-targets", svc(target="a.example.com"), "a CNAME", LEFT),
+    ("unusable-targets", [(SERVICES, service(named(), {"hostname": "x.svc.cluster.local"}))], "a CNAME", LEFT),
+    ("invalid-values", svc(HEADLESS, endpoints_type="Node"), "a A", LEFT),
+    ("short-booleans", svc(cloudflare_proxied="0"), "a A", CHANGED),
+    ("final-dots", crd("NS", "ns.example.net."), "a NS", NEW),
+    ("geoproximity", svc(set_identifier="p", aws_geoproximity_region="us-east-1"), "a A", LEFT),
+    ("mixed-prefixes", svc(**{OLDER + "controller": "other"}), "a A", LEFT),
+    ("apex", svc(hostname="example.com"), " A", Result.LEFT),
+    ("acme-solvers", [(SERVICES, SOLVER)], "a A", LEFT),
+    (
+        "outdated-routes",
+        [(GATEWAYS, gateway()), (HTTP_ROUTES, http_route(hosts=("a.example.com",), generation=2, observed=1))],
+        "a A",
+        LEFT,
+    ),
     ("several-targets", svc(target="b.example.net,a.example.net"), "a CNAME", CHANGED),
 ]
 
@@ -120,7 +137,7 @@ async def test_the_preview_names_the_difference(
 
 
 @pytest.mark.parametrize(
-    ("objects", "result"), [(svc(), CHANGED), (svc(target=ELB), CHANGED), (svc(alias="true"), Result.ADOPTED)]
+    ("objects", "result"), [(crd(), CHANGED), (crd("CNAME", ELB), CHANGED), (svc(alias="true"), Result.ADOPTED)]
 )
 async def test_a_difference_that_cannot_explain_the_result_is_not_named(
     world: World, objects: Objects, result: Result

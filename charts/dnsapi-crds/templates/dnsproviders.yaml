@@ -510,8 +510,8 @@ spec:
                   new pipelines.
                 properties:
                   level:
-                    description: '1: pods'' targets and names, every name and alias that a RecordSet may have, and
-                      properties of both prefixes.'
+                    description: '1: reads pods, properties of both prefixes, and all names and aliases. The rules
+                      of the sources list more.'
                     maximum: 1
                     minimum: 1
                     type: integer
@@ -736,7 +736,8 @@ spec:
                   type: object
                 maxItems: 500
                 type: array
-                description: 'In a preview: why names of its objects get no record. Only the first 500 are listed.'
+                description: 'In a preview: why it leaves out names or values of its objects. Only the first 500
+                  are listed.'
             type: object
         required:
         - spec

@@ -13,7 +13,7 @@ class Compatibility(WireModel):
     """Rules of ExternalDNS that can add names or change answers. An upgrade never switches them on."""
 
     level: int = Field(ge=1, le=1)
-    """1: pods' targets and names, every name and alias that a RecordSet may have, and properties of both prefixes."""
+    """1: reads pods, properties of both prefixes, and all names and aliases. The rules of the sources list more."""
     expose_internal_ipv6: bool | None = Field(default=None, alias="exposeInternalIPv6")
     """True: Services that publish the external addresses of nodes also publish their internal IPv6 addresses."""
     exclude_unschedulable: bool | None = None

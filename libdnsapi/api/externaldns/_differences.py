@@ -37,6 +37,16 @@ class Difference(StrEnum):
     OWN_ANNOTATIONS = "own-annotations"
     SEVERAL_TARGETS = "several-targets"
     UNEVEN_FAMILIES = "uneven-families"
+    ACME_SOLVERS = "acme-solvers"
+    UNUSABLE_TARGETS = "unusable-targets"
+    INVALID_VALUES = "invalid-values"
+    FINAL_DOTS = "final-dots"
+    LISTENER_SETS = "listener-sets"
+    TEMPLATE_NAMES = "template-names"
+    GEOPROXIMITY = "geoproximity"
+    OUTDATED_ROUTES = "outdated-routes"
+    TCP_AT_TLS = "tcp-at-tls"
+    SHORT_BOOLEANS = "short-booleans"
 
 
 class Effect(Flag):
@@ -47,6 +57,8 @@ class Effect(Flag):
     OMITS = auto()
     OMITS_BELOW = auto()
     """It omits names below the name of the object."""
+    UNMARKED = auto()
+    """The record has no marker, so it is not taken over."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,10 +110,10 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         _ANY,
     ),
     Difference.EITHER_PREFIX: Explanation(
-        "reads annotations of both prefixes",
-        "reads one, and newer versions ignore `external-dns.alpha.kubernetes.io/`",
-        "Remove the annotations that your version ignores",
-        Effect.ADDS,
+        "reads annotations and properties of both prefixes",
+        "reads one prefix, which depends on its version",
+        "Remove those that your version ignores",
+        _ANY,
     ),
     Difference.MIXED_PREFIXES: Explanation(
         "combines an object's annotations of both prefixes",
@@ -110,16 +122,16 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         _ANY,
     ),
     Difference.SHARED_NAME: Explanation(
-        "combines the objects of one namespace that ask for a name",
-        "combines only Services, and otherwise chooses one object",
+        "combines the objects of one namespace that ask for a name, with the smallest TTL",
+        "combines the addresses of one kind from all namespaces, and otherwise chooses one object",
         "Keep the name in one object, or give one the annotation `target`",
         _ANY,
     ),
     Difference.APEX: Explanation(
         "publishes the apex of a zone like any other name",
-        "can skip it if the name of its marker is outside the zone",
-        "Remove the name from the object",
-        Effect.ADDS,
+        "skips it, or writes no marker because that would be outside the zone",
+        "Take an unmarked record over with `adoption: Matching` after the migration",
+        Effect.ADDS | Effect.UNMARKED,
     ),
     Difference.ALIAS_IPV6: Explanation(
         "adds an AAAA alias only if the target is known to have IPv6, or if it takes one over",
@@ -181,9 +193,9 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         ("A", "AAAA"),
     ),
     Difference.UNREADY_NODES: Explanation(
-        "leaves out nodes that are not ready or cordoned, unless no others are left",
-        "ignores readiness, and can leave out all nodes",
-        "Repair or remove the nodes",
+        "prefers nodes that are ready and not cordoned, and needs a ready pod with the traffic policy `Local`",
+        "also takes unready nodes and pods, and never falls back to cordoned nodes",
+        "Repair the nodes and pods",
         _ANY,
         ("A", "AAAA"),
     ),
@@ -231,9 +243,9 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         _ANY,
     ),
     Difference.SEVERAL_TARGETS: Explanation(
-        "uses the first host name in alphabetical order, and none beside addresses",
-        "can choose another target",
-        "Give the name one host name, or only addresses",
+        "uses the first of several host names in alphabetical order",
+        "sends all, which most providers refuse",
+        "Give the name one host name as its target",
         _ANY,
     ),
     Difference.UNEVEN_FAMILIES: Explanation(
@@ -242,5 +254,59 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         "Give all members the same families",
         Effect.OMITS,
         ("A", "AAAA"),
+    ),
+    Difference.ACME_SOLVERS: Explanation(
+        "skips the HTTP-01 solvers of cert-manager",
+        "publishes them",
+        "Publish the name from the object that serves it",
+        Effect.CHANGES | Effect.OMITS,
+    ),
+    Difference.UNUSABLE_TARGETS: Explanation(
+        "publishes no target that is the name itself, and no load balancer's name that only the cluster knows",
+        "publishes them",
+        "Set the annotation `target`",
+        Effect.OMITS,
+        ("CNAME",),
+    ),
+    Difference.INVALID_VALUES: Explanation(
+        "ignores an invalid choice, and waits if a target or `endpoints-type` is invalid",
+        "falls back to other defaults, or to no names",
+        "Correct or remove the value",
+        _ANY,
+    ),
+    Difference.FINAL_DOTS: Explanation(
+        "takes the targets of NS and SRV with or without a final dot",
+        "skips NS with the dot, and SRV without it",
+        "Remove the entry",
+        Effect.ADDS,
+        ("NS", "SRV"),
+    ),
+    Difference.LISTENER_SETS: Explanation(
+        "always publishes the routes of ListenerSets",
+        "needs `--gateway-listener-sets`",
+        "Leave the routes out with `spec.labelFilter`",
+        Effect.ADDS | Effect.CHANGES,
+    ),
+    Difference.TEMPLATE_NAMES: Explanation(
+        "uses the FQDN template for objects without a name in their spec or in `hostname`",
+        "also uses it beside a route's `hostname`, but not beside `internal-hostname`",
+        "Write the names into `hostname`",
+        Effect.ADDS | Effect.OMITS,
+    ),
+    Difference.GEOPROXIMITY: Explanation(
+        "has no geoproximity routing",
+        "reads `aws-geoproximity-*`",
+        "Choose another policy, or keep the record at the provider",
+        Effect.OMITS,
+    ),
+    Difference.OUTDATED_ROUTES: Explanation(
+        "waits until the Gateway has seen a route's current generation",
+        "uses an older status",
+        "Check the Gateway's controller",
+        Effect.OMITS,
+    ),
+    Difference.TCP_AT_TLS: Explanation("publishes no TCPRoute at a TLS listener", "publishes it", _SET_LEVEL, _ANY),
+    Difference.SHORT_BOOLEANS: Explanation(
+        "ignores the values `0`, `1`, `f` and `t` of `cloudflare-proxied`", "reads them", _SET_LEVEL, Effect.CHANGES
     ),
 }

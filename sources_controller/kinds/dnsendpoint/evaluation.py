@@ -1,5 +1,6 @@
 """Evaluates ExternalDNS's DNSEndpoint objects, which list record sets in its own format. Pure."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from libdnsapi.api.dns.bodies import RecordType
@@ -7,7 +8,15 @@ from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.dns import _generic
-from sources_controller.objects.annotations import NOTE_MAX_LENGTH, TTL_MAX, SourceFinding, choice_problem, yes_or_no
+from sources_controller.objects.annotations import (
+    NOTE_MAX_LENGTH,
+    TTL_MAX,
+    Annotations,
+    SourceFinding,
+    choice_problem,
+    spelled_out,
+    yes_or_no,
+)
 from sources_controller.objects.claimant import Claimant, Rules
 from sources_controller.objects.cloudflare import COMMENT, PROXIED, TAGS, CloudflareWish
 from sources_controller.objects.endpoints import (
@@ -78,6 +87,9 @@ def _entry(
     entry: EndpointEntry, claimant: Claimant, options: EndpointOptions, rules: Rules
 ) -> tuple[list[SourceEndpoint], tuple[SourceFinding, ...]]:
     names, findings = claimant.legal((entry.dns_name,))
+    if claimant.reading.is_compatible:
+        full = (one.model_copy(update={"value": spelled_out(one.name, one.value)}) for one in entry.provider_specific)
+        entry = entry.model_copy(update={"provider_specific": tuple(full)})
     own = _options(entry, options, claimant.reading)
     refused = _refusal(entry)
     if refused is not None:
@@ -186,8 +198,6 @@ def _options(entry: EndpointEntry, options: EndpointOptions, reading: Reading) -
     properties = {one.name: one.value for one in entry.provider_specific}
     if reading.is_compatible:
         properties |= _newer(entry)
-    elif _newer(entry):
-        options = replace(options, differences=(*options.differences, Difference.PROPERTY_PREFIX))
     health = yes_or_no(properties.get("aws/evaluate-target-health"))
     alias, typed = alias_wish(properties.get("alias"))
     if alias is None:
@@ -204,7 +214,16 @@ def _options(entry: EndpointEntry, options: EndpointOptions, reading: Reading) -
         cloudflare=CloudflareWish.read(lambda name: properties.get(CLOUDFLARE + name)).over(options.cloudflare),
         routing=RoutingWish.read(entry.set_identifier, PROPERTY, properties.get).over(options.routing),
         asked=True,
+        differences=(*options.differences, *_differences(entry, reading)),
     )
+
+
+def _differences(entry: EndpointEntry, reading: Reading) -> Iterator[Difference]:
+    if _newer(entry) and not reading.is_compatible:
+        yield Difference.PROPERTY_PREFIX
+    yield from Annotations({one.name: one.value for one in entry.provider_specific}).prefix_differences
+    if any(entry.record_type == ("NS" if target.endswith(".") else "SRV") for target in entry.targets):
+        yield Difference.FINAL_DOTS
 
 
 def _texts(type_: RecordType, targets: tuple[str, ...]) -> tuple[str, ...]:

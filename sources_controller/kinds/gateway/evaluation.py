@@ -1,28 +1,45 @@
 """What a route publishes. Pure."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from libdnsapi.api.externaldns._differences import Difference
-from sources_controller.kinds.gateway.attachment import Attachment, attached
+from sources_controller.kinds.gateway.attachment import Attached, Attachment, attached, is_tcp_at_tls
 from sources_controller.kinds.gateway.model import ROUTES_WITH_HOSTNAMES
 from sources_controller.kinds.gateway.names import names_by_attachment
 from sources_controller.kinds.gateway.targets import Reached, RouteView, targets_at, through
 from sources_controller.kinds.gateway.withheld import withheld
 from sources_controller.objects.claimant import PICKED, UNNAMED, Claimant, Rules
 from sources_controller.objects.endpoints import SourceEndpoint, SourceEvaluation, SourceHold, Targets, Through
+from sources_controller.objects.readings import COMPATIBLE
 
 HOSTNAME_SOURCE = "gateway-hostname-source"
 
 
 def evaluate_route(view: RouteView, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of a route, or the hold that keeps what it has published."""
-    if view.claimant.annotations.get("target") is not None:
-        view = replace(view, claimant=view.claimant.differing(Difference.ROUTE_TARGET))
-    claimant = view.claimant
-    if (dismissed := claimant.dismissed) is not None:
+    if (dismissed := view.claimant.dismissed) is not None:
         return dismissed
-    kind = claimant.key.kind
-    found = attached(view.route, kind, view.around)
+    found = attached(view.route, view.claimant.key.kind, view.around)
+    if differences := tuple(_differences(view, found)):
+        view = replace(view, claimant=view.claimant.differing(*differences))
+    evaluation = _evaluate(view, found, rules)
+    return replace(evaluation, varies_for=(COMPATIBLE,)) if Difference.TCP_AT_TLS in differences else evaluation
+
+
+def _differences(view: RouteView, found: Attached) -> Iterator[Difference]:
+    claimant = view.claimant
+    if claimant.annotations.get("target") is not None:
+        yield Difference.ROUTE_TARGET
+    if any(one.listener_set for one in found.attachments):
+        yield Difference.LISTENER_SETS
+    refusing = (listener for one in found.withheld for listener in one.listeners)
+    if not claimant.reading.is_compatible and any(is_tcp_at_tls(claimant.key.kind, one) for one in refusing):
+        yield Difference.TCP_AT_TLS
+
+
+def _evaluate(view: RouteView, found: Attached, rules: Rules) -> SourceEvaluation:
+    claimant, kind = view.claimant, view.claimant.key.kind
     hold = next((one for one in found.holds if not claimant.is_over(one)), None)
     own = view.route.spec.hostnames if kind in ROUTES_WITH_HOSTNAMES else ()
     names, findings = claimant.picked_names(HOSTNAME_SOURCE, own, rules)
@@ -36,6 +53,8 @@ def evaluate_route(view: RouteView, rules: Rules) -> SourceEvaluation:
     if names and not own and not _picks(claimant):
         of_listeners = {name for _, some in names_by_attachment((), found.attachments) for name in some}
         evaluation = evaluation.omitting(of_listeners - {one.name for one in endpoints}, Difference.LISTENER_NAME)
+        templated, _ = claimant.names((), replace(rules, ignore_hostname_annotation=True))
+        evaluation = evaluation.omitting(set(templated) - set(names), Difference.TEMPLATE_NAMES)
     return replace(evaluation, borrows_names=not names)
 
 

@@ -21,6 +21,7 @@ from sources_controller.kinds.gateway.model import (
 from sources_controller.objects.annotations import Annotations
 from sources_controller.objects.claimant import GatewayFilters
 from sources_controller.objects.endpoints import LEFT_OUT_BY_FILTER, WithheldCause
+from sources_controller.objects.readings import DEFAULT, Reading
 
 Labels = Mapping[str, str]
 
@@ -42,6 +43,7 @@ class Surroundings:
     namespace_labels: Labels = field(default_factory=dict)
     filters: GatewayFilters = field(default_factory=GatewayFilters)
     sets: ListenerSets = field(default_factory=ListenerSets)
+    reading: Reading = DEFAULT
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,6 +25,7 @@ from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import Annotations
 from sources_controller.objects.claimant import Claimant, Rules
 from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, Targets
+from sources_controller.objects.readings import Reading
 from sources_controller.objects.sources import SourceWatches
 from sources_controller.objects.watches import WatchedKind
 
@@ -92,18 +93,18 @@ class _Routes:
             self._look(BY_LISTENER_SET, str(key))
 
     def _evaluate(self, claimant: Claimant, route: GatewayRoute, rules: Rules) -> SourceEvaluation:
-        around = self._around(route, rules)
+        around = self._around(route, rules, claimant.reading)
         by_gateways, by_sets = (self._declared(claimant, some) for some in (around.gateways, around.sets.found))
         return evaluate_route(RouteView(claimant, route, around, by_gateways, by_sets), rules)
 
-    def _around(self, route: GatewayRoute, rules: Rules) -> Surroundings:
+    def _around(self, route: GatewayRoute, rules: Rules, reading: Reading) -> Surroundings:
         """Return the objects that decide where a route is attached."""
         sets = {one.key: one for one in self._listener_sets.objects(parent_listener_sets(route))}
         behind = {key for one in sets.values() if (key := one.gateway_key) is not None}
         gateways = {one.key: one for one in self._gateways.objects(parent_gateways(route) | behind)}
         labels = {key.namespace: self._labels(key.namespace) for key in sets}
         found = ListenerSets(sets, labels, self._listener_sets.seen)
-        return Surroundings(gateways, self._labels(route.metadata.namespace), rules.gateways, found)
+        return Surroundings(gateways, self._labels(route.metadata.namespace), rules.gateways, found, reading)
 
     def _labels(self, namespace: str) -> dict[str, str]:
         found = self._sources.namespaces.get(ObjectKey("", namespace))

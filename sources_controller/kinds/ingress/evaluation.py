@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from pydantic import Field
 
+from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
 from sources_controller.kinds.same_targets import at_targets
 from sources_controller.kinds.service.model import LoadBalancerStatus
@@ -56,6 +57,8 @@ def evaluate_ingress(claimant: Claimant, ingress: Ingress, rules: Rules) -> Sour
     """Return the endpoints of an Ingress, or the hold that keeps what it has published."""
     if (dismissed := claimant.dismissed) is not None:
         return dismissed
+    if ingress.status.load_balancer.is_internal(rules.cluster_domain):
+        claimant = claimant.differing(Difference.UNUSABLE_TARGETS)
     names, findings = _names(claimant, ingress.spec, rules)
     given = _native(ingress, rules) if claimant.declared is None else claimant.declared
     found = at_targets(claimant, names, given, rules, findings, Through(ingress_class=ingress.class_name))

@@ -19,7 +19,7 @@ from sources_controller.kinds.service.source import SERVICES
 from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import Annotations
 from sources_controller.objects.claimant import Claimant, Rules
-from sources_controller.objects.endpoints import SourceEvaluation, SourceKey
+from sources_controller.objects.endpoints import SourceEvaluation
 from sources_controller.objects.sources import SourceWatches
 from sources_controller.objects.watches import WatchedKind
 
@@ -33,7 +33,7 @@ def istio_gateways(sources: SourceWatches) -> Adapter[IstioGateway]:
     around.services.on_seen(lambda: sources.evaluate_all(gateways))
 
     def evaluate(claimant: Claimant, gateway: IstioGateway, rules: Rules) -> SourceEvaluation:
-        return evaluate_istio_gateway(claimant, around.view(claimant.key, gateway), rules)
+        return evaluate_istio_gateway(claimant, around.view(claimant, gateway), rules)
 
     return Adapter(gateways, sources.claimants, evaluate, needs=(around.services,), legacy_ingress=True)
 
@@ -53,7 +53,7 @@ def virtual_services(sources: SourceWatches) -> Adapter[VirtualService]:
 
     def evaluate(claimant: Claimant, found: VirtualService, rules: Rules) -> SourceEvaluation:
         gateways = {key: around.gateways.get(key) for key in found.gateway_keys}
-        views = tuple(around.view(claimant.key, one) for one in gateways.values() if one is not None)
+        views = tuple(around.view(claimant, one) for one in gateways.values() if one is not None)
         missing = tuple(key for key, one in gateways.items() if one is None)
         return evaluate_virtual_service(VirtualServiceView(claimant, found, views, missing), rules)
 
@@ -68,10 +68,12 @@ class _Gateways:
         self.gateways, self.services = sources.watch(ISTIO_GATEWAYS), sources.watch(SERVICES)
         self._claimants = sources.claimants
 
-    def view(self, source: SourceKey, gateway: IstioGateway) -> IstioGatewayView:
+    def view(self, source: Claimant, gateway: IstioGateway) -> IstioGatewayView:
         """Return a Gateway's view for one source object. Its references are recorded for that object."""
         annotations = Annotations(gateway.metadata.annotations)
-        declared = self._claimants.declared(source, annotations, gateway.metadata.namespace, legacy_ingress=True)
+        declared = self._claimants.declared(
+            source.key, annotations, gateway.metadata.namespace, source.reading, legacy_ingress=True
+        )
         if declared is not None:
             return IstioGatewayView(gateway, declared)
         selected = tuple(one for one in self.services.objects() if selects(gateway, one))

@@ -5,23 +5,32 @@ from collections.abc import Iterator
 from libdnsapi.api.externaldns._differences import Difference
 from sources_controller.kinds.service.headless import ENDPOINTS_TYPE, HOST_IP
 from sources_controller.kinds.service.view import ServiceView
+from sources_controller.objects.claimant import Rules
 
 
-def differences(view: ServiceView) -> Iterator[Difference]:
-    """Yield them. An annotated target leaves none."""
+def differences(view: ServiceView, rules: Rules) -> Iterator[Difference]:
+    """Yield the differences that can affect any of its names."""
+    is_internal = view.claimant.annotations.get("internal-hostname") is not None
+    if is_internal and rules.fqdn_template is not None:
+        yield Difference.TEMPLATE_NAMES
     if view.claimant.declared is not None:
         return
-    is_internal = view.claimant.annotations.get("internal-hostname") is not None
+    if view.service.status.load_balancer.is_internal(rules.cluster_domain):
+        yield Difference.UNUSABLE_TARGETS
     if is_internal and len(view.service.spec.cluster_ips) > 1:
         yield Difference.CLUSTER_IP_FAMILIES
     if view.publishes_members:
         yield from _of_members(view)
     elif view.service.spec.type == "NodePort":
-        yield Difference.NODE_PORT_SRV
-        if is_internal:
-            yield Difference.NODE_PORT_INTERNAL
-        if any(node.spec.unschedulable or not node.status.is_ready for node in view.nodes):
-            yield Difference.UNREADY_NODES
+        yield from _of_node_port(view, is_internal=is_internal)
+
+
+def _of_node_port(view: ServiceView, *, is_internal: bool) -> Iterator[Difference]:
+    yield Difference.NODE_PORT_SRV
+    if is_internal:
+        yield Difference.NODE_PORT_INTERNAL
+    if any(node.spec.unschedulable or not node.status.is_ready for node in view.nodes):
+        yield Difference.UNREADY_NODES
 
 
 def _of_members(view: ServiceView) -> Iterator[Difference]:

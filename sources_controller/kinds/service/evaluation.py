@@ -30,7 +30,7 @@ def needs_nodes(service: KubernetesService) -> bool:
 
 def evaluate_service(view: ServiceView, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of a Service, or the hold that keeps what it has published."""
-    found = _evaluate(replace(view, claimant=view.claimant.differing(*differences(view))), rules)
+    found = _evaluate(replace(view, claimant=view.claimant.differing(*differences(view, rules))), rules)
     if not found.endpoints and not found.withheld:
         return found
     if view.has_pods:

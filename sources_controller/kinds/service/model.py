@@ -26,6 +26,10 @@ class LoadBalancerStatus(WireModel):
         values = (value for one in self.ingress for value in (one.ip, one.hostname) if value)
         return outside(sort_targets(values)[0], cluster_domain)
 
+    def is_internal(self, cluster_domain: str) -> bool:
+        """Whether it has only names that cannot be published."""
+        return any(one.hostname for one in self.ingress) and not self.targets(cluster_domain)
+
 
 class ServiceSpec(WireModel):
     """How a Service is reached."""
