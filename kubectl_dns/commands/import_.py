@@ -1,6 +1,7 @@
 """`kubectl dns import`: manifests for the records of a zone that exists. Nothing is written to the cluster."""
 
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 import click
@@ -17,7 +18,7 @@ from libdnsapi.api._providers import BUILT_IN
 
 
 @click.command("import")
-@click.argument("file", type=click.Path(dir_okay=False, allow_dash=True))
+@click.argument("file", type=click.Path(allow_dash=True))
 @click.option(
     "--zone",
     type=ZONE,
@@ -61,21 +62,37 @@ from libdnsapi.api._providers import BUILT_IN
     metavar="NAME",
     help="The provider's name in octoDNS's configuration, for records with `included` or `excluded`.",
 )
+@click.option(
+    "--include-root",
+    type=click.Path(exists=True, file_okay=False, path_type=Path),
+    metavar="FOLDER",
+    help="Also allow included files below this folder. Default: only below the folder of FILE.",
+)
+@click.option(
+    "--name-suffix",
+    default="",
+    metavar="WORD",
+    help="End each object's name with .WORD, such as 'private' for a second Zone of the same domain.",
+)
 @click.option("--adopt/--no-adopt", default=True, show_default=True, help="Take over the existing DNS records.")
 @click.option(
     "--protect", is_flag=True, help="Also write the Zone with spec.protection, if it lacks that. Needs the cluster."
 )
 @click.option("--removed", type=click.Path(dir_okay=False), help="Write Terraform's `removed` blocks to this file.")
 @click.option("--all", "everything", is_flag=True, help="List every record set that is changed or left out.")
-@click.option("--strict", is_flag=True, help="Exit with 1 if a record set is left out, except SOA and apex NS.")
+@click.option(
+    "--strict",
+    is_flag=True,
+    help="Exit with 1 if a record set or a part of its meaning is left out, except SOA and apex NS.",
+)
 @output_option("yaml", "json")
 @partial(connected, namespace_help="Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.")
 def command(connection: ConnectionOptions, zone: str, provider: str, **options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
     """Write RecordSets for the records of FILE (- for standard input).
 
-    FILE is a zone file (also from `dig AXFR` or Cloudflare's export), an octoDNS file, the output of `aws route53
-    list-resource-record-sets`, `gcloud dns record-sets list --format json`, `az network dns record-set list` or
-    `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
+    FILE is a zone file (also from `dig AXFR`, Cloudflare, DNSControl or cli53), an octoDNS file or folder, the output
+    of `aws route53 list-resource-record-sets`, `gcloud dns record-sets list --format json`, `az network dns record-set
+    list` or `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
 
     The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
     guessed, changed or left out.

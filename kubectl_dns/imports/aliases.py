@@ -12,6 +12,7 @@ from libdnsapi.dns.names import is_subdomain
 ADDRESS_TYPES = ("A", "AAAA")
 _NO_ALIASES = "this provider has no aliases; write A and AAAA records with the addresses of {}"
 _NO_TARGET = "Route 53 has aliases only to AWS services and to address records of the zone; write the addresses of {}"
+_NO_HEALTH = "it is not an alias, so it does not evaluate the health of its target"
 _NO_ZONE_ID = "it is an alias within the hosted zone; give the id of that zone with --zone-id"
 
 
@@ -42,7 +43,7 @@ def without_cname(one: Found, target: ImportTarget, addresses: Container[tuple[s
         name = str(one.body.get("target"))
         yield from _at_route53(one, name, target, addresses) if at_route53 else [_left(one, _NO_ALIASES.format(name))]
     elif alias is None:
-        yield one
+        yield one.reduced(_NO_HEALTH) if one.evaluates_health and one.type == "CNAME" else one
     elif target.is_built_in and not at_route53:
         yield _left(one, _NO_ALIASES.format(str(alias.get("dnsName")).rstrip(".")))
     else:

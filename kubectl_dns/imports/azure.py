@@ -8,6 +8,7 @@ from typing import Any
 from kubectl_dns.imports.clouds import CloudFormats, Entry, ZoneFacts
 from kubectl_dns.imports.found import ONE_ZONE, FieldError, Found, Read, ReadOptions, canonical, each, flag, listed
 from kubectl_dns.imports.structured import single, written
+from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import record_set
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.azure._resources import AZURE_GROUP, DnsResource, dns_resource
@@ -26,6 +27,13 @@ _TEMPLATES = {
 }
 """The fields in lower case, because the two APIs and the versions of az differ in that."""
 _TYPE = re.compile(r"microsoft\.network/(private)?dnszones/(\w+)", re.IGNORECASE)
+_LISTED_FIELDS = KnownFields(
+    "id name type etag fqdn ttl properties metadata provisioningstate resourcegroup systemdata targetresource.id "
+    f"cnamerecord {' '.join(f'{type_.lower()}records' for type_ in _TEMPLATES)}"
+)
+_STATE_FIELDS = KnownFields(
+    "id name fqdn ttl record records target_resource_id zone_name private_dns_zone_id resource_group_name tags timeouts"
+)
 
 
 def _is_listed(entry: Entry) -> bool:
@@ -37,7 +45,7 @@ def _listing(entries: Sequence[Entry], options: ReadOptions) -> Read:
     if len(zones) > 1:
         raise CommandError(f"the list has records of {len(zones)} zones", ONE_ZONE)
     zone = zones.pop() if zones else ZoneFacts("", options.domain)
-    found = list(each(entries, lambda entry: _listed(entry, zone.domain)))
+    found = list(each(entries, lambda entry: _LISTED_FIELDS.checked(_listed(entry, zone.domain), _fields(entry))))
     return Read("Azure", found, zone.domain, private=zone.private, origin=AZURE_GROUP)
 
 
@@ -62,11 +70,13 @@ def _listed(entry: Entry, domain: str) -> Found:
     fields, type_ = _fields(entry), entry["type"].rpartition("/")[2].upper()
     name = _full(fields["name"], domain)
     if target := (fields.get("targetresource") or {}).get("id"):
-        return _alias(name, type_, target)
+        return alias(name, type_, target)
     if (fields.get("trafficmanagementprofile") or {}).get("id"):
         return record_set(name, type_, (), ttl=None, left="it is linked to a Traffic Manager profile")
     records = fields.get("cnamerecord" if type_ == "CNAME" else f"{type_.lower()}records") or []
-    values = [_value(type_, _fields(one)) for one in _objects(records)] if type_ in _TEMPLATES else []
+    if type_ not in _TEMPLATES:
+        return record_set(name, type_, (), ttl=None, left=f"{type_} records of Azure are not supported")
+    values = [_value(type_, _fields(one)) for one in _objects(records)]
     is_automatic = flag(fields.get("isautoregistered"), "isAutoRegistered")
     left = "a virtual machine registers it" if is_automatic else ""
     return record_set(name, type_, values, ttl=fields.get("ttl"), left=left)
@@ -89,7 +99,8 @@ def _full(name: object, domain: str) -> str:
     return domain if single(name).strip() == "@" else f"{single(name).strip()}.{domain}"
 
 
-def _alias(name: str, type_: str, target: object) -> Found:
+def alias(name: str, type_: str, target: object) -> Found:
+    """Return a record set that is an alias to a resource of Azure."""
     empty = record_set(name, type_, (), ttl=None)
     return replace(empty, left="", options={"alias": {"resourceID": single(target)}}, only_at=AZURE_GROUP)
 
@@ -107,7 +118,7 @@ def _record(resource: Entry, domain: str) -> Found:
     values, type_ = resource["values"], resource["type"].split("_")[-2].upper()
     name = _full(values["name"], domain)
     if target := values.get("target_resource_id"):
-        return _alias(name, type_, target)
+        return alias(name, type_, target)
     if type_ == "CNAME":
         texts = [single(values["record"])] if values.get("record") else []
     elif values.get("record"):
@@ -129,5 +140,5 @@ FORMATS = CloudFormats(
     ),
     zones=frozenset({"azurerm_dns_zone", "azurerm_private_dns_zone"}),
     zone=_zone,
-    record=_record,
+    record=lambda resource, domain: _STATE_FIELDS.checked(_record(resource, domain), resource["values"]),
 )

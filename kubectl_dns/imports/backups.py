@@ -7,22 +7,26 @@ from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.exports import manifests
-from kubectl_dns.exports.files import RECORD_MARK, ZONE_MARK
+from kubectl_dns.exports.files import INVALID, RECORD_MARK, ZONE_MARK
 from kubectl_dns.imports.found import ONE_ZONE, Found, Read, canonical, each, own_identifier, seconds
 from kubectl_dns.imports.recordsets import provider_of
+from kubectl_dns.imports.values import record_set
 from kubectl_dns.objects.zone_facts import PRIVATE
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns._rdata import body_field
 
 KIND = "RecordList"
 _MARKED = re.compile(rf"^[;#] ({RECORD_MARK}|{ZONE_MARK})(.*)", re.MULTILINE)
+_OLD_ALIAS = re.compile(r"^[;#] (\S+) (\w+) \S+ \(an alias of the provider", re.MULTILINE)
+"""Earlier releases wrote an alias like this, without its hosted zone."""
+_INVALID = re.compile(rf"^[;#] Left out: (\S+) (\w+).*, because {re.escape(INVALID)}", re.MULTILINE)
 
 
 def read(document: Mapping[str, Any], domain: str) -> Read:
     """Read the result of `export --output json`."""
     found = list(each(document["items"], _found))
     domain, private = domain or canonical(document["domain"]), document.get("visibility") == PRIVATE
-    return Read(KIND, found, domain, provider=provider_of(document), private=private)
+    return Read(KIND, found, domain, provider=provider_of(document), private=private, from_record_sets=True)
 
 
 def is_marked(text: str) -> bool:
@@ -33,13 +37,17 @@ def is_marked(text: str) -> bool:
 def with_comments(made: Read, text: str) -> Read:
     """Add the provider, the visibility, and the record sets that the file's format cannot have."""
     found, visibilities = list(made.found), set[bool]()
+    for pattern, why in ((_OLD_ALIAS, "the backup has only the target of this alias"), (_INVALID, INVALID)):
+        found += (record_set(name, type_, (), ttl=None, left=why) for name, type_ in pattern.findall(text))
     for marked in _MARKED.finditer(text):
         try:
             value = json.loads(marked[2])
             if marked[1] == RECORD_MARK:
                 found.append(_found(value))
             else:
-                made = replace(made, provider=provider_of(value), zone_id=str(value.get("id", "")))
+                made = replace(
+                    made, provider=provider_of(value), zone_id=str(value.get("id", "")), from_record_sets=True
+                )
                 visibilities.add(value.get("visibility") == PRIVATE)
         except (AttributeError, LookupError, RecursionError, TypeError, ValueError) as error:
             line = text.count("\n", 0, marked.start()) + 1

@@ -1,4 +1,4 @@
-"""Zone files as BIND reads them (RFC 1035, section 5), also from `dig AXFR`, PowerDNS, Cloudflare and DNSControl."""
+"""Zone files as BIND reads them (RFC 1035, 5), also from `dig AXFR`, PowerDNS, Cloudflare, DNSControl and cli53."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -19,8 +19,6 @@ from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
 _FAILED = re.compile(r"^;;? (?:Transfer failed|communications error).*", re.MULTILINE)
 _HEADER = re.compile(r"^;; Domain:[ \t]+(\S+)", re.MULTILINE)
-_COMMENTED_ALIAS = re.compile(r"^;.*(?:\sIN\s+(?:\w+_)?ALIAS\s|\(an alias of the provider)", re.MULTILINE)
-"""Matches an alias that another tool has written as a comment."""
 
 
 def read(text: str, options: ReadOptions, includes: Includes) -> Read:
@@ -34,16 +32,18 @@ def read(text: str, options: ReadOptions, includes: Includes) -> Read:
         reader.read(text)
     except LineError as error:
         raise CommandError(str(error), *error.hints) from error
-    domain, notes = reader.domain.to_text(omit_final_dot=True).lower(), list(_notes(text, reader, is_export=is_export))
+    is_export = is_export or reader.includes_export
+    domain, notes = reader.domain.to_text(omit_final_dot=True).lower(), list(_notes(reader, is_export=is_export))
     ttls = _ttls(reader.records)
-    found = list(merged(reader.records, lambda one, _: ttls[one.name, one.type]))
+    found = list(merged(reader.records, lambda one, _: ttls[one.key]))
+    found += merged(one for one in reader.commented if one.key not in ttls)  # otherwise it is an earlier value
     return Read("BIND", found, domain, notes=notes, from_cloudflare=is_export)
 
 
-def _ttls(records: Sequence[Found]) -> dict[tuple[str, str], int | None]:
+def _ttls(records: Sequence[Found]) -> dict[tuple[str, str, str], int | None]:
     """Return the TTL that BIND gives each record set: the first one in the last block of lines with its name."""
     blocks = groupby(records, lambda one: one.name)
-    return {(name, one.type): one.ttl for name, block in blocks for one in reversed(list(block))}
+    return {one.key: one.ttl for _, block in blocks for one in reversed(list(block))}
 
 
 def _domain(text: str, given: str) -> dns.name.Name:
@@ -78,10 +78,8 @@ def _is_soa(words: list[str]) -> bool:
     return "SOA" in map(str.upper, words[:3])
 
 
-def _notes(text: str, reader: ZoneReader, *, is_export: bool) -> Iterator[str]:
+def _notes(reader: ZoneReader, *, is_export: bool) -> Iterator[str]:
     if not is_export and (comments := sum("comment" in (one.options or {}) for one in reader.records)):
         yield f"{count(comments, 'comment')} after records will be comments at Cloudflare"
     if reader.defaulted:
         yield f"{count(reader.defaulted, 'record')} without a TTL got {reader.default_ttl} from --default-ttl"
-    if aliases := len(_COMMENTED_ALIAS.findall(text)):
-        yield f"skipped {count(aliases, 'alias', 'aliases')} in comments"

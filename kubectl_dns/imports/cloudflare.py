@@ -5,7 +5,7 @@ Source of the form in zone files: Cloudflare's "Import and export records".
 
 import json
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from kubectl_dns.imports.found import ALIAS, Found
@@ -18,7 +18,14 @@ OPTIONS = frozenset({"ttl", "proxied", "comment", "tags"})
 FLATTENED = "Cloudflare's flattening of this CNAME is dropped; resolvers will see its target"
 _TAGS = "cf_tags="
 _TAG = re.compile(r'([^:,]+)(?::("(?:[^"\\]|\\.)*+"|[^,]*))?')
-_EXPORT = re.compile(r"cf_tags=|CF_PROXY_ON|^;; Domain: |\sSOA\s+\S+\.ns\.cloudflare\.com", re.MULTILINE)
+_EXPORT = re.compile(
+    r"cf_tags=|CF_(?:PROXY_ON|CNAME_FLATTEN_ON|COMMENT=|TAGS=)|^;; Domain: |\sSOA\s+\S+\.ns\.cloudflare\.com",
+    re.MULTILINE,
+)
+_COMMENT_WORD = re.compile(r'CF_COMMENT=("(?:[^"\\]|\\.)*+")')
+_WORD = re.compile(r"(?<!\S)CF_([A-Z_]++)(?:=(.*?)(?=\sCF_[A-Z]|$))?")
+_KNOWN_WORDS = frozenset({"PROXY_ON", "PROXY_OFF", "CNAME_FLATTEN_ON", "CNAME_FLATTEN_OFF", "COMMENT", "TAGS"})
+"""DNSControl writes the attributes as such words, after `CF_`."""
 
 
 def is_export(text: str) -> bool:
@@ -38,8 +45,11 @@ def with_attributes(
 
 def with_remark(one: Found, remark: str) -> Found:
     """Return a record with the attributes in its zone file comment: `text cf_tags=a,b:"c,d"`."""
-    if "CF_PROXY_ON" in remark.split() and _TAGS not in remark:  # as DNSControl writes it
-        return with_attributes(one, proxied=True)
+    rest = _COMMENT_WORD.sub("CF_COMMENT", remark)
+    words = dict(_WORD.findall(rest))
+    if words.keys() & _KNOWN_WORDS and not has_tags(rest):
+        quoted = _COMMENT_WORD.search(remark)
+        return _with_words(one, words | ({"COMMENT": _unquoted(quoted[1])} if quoted else {}))
     comment, listed = _parts(remark)
     tags = [_tag(found[1].strip(), found[2]) for found in _TAG.finditer(listed)]
     reserved = {tag.lower().replace(" ", "") for tag in tags if tag.lower().startswith("cf-")}
@@ -48,8 +58,21 @@ def with_remark(one: Found, remark: str) -> Found:
     for tag in sorted(reserved - {"cf-proxied:true", "cf-proxied:false"}):
         if tag.startswith("cf-proxied"):
             return replace(made, left=f"its tag {tag} must be cf-proxied:true or cf-proxied:false")
-        made = made.changed(FLATTENED if tag == "cf-flatten-cname" else f"its tag {tag} is dropped")
+        made = made.reduced(FLATTENED if tag == "cf-flatten-cname" else f"its tag {tag} is dropped")
     return made
+
+
+def has_tags(remark: str) -> bool:
+    """Return True if the comment after a record is in the form of Cloudflare's own export."""
+    return _TAGS in remark
+
+
+def _with_words(one: Found, words: Mapping[str, str]) -> Found:
+    tags = filter(None, map(str.strip, words.get("TAGS", "").split(",")))
+    made = with_attributes(one, proxied="PROXY_ON" in words, comment=words.get("COMMENT", ""), tags=tags)
+    for word in sorted(words.keys() - _KNOWN_WORDS):
+        made = made.reduced(f"its attribute CF_{word} is dropped")
+    return made.reduced(FLATTENED) if "CNAME_FLATTEN_ON" in words else made
 
 
 def with_shared_options(merged: Found, records: Sequence[Found]) -> Found:
@@ -79,9 +102,11 @@ def _parts(remark: str) -> tuple[str, str]:
 
 
 def _tag(name: str, value: str | None) -> str:
-    if value and value.startswith('"'):
-        try:
-            value = json.loads(value)
-        except ValueError:
-            return f"{name}:{value}"
-    return name if value is None else f"{name}:{value}"
+    return name if value is None else f"{name}:{_unquoted(value)}"
+
+
+def _unquoted(text: str) -> str:
+    try:
+        return str(json.loads(text)) if text.startswith('"') else text
+    except ValueError:
+        return text

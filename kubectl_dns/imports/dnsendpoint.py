@@ -1,6 +1,7 @@
 """ExternalDNS's DNSEndpoint objects. Their texts mean what the sources controller publishes for them."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
@@ -8,6 +9,7 @@ from typing import Any
 from kubectl_dns.imports import cloudflare, route53, routing
 from kubectl_dns.imports.found import ALIAS, FieldError, Found, Read, ReadOptions, each, flag, listed, seconds
 from kubectl_dns.imports.structured import single
+from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import Spelling, merged, record_set
 from kubectl_dns.imports.zone_lines import ttl_of
 from kubectl_dns.terminal.output import count
@@ -28,6 +30,10 @@ _ROUTING = {
     "healthCheckID": "aws-health-check-id",
 }
 _KNOWN = frozenset({"ttl", "alias", _PROXIED, _COMMENT, _TAGS, _IDENTIFIER, _HEALTH, *_ROUTING.values()})
+_OF_PROVIDERS = ("aws-", "azure-", "cloudflare-", "webhook-")
+"""Annotations that begin like this are options of a provider."""
+_FIELDS = KnownFields("dnsName recordType recordTTL targets setIdentifier labels providerSpecific")
+_OBJECT_FIELDS = KnownFields("apiVersion kind metadata status spec.endpoints")
 _SPELLING = Spelling(text=_quoting.from_endpoint, rdata=route53.SPELLING.rdata)
 
 
@@ -36,11 +42,17 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     reader, records = _Reader(options.default_ttl or DEFAULT_TTL), list[Found]()
     for one in objects(documents):
         annotations = (one.get("metadata") or {}).get("annotations") or {}
-        shared = {_bare(name): value for name, value in annotations.items() if _bare(name) in _KNOWN - {name}}
+        shared = {_bare(name): value for name, value in annotations.items() if name.startswith(_PREFIXES)}
         records += each((one.get("spec") or {}).get("endpoints") or (), partial(reader.record, shared))
     found = list(merged(records))
     notes = list(_notes(found, reader, options))
-    return Read("DNSEndpoint", found, options.domain, notes=notes, from_cloudflare=any(one.options for one in found))
+    fields = dict.fromkeys(_OBJECT_FIELDS.unknown(list(objects(documents))))
+    unread = [
+        *(f"skipped the unknown field {path[:80]}" for path in fields),
+        *other_records(documents, objects(documents)),
+    ]
+    from_cloudflare = any(one.options for one in found)
+    return Read("DNSEndpoint", found, options.domain, notes=notes, unread=unread, from_cloudflare=from_cloudflare)
 
 
 def _notes(found: Sequence[Found], reader: "_Reader", options: ReadOptions) -> Iterator[str]:
@@ -53,10 +65,25 @@ def _notes(found: Sequence[Found], reader: "_Reader", options: ReadOptions) -> I
 
 def objects(documents: Sequence[Document]) -> Iterator[Document]:
     """Yield the DNSEndpoint objects."""
+    return (one for one in _items(documents) if one.get("kind") == "DNSEndpoint")
+
+
+def other_records(documents: Sequence[Document], taken: Iterable[Document]) -> Iterator[str]:
+    """Name the objects that were not taken although their kind stands for records, such as those of ACK."""
+    read_ = set(map(id, taken))
+    kinds = Counter(str(one.get("kind"))[:80] for one in _items(documents) if id(one) not in read_)
+    for kind, number in kinds.items():
+        if kind == "DNSEndpoint":
+            yield f"skipped {count(number, kind)}; --format dnsendpoint reads them"
+        elif kind.lower().endswith(("record", "recordset", "dnsentry", "dnsendpoint")):
+            yield f"skipped {count(number, 'object')} of the kind {kind}: another format or apiVersion"
+
+
+def _items(documents: Sequence[Document]) -> Iterator[Document]:
     for document in documents:
-        if document.get("kind") in ("List", "DNSEndpointList"):
-            yield from objects(document.get("items") or ())
-        elif document.get("kind") == "DNSEndpoint":
+        if document.get("kind") in ("List", "DNSEndpointList", "RecordSetList"):
+            yield from _items(document.get("items") or ())
+        else:
             yield document
 
 
@@ -81,7 +108,9 @@ class _Reader:
         ttl = seconds(entry.get("recordTTL") or None) or _annotated_ttl(settings)
         targets = map(str.strip, listed(entry.get("targets"), "targets"))
         one = record_set(entry["dnsName"], type_, targets, ttl=ttl or self.default_ttl, spelling=_SPELLING, left=left)
-        one = _routed(one, entry, settings)
+        one = _routed(_FIELDS.checked(one, entry), entry, settings)
+        for name in _dropped(settings):
+            one = one.reduced(f"its setting {name[:80]} is dropped")
         proxied = flag(settings.get(_PROXIED), _PROXIED) and type_ in cloudflare.PROXIABLE
         tags = filter(None, map(str.strip, single(settings.get(_TAGS) or "").split(",")))
         comment = single(settings.get(_COMMENT) or "").strip()
@@ -90,6 +119,14 @@ class _Reader:
             replace(one, ttl=None), proxied=proxied, comment=comment, tags=tags
         ).options
         return replace(one, options=options)
+
+
+def _dropped(settings: Mapping[str, Any]) -> Iterator[str]:
+    yield from (
+        name for name, value in settings.items() if value and name.startswith(_OF_PROVIDERS) and name not in _KNOWN
+    )
+    if str(settings.get("alias") or "false").lower() not in {"true", "false"}:
+        yield f"alias={settings['alias']}"
 
 
 def _unsupported(properties: Sequence[str]) -> str:

@@ -6,7 +6,18 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from kubectl_dns.imports import FORMATS, backups, bind, dnsendpoint, octodns, recordsets, route53, terraform
+from kubectl_dns.imports import (
+    FORMATS,
+    backups,
+    bind,
+    challenges,
+    dnsendpoint,
+    folders,
+    octodns,
+    recordsets,
+    route53,
+    terraform,
+)
 from kubectl_dns.imports.clouds import clouds
 from kubectl_dns.imports.documents import JSON, documents
 from kubectl_dns.imports.files import decoded, hints, named
@@ -53,40 +64,45 @@ _READERS: Mapping[str, Callable[[Documents, ReadOptions, str], Read]] = {
 }
 
 
-def read(content: bytes, name: str, options: ReadOptions, form: str | None = None) -> Read:
-    """Read a file. `form` names its format. If it is None, the format is detected."""
-    text = decoded(content)
-    if not text.strip():
-        raise CommandError(f"{name} is empty")
+def read(content: bytes | Path, name: str, options: ReadOptions, form: str | None = None) -> Read:
+    """Read a file's content or a folder. `form` names its format. If it is None, the format is detected."""
     try:
         options = replace(options, domain=canonical(options.domain))
     except ValueError as error:
         raise CommandError(f"--domain {options.domain}: this is not a domain name") from error
+    if isinstance(content, Path) and form not in {None, "octodns"}:
+        raise CommandError(f"{name} is a folder, and only octoDNS's folders can be read: name a file")
+    made = folders.read(content, options) if isinstance(content, Path) else _file(decoded(content), name, options, form)
+    if not made.found:
+        raise CommandError(f"{name} has no records (read as {made.format})")
+    return replace(challenges.without_tokens(made), zone_id=options.zone_id or made.zone_id)
+
+
+def _file(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
+    if not text.strip():
+        raise CommandError(f"{name} is empty")
     for pattern, what, command in _PROGRAMS:
         if form is None and pattern.search(text):
             raise CommandError(f"{name} is {what}, which only its program can read", f"Import the result of: {command}")
     with hints(text):
         made = _read(text, name, options, form)
     with named(name):
-        made = backups.with_comments(made, text)
-    if not made.found:
-        raise CommandError(f"{name} has no records (read as {made.format})")
-    return replace(made, zone_id=options.zone_id or made.zone_id)
+        return backups.with_comments(made, text)
 
 
 def _read(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
     if form == "bind" or (form is None and _is_zone_file(text)):
         with named(name):
-            return bind.read(text, options, _includes(name))
+            return bind.read(text, options, _includes(name, options))
     plain = form == "octodns" or (form is None and not _NOT_OCTODNS.search(text))
-    found = documents(text, name, plain=plain, lists=True, includes=_includes(name))
+    found = documents(text, name, plain=plain, lists=True, includes=_includes(name, options))
     if not found and backups.is_marked(text):
         return octodns.read({}, options, name)
     if not found:
         raise CommandError(f"{name} is neither a zone file nor JSON or YAML with records")
     reader = form or (backups.KIND if found[0].get("kind") == backups.KIND else _recognised(found, name))
     if plain != (reader == "octodns"):
-        found = documents(text, name, plain=not plain, lists=True, includes=_includes(name))
+        found = documents(text, name, plain=not plain, lists=True, includes=_includes(name, options))
     own = next((cloud.formats for cloud in clouds() if cloud.format == reader), None)
     if len(found) > 1 and own is None and reader not in {"dnsendpoint", "manifests"}:
         raise CommandError(
@@ -105,8 +121,8 @@ def _is_zone_file(text: str) -> bool:
     return not text.lstrip().startswith(JSON) and not _YAML.search(text) and _ZONE_FILE.search(text) is not None
 
 
-def _includes(name: str) -> Includes:
-    return Includes(None if name == STANDARD_INPUT else Path(name))
+def _includes(name: str, options: ReadOptions) -> Includes:
+    return Includes(None if name == STANDARD_INPUT else Path(name), options.include_root)
 
 
 def _recognised(documents: Documents, name: str) -> str:

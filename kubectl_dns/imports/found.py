@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from pathlib import Path
 from typing import Any, Self, TypeVar
 
 from libdnsapi.dns._rdata import Body
@@ -48,6 +49,8 @@ class Found:
     """The `evaluateTargetHealth` of the alias that an ALIAS becomes."""
     only_at: str = ""
     """The name of the only Provider that understands its options."""
+    losses: tuple[str, ...] = ()
+    """Those of its changes that drop something on which the answers of DNS may depend."""
 
     @property
     def key(self) -> tuple[str, str, str]:
@@ -57,6 +60,10 @@ class Found:
     def changed(self, how: str, **fields: Any) -> Self:  # noqa: ANN401 — any field
         """Return a copy with other fields, and with the change noted for the summary."""
         return replace(self, changes=(*self.changes, how), **fields)
+
+    def reduced(self, how: str) -> Self:
+        """Return a copy with a change that loses a part of its meaning."""
+        return self.changed(how, losses=(*self.losses, how))
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +76,7 @@ class ReadOptions:
     provider: Provider | None = None
     default_ttl: int | None = None
     octodns_target: str = ""
+    include_root: Path | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,6 +99,10 @@ class Read:
     """True if the file shows that its zone is private."""
     origin: str = ""
     """The name of the Provider for the cloud that the records are at."""
+    unread: Sequence[str] = ()
+    """Notes about skipped parts that may have records of this zone."""
+    from_record_sets: bool = False
+    """True for manifests of RecordSets and for their backups."""
 
 
 def each(entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from kubectl_dns.imports.clouds import CloudFormats, Entry, ZoneFacts
 from kubectl_dns.imports.found import ONE_ZONE, Found, Read, ReadOptions, each, listed
+from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import record_set
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.names import GROUP
@@ -15,6 +16,7 @@ _SPLIT = "its text has spaces outside of quotes, which Cloud DNS drops; correct 
 _PRIVATE_SERVER = "ns-gcp-private.googledomains.com"
 """The name server in the SOA of a private zone."""
 _ZONE = "google_dns_managed_zone"
+_FIELDS = KnownFields("name type ttl rrdatas kind signatureRrdatas id project managed_zone timeouts deletion_policy")
 
 
 def _is_listed(entry: Entry) -> bool:
@@ -37,7 +39,7 @@ def _found(one: Entry, *, is_routed: bool) -> Found:
     type_, values = one["type"].strip().upper(), listed(one.get("rrdatas"), "rrdatas")
     is_split = is_text(type_) and any(re.match(r'\s*+[^"\s]\S*+\s++\S', value) for value in values)
     left = _ROUTED if is_routed else _SPLIT if is_split else ""
-    return record_set(one["name"], type_, values, ttl=one.get("ttl"), left=left)
+    return _FIELDS.checked(record_set(one["name"], type_, values, ttl=one.get("ttl"), left=left), one)
 
 
 def _zone(resource: Entry) -> ZoneFacts:

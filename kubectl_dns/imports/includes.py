@@ -1,4 +1,4 @@
-"""Reads included files. They must be below the including file's folder, so that it cannot expose other data."""
+"""Reads included files. They must be below a folder that the user named, so that a file cannot expose other data."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -12,26 +12,41 @@ class IncludeError(Exception):
     """A file cannot be included. The text says why."""
 
 
+@contextmanager
+def _readable(name: str) -> Iterator[None]:
+    try:
+        yield
+    except (OSError, RuntimeError, ValueError) as error:  # a loop of links, or a name with a zero byte
+        raise IncludeError(f"{name} cannot be read: {getattr(error, 'strerror', error)}") from error
+
+
 class Includes:
     """The included files of one import."""
 
-    def __init__(self, file: Path | None) -> None:
-        """Take the imported file, or None for standard input."""
-        self._open = [] if file is None else [file.parent.resolve() / file.name]
+    def __init__(self, imported: Path | None, root: Path | None = None) -> None:
+        """Take the imported file or folder, or None for standard input, and the folder of --include-root."""
+        folder = imported if imported is None or imported.is_dir() else imported.parent
+        self._roots = [one.resolve() for one in (folder, root) if one is not None]
+        self._open = [top / (imported.name if imported else "-") for top in self._roots[:1]]
         self._seen: set[Path] = set()
         self._count = self._repeated = 0
+
+    def begin(self, file: Path) -> str:
+        """Return the text of the next file of an imported folder. Raises IncludeError."""
+        with _readable(file.name):
+            self._open = [file.parent.resolve() / file.name]
+            return decoded(self._allowed(file, file.name).read_bytes())
 
     @contextmanager
     def text(self, name: str, *, from_top: bool = False) -> Iterator[str]:
         """Yield the text of a file. Raises IncludeError.
 
-        Its name is relative to the file that includes it. With `from_top`, the imported file's folder is tried first.
+        Its name is relative to the file that includes it. With `from_top`, the imported file's folder is tried first,
+        and --include-root last: either may be BIND's `directory`.
         """
-        try:
+        with _readable(name):
             path = self._path(name, from_top=from_top)
             text = decoded(path.read_bytes())
-        except (OSError, RuntimeError, ValueError) as error:  # a loop of links, or a name with a zero byte
-            raise IncludeError(f"{name} cannot be read: {getattr(error, 'strerror', error)}") from error
         self._check_limits(path, len(text))
         self._open.append(path)
         yield text
@@ -39,13 +54,18 @@ class Includes:
 
     def _path(self, name: str, *, from_top: bool) -> Path:
         if not self._open:
-            raise IncludeError(f"standard input cannot include {name}: give the file by its name")
-        top = self._open[0].parent
-        path = ((top if from_top and (top / name).exists() else self._open[-1].parent) / name).resolve()
-        if not path.is_relative_to(top):
-            raise IncludeError(f"{name} is not below the folder of the imported file: copy it there, and name the copy")
+            raise IncludeError(f"standard input cannot include {name}: give the file by its name, or --include-root")
+        own = self._open[-1].parent
+        folders = [self._roots[0], own, *self._roots[1:]] if from_top else [own]
+        path = self._allowed(next((one for one in folders if (one / name).exists()), own) / name, name)
         if path in self._open:
             raise IncludeError(f"{name} includes itself")
+        return path
+
+    def _allowed(self, written: Path, name: str) -> Path:
+        path = written.resolve()
+        if not any(map(path.is_relative_to, self._roots)):
+            raise IncludeError(f"{name} is not below the folder of the import: allow its folder with --include-root")
         if path.exists() and not path.is_file():
             raise IncludeError(f"{name} is not a file")
         return path

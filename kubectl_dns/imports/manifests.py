@@ -6,7 +6,7 @@ from typing import Any
 
 from kubectl_dns.imports.fitting import fitted
 from kubectl_dns.imports.found import Found
-from kubectl_dns.imports.object_names import object_names
+from kubectl_dns.imports.object_names import object_names, with_suffix
 from kubectl_dns.imports.recordsets import provider_of
 from kubectl_dns.imports.rules import ImportRules, Spec
 from kubectl_dns.imports.target import ImportTarget
@@ -49,7 +49,7 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
             and twin.changes
             and replace(one, addresses=twin.addresses, manifest=twin.manifest, owner=twin.owner) == twin
         ):
-            result.taken.append(replace(one, changes=()))  # the aliases for A and AAAA have become one CNAME
+            result.taken.append(replace(one, changes=(), losses=()))  # the aliases for A and AAAA have become one CNAME
             continue
         try:
             kept[one.key] = _admitted(one, target, rules)
@@ -58,6 +58,7 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
     names = object_names((_namespace(one, target), one) for one, _ in kept.values())
     for name, (one, spec) in zip(names, kept.values(), strict=True):
         metadata = {"namespace": _namespace(one, target), "name": name, **_own_metadata(one)}
+        metadata["name"] = with_suffix(metadata["name"], target.name_suffix)
         result.manifests.append({"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec})
         result.taken.append(one)
     return result

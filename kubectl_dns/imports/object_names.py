@@ -19,10 +19,21 @@ def object_names(found: Iterable[tuple[str, Found]]) -> Iterator[str]:
         name = one.owner[1] if one.owner else _generated(one)
         scope = namespace if one.owner else ""  # a generated name must not depend on --owner
         if len(name) > NAME_LENGTH or (scope, name) in used:
-            digest = _digest(" ".join(filter(None, one.key)))
-            name = f"{name[: NAME_LENGTH - 11].rstrip('-.')}-{digest}"
+            name = _shortened(name, " ".join(filter(None, one.key)), NAME_LENGTH)
         used.add((scope, name))
         yield name
+
+
+def with_suffix(name: str, suffix: str) -> str:
+    """Return a name that ends with the suffix once. After a hyphen, it could be another RecordSet's set identifier."""
+    if not suffix or name.endswith(f".{suffix}"):
+        return name
+    room = NAME_LENGTH - len(suffix) - 1
+    return f"{name if len(name) <= room else _shortened(name, name, room)}.{suffix}"
+
+
+def _shortened(name: str, identity: str, length: int) -> str:
+    return f"{name[: length - 11].rstrip('-.')}-{_digest(identity)}"
 
 
 def _generated(one: Found) -> str:

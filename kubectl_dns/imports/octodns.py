@@ -1,6 +1,6 @@
 """octoDNS's zone files in YAML: a mapping from names to records."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import PurePath
@@ -10,6 +10,7 @@ from kubectl_dns.imports import cloudflare
 from kubectl_dns.imports.found import ALIAS, Found, Read, ReadOptions, canonical, each, flag
 from kubectl_dns.imports.octodns_values import value_text
 from kubectl_dns.imports.structured import single
+from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import aliased, record_set
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
@@ -21,6 +22,11 @@ DEFAULT_TTL = 3600
 """octoDNS's default TTL, unless its configuration sets `default_ttl`."""
 ROUTE53_ALIAS = "ROUTE53PROVIDER/ALIAS"
 _CLOUDFLARE_MIN_TTL = 120
+_FIELDS = KnownFields(
+    "type ttl value values comment description octodns.ignored octodns.included octodns.excluded octodns.lenient "
+    "octodns.cloudflare.proxied octodns.cloudflare.auto-ttl octodns.cloudflare.comment octodns.cloudflare.tags"
+)
+_ALIAS_FIELDS = KnownFields("name type hosted-zone-id evaluate-target-health")
 Record = Mapping[str, Any]
 
 
@@ -31,11 +37,24 @@ def read(document: Mapping[str, Any], options: ReadOptions, file: str) -> Read:
         raise CommandError(
             "the domain of an octoDNS file comes from its file name: rename it like example.com.yaml, or give --domain"
         )
+    reader = _Reader(replace(options, domain=domain))
+    return _result(reader, list(reader.file(document)), options, "file")
+
+
+def read_parts(parts: Iterable[tuple[str, Mapping[str, Any]]], options: ReadOptions, domain: str) -> Read:
+    """Read one zone from the names and contents of several files."""
     reader, found = _Reader(replace(options, domain=domain)), list[Found]()
-    for name, records in document.items():
-        full = f"{name}.{domain}" if name not in ("", "@") else domain
-        found += (one for sets in each(_list(records), partial(reader.sets, full), f"{full}, ") for one in sets)
-    notes = [] if options.domain else [f"the domain {domain} is taken from the file's name; --domain sets another"]
+    for name, document in parts:
+        try:
+            found += reader.file(document)
+        except ValueError as error:
+            raise CommandError(f"{name}: {error}") from error
+    return _result(reader, found, options, "folder")
+
+
+def _result(reader: "_Reader", found: list[Found], options: ReadOptions, what: str) -> Read:
+    domain = reader.options.domain
+    notes = [] if options.domain else [f"the domain {domain} is taken from the {what}'s name; --domain sets another"]
     if reader.defaulted:
         given = options.default_ttl is not None
         source = "from --default-ttl" if given else "as by octoDNS's default; give your default_ttl as --default-ttl"
@@ -64,11 +83,16 @@ def _domain_of(file: PurePath) -> str:
     stem = (
         folder if folder.strip(".") and folder.endswith(".") else file.name.removesuffix(".yaml").removesuffix(".yml")
     )
+    return as_domain(stem.removeprefix("$")) if stem != file.name else ""
+
+
+def as_domain(text: str) -> str:
+    """Return the domain that a part of a file's name spells, or ""."""
     try:
-        name = canonical(stem.removeprefix("$"))
+        name = canonical(text)
     except ValueError:
         return ""
-    is_named = stem != file.name and "." in name and not name[-1].isdigit()
+    is_named = "." in name and not name[-1].isdigit()
     return name if is_named and domain_name_problem(name) is None else ""
 
 
@@ -86,19 +110,25 @@ class _Reader:
     def default_ttl(self) -> int:
         return self.options.default_ttl or DEFAULT_TTL
 
+    def file(self, document: Mapping[str, Any]) -> Iterator[Found]:
+        """Yield the record sets of a file. Raises ValueError."""
+        for name, records in document.items():
+            full = f"{name}.{self.options.domain}" if name not in ("", "@") else self.options.domain
+            yield from (one for sets in each(_list(records), partial(self.sets, full), f"{full}, ") for one in sets)
+
     def sets(self, name: str, record: Record) -> list[Found]:
         """Return the record sets of one record: an alias of Route 53 has one for each type."""
         type_, settings = str(record.get("type") or "").strip().upper(), record.get("octodns") or {}
         values = _list(record.get("values", record.get("value")))
         left = next(self._reasons(record, settings), "")
         if type_ == ROUTE53_ALIAS and values and not left:
-            return [self._alias(name, value) for value in values]
+            return [_checked(_ALIAS_FIELDS.checked(self._alias(name, value), value), record) for value in values]
         texts = [value_text(type_, value) for value in values] if type_ in {*TYPES, ALIAS} and not left else []
         one = record_set(name, type_, texts, ttl=record.get("ttl", self.default_ttl), left=left)
         if attributes := settings.get("cloudflare"):
             self.from_cloudflare, one = True, _with_attributes(one, attributes)
         self.defaulted += "ttl" not in record and not one.left and "ttl" not in (one.options or {})
-        return [one]
+        return [_checked(one, record)]
 
     def _reasons(self, record: Record, settings: Record) -> Iterator[str]:
         """Yield why a record is left out."""
@@ -119,6 +149,11 @@ class _Reader:
             target = f"{target}.{self.options.domain}".removeprefix(".")
         evaluate = flag(value.get("evaluate-target-health"), "evaluate-target-health")
         return aliased(name, value["type"], target, zone, evaluate=evaluate)
+
+
+def _checked(one: Found, record: Record) -> Found:
+    has_both = "values" in record and record.get("value")
+    return _FIELDS.checked(one.reduced("its `value` is dropped: it also has `values`") if has_both else one, record)
 
 
 def _with_attributes(one: Found, attributes: Record) -> Found:

@@ -46,8 +46,9 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     taken = [one for one, own in zip(claims, keys, strict=True) if own == key]
     if claims:
         found = list(each(taken, lambda one: _found(one, domain)))
-        notes = list(_notes(key, options, len(claims) - len(taken), len(list(dnsendpoint.objects(documents)))))
-        made = Read("RecordSets", found, domain, notes=notes)
+        notes = list(_notes(key, options, len(claims) - len(taken)))
+        unread = list(dnsendpoint.other_records(documents, claims))
+        made = Read("RecordSets", found, domain, notes=notes, unread=unread, from_record_sets=True)
     else:
         made = dnsendpoint.read(documents, replace(options, domain=domain))
     provider = next(filter(None, map(provider_of, [zone, *(one["spec"] for one in taken)])), None)
@@ -101,13 +102,11 @@ def _zone(zones: Sequence[Document], key: Key | None) -> Document:
     return next((found[0] for found in (exact, named, zones) if len(found) == 1), {})
 
 
-def _notes(key: Key | None, options: ReadOptions, others: int, endpoints: int) -> Iterator[str]:
+def _notes(key: Key | None, options: ReadOptions, others: int) -> Iterator[str]:
     if key is not None and options.zone not in (None, key):
         yield f"the RecordSets referred to the Zone {'/'.join(key)}; they now refer to the Zone in --zone"
     if others:
         yield f"skipped {count(others, 'RecordSet')} of other Zones"
-    if endpoints:
-        yield f"skipped {count(endpoints, 'DNSEndpoint')}; --format dnsendpoint reads them"
 
 
 def _found(one: Document, domain: str) -> Found:

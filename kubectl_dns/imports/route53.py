@@ -6,7 +6,8 @@ from typing import Any
 
 from kubectl_dns.imports import routing
 from kubectl_dns.imports.found import ONE_ZONE, Found, Read, canonical, each, flag, listed
-from kubectl_dns.imports.values import Spelling, aliased, record_set
+from kubectl_dns.imports.unknown_fields import KnownFields
+from kubectl_dns.imports.values import ALIAS_AND_VALUE, Spelling, aliased, record_set
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns import _quoting
 
@@ -26,6 +27,11 @@ _ROUTING = {
     "multiValueAnswer": "MultiValueAnswer",
     "healthCheckID": "HealthCheckId",
 }
+_FIELDS = KnownFields(
+    f"Name Type TTL SetIdentifier ResourceRecords.Value {' '.join(_ROUTING.values())} "
+    "AliasTarget.DNSName AliasTarget.HostedZoneId AliasTarget.EvaluateTargetHealth "
+    "GeoLocation.ContinentCode GeoLocation.CountryCode GeoLocation.SubdivisionCode"
+)
 
 
 def read(document: Mapping[str, Any], domain: str) -> Read:
@@ -58,7 +64,7 @@ def _found(one: Mapping[str, Any]) -> Found:
     given = {option: one.get(field) for option, field in _ROUTING.items()}
     given |= {part: location.get(f"{part.title()}Code") for part in routing.LOCATION}
     unsupported = next((reason for field, reason in _UNSUPPORTED if one.get(field)), "")
-    return routing.routed(_content(one), one.get("SetIdentifier"), given, unsupported)
+    return routing.routed(_FIELDS.checked(_content(one), one), one.get("SetIdentifier"), given, unsupported)
 
 
 def _content(one: Mapping[str, Any]) -> Found:
@@ -66,5 +72,7 @@ def _content(one: Mapping[str, Any]) -> Found:
     if target is None:
         values = listed([record["Value"] for record in one.get("ResourceRecords") or ()], "ResourceRecords")
         return record_set(name, type_, values, ttl=one.get("TTL"), spelling=SPELLING)
+    if one.get("ResourceRecords"):
+        return record_set(name, type_, (), ttl=None, left=ALIAS_AND_VALUE)
     evaluate = flag(target["EvaluateTargetHealth"], "EvaluateTargetHealth")
     return aliased(name, type_, octal(target["DNSName"]), target["HostedZoneId"], evaluate=evaluate)

@@ -1,13 +1,15 @@
 """Writes manifests for a file to standard output, and a summary to standard error."""
 
+import re
 import sys
 from dataclasses import replace
 from pathlib import Path
 
 from kubectl_dns.imports import files, formats, protection, summary, terraform
 from kubectl_dns.imports.found import Found, Read, ReadOptions
-from kubectl_dns.imports.manifests import MANAGED, ImportResult, make
+from kubectl_dns.imports.manifests import ImportResult, make
 from kubectl_dns.imports.target import ImportOwner, ImportTarget, chosen_provider, given_provider
+from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -32,13 +34,17 @@ def run(  # noqa: PLR0913 — one argument an option
     zone_id: str = "",
     default_ttl: int | None = None,
     octodns_target: str = "",
+    include_root: Path | None = None,
+    name_suffix: str = "",
     protect: bool = False,
     stored_zone: Document | None = None,
 ) -> int:
     """Write the RecordSets of a file and return the exit code. `stored_zone` is the Zone, if it was looked up."""
     name, key = formats.STANDARD_INPUT if file == "-" else file, _zone(zone)
     given = given_provider(provider) if provider else None
-    options = ReadOptions(domain, key, zone_id.removeprefix("/hostedzone/"), given, default_ttl, octodns_target)
+    options = ReadOptions(
+        domain, key, zone_id.removeprefix("/hostedzone/"), given, default_ttl, octodns_target, include_root
+    )
     read = _read(_content(file), name, options, form, stored_zone["spec"]["domainName"] if stored_zone else "")
     if not read.domain:
         raise CommandError(f"{name} does not name its domain: give it with --domain")
@@ -46,12 +52,17 @@ def run(  # noqa: PLR0913 — one argument an option
         raise CommandError(f"{name}: no Zone can have the domain {read.domain}: it {problem}", "Is --domain right?")
     chosen, notes = chosen_provider(given, read)
     default = _object_name(namespace, "--namespace") if namespace else ""
-    target = ImportTarget(read.domain, key, default, [_owner(one) for one in owners], chosen, adopt, read.zone_id)
+    target = ImportTarget(
+        read.domain, key, default, [_owner(one) for one in owners], chosen, adopt, read.zone_id, _suffix(name_suffix)
+    )
     with files.named(name):
         result = make(read.found, target)
     if read.private:
         notes.append(f"this is a private zone: its records become public unless Zone {zone} is private, too")
-    notes += read.notes
+    is_private = read.private or zone_facts.is_private(stored_zone or {})
+    if is_private and not name_suffix and not read.from_record_sets:
+        notes.append("if a public Zone has this domain too, --name-suffix private keeps the objects' names apart")
+    notes += [*read.notes, *read.unread]
     protected = protection.protected(stored_zone) if protect and stored_zone else None
     if stored_zone:
         notes += protection.notes(protected or stored_zone, result.manifests, is_printed=bool(protected))
@@ -62,10 +73,10 @@ def run(  # noqa: PLR0913 — one argument an option
     else:
         yaml_output.write([*filter(None, [protected]), *result.manifests])
     summary.tell(read, result, notes, everything=everything)
-    return ExitCode.NO if strict and any(one.left != MANAGED for one in result.left) else ExitCode.DONE
+    return ExitCode.NO if strict and summary.tell_missing(read, result, everything=everything) else ExitCode.DONE
 
 
-def _read(content: bytes, name: str, options: ReadOptions, form: str | None, zone_domain: str) -> Read:
+def _read(content: bytes | Path, name: str, options: ReadOptions, form: str | None, zone_domain: str) -> Read:
     """Read a file. The Zone's domain fills in a missing one, but never replaces the file's own."""
     try:
         read = formats.read(content, name, options, form)
@@ -104,11 +115,11 @@ def _write_removed(path: str, read: Read, result: ImportResult) -> list[str]:
     return [f"no `removed` block for {address}: a record of it is left out or in another zone" for address in kept]
 
 
-def _content(file: str) -> bytes:
+def _content(file: str) -> bytes | Path:
     if file == "-":
         return sys.stdin.buffer.read()
     try:
-        return Path(file).read_bytes()
+        return Path(file) if Path(file).is_dir() else Path(file).read_bytes()
     except OSError as error:
         raise CommandError(f"{file}: {error.strerror}") from error
 
@@ -126,6 +137,12 @@ def _object_name(text: str, option: str) -> str:
             f"{option}: {text} is not a name in Kubernetes; write lower-case letters, digits and hyphens"
         )
     return text
+
+
+def _suffix(text: str) -> str:
+    if text and not re.fullmatch(r"[-.]?[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?", text):
+        raise CommandError(f"--name-suffix {text}: write up to 63 lower-case letters, digits and inner hyphens")
+    return text.lstrip("-.")
 
 
 def _owner(text: str) -> ImportOwner:

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from kubectl_dns.imports.found import Found, Read
-from kubectl_dns.imports.manifests import ImportResult
+from kubectl_dns.imports.manifests import MANAGED, ImportResult
 from kubectl_dns.objects import members
 from kubectl_dns.terminal import output
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ROUTE53_PROVIDER
@@ -32,6 +32,19 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
         output.say("The RecordSets adopt existing records. If the provider does not have them, import with --no-adopt.")
         if result.manifests[0]["spec"]["provider"]["name"] == ROUTE53_PROVIDER:
             output.say(f"If clusters share the zone, the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}=true.")
+
+
+def tell_missing(read: Read, result: ImportResult, *, everything: bool) -> bool:
+    """Say why --strict fails, and return True if it does."""
+    left = sum(one.left != MANAGED for one in result.left)
+    parts = [*([f"{output.count(left, 'record set')} left out"] if left else []), *read.unread]
+    losses = [(one, loss) for one in result.taken for loss in one.losses]
+    if parts or losses:
+        output.say("--strict: the result does not have everything that the file says")
+    for part in parts:
+        output.say(f"  missing   {part}")
+    _list("missing ", losses, everything=everything)
+    return bool(parts or losses)
 
 
 def _list(verb: str, reasons: Sequence[tuple[Found, str]], *, everything: bool) -> None:

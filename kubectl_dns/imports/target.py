@@ -36,6 +36,7 @@ class ImportTarget:
     adopt: bool = True
     zone_id: str = ""
     """The provider's id of the zone, "" if it is not known."""
+    name_suffix: str = ""
 
     @property
     def is_built_in(self) -> bool:

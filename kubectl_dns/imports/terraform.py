@@ -11,6 +11,7 @@ from kubectl_dns.imports.clouds import clouds, of_resource
 from kubectl_dns.imports.found import FieldError, Found, Read, ReadOptions, each, flag, listed
 from kubectl_dns.imports.route53 import SPELLING, octal
 from kubectl_dns.imports.terraform_zones import Resource, StateZone, chosen, zones_of
+from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import aliased, merged, record_set
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
@@ -20,7 +21,7 @@ _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')
 _STEP = rf"[^\W\d][\w-]*(?:{_KEY.pattern})?"
 _ADDRESS = re.compile(rf"{_STEP}(?:\.{_STEP})+")
 """Matches a valid Terraform address. Other text must not get into a `removed` block, where it would be code."""
-_RECORD = re.compile(r"(?:dns|route53|domain|zone)\w*_(?:record|rrset)|_record$")
+_RECORD = re.compile(r"(?:dns|route53|domain|zone)\w*_(?:record|rrset)|_record(?:_?set)?$|_traffic_policy_instance$")
 _REMOVED = "removed {{\n  from = {}\n  lifecycle {{\n    destroy = false\n  }}\n}}\n"
 _UNSUPPORTED = (("geoproximity_routing_policy", routing.GEOPROXIMITY), ("cidr_routing_policy", routing.CIDR))
 _ROUTING = {
@@ -30,6 +31,11 @@ _ROUTING = {
     **{part: ("geolocation_routing_policy", part) for part in routing.LOCATION},
 }
 """The block and the argument of each option."""
+_FIELDS = KnownFields(
+    "id zone_id name fqdn type ttl records alias.name alias.zone_id alias.evaluate_target_health set_identifier "
+    "health_check_id multivalue_answer_routing_policy allow_overwrite timeouts "
+    + " ".join(map(".".join, _ROUTING.values()))
+)
 RECORDS = (
     "aws_route53_record",
     *sorted(terraform_cloudflare.RESOURCES),
@@ -53,7 +59,8 @@ def read(document: Mapping[str, Any], options: ReadOptions) -> Read:
         list(merged(found) if from_cloudflare else found),
         domain,
         zone_id=zone.id,
-        notes=list(_notes(zone, domain, others, managed)),
+        notes=list(_notes(zone, domain, others)),
+        unread=list(_unread(managed, zone)),
         other_addresses=[str(record.get("address")) for one in others for record in one.records],
         from_cloudflare=from_cloudflare,
         private=zone.private,
@@ -67,13 +74,18 @@ def _resources(module: Mapping[str, Any]) -> Iterator[Resource]:
         yield from _resources(child)
 
 
-def _notes(zone: StateZone, domain: str, others: Sequence[StateZone], managed: Sequence[Resource]) -> Iterator[str]:
+def _notes(zone: StateZone, domain: str, others: Sequence[StateZone]) -> Iterator[str]:
     if not zone.may_be(domain):
         yield f"no name of zone {zone.id} ends with {domain}; check that --domain is right"
     if others:
         records = count(sum(len(one.records) for one in others), "resource")
         yield f"read zone {zone.id}; skipped {records} of {count(len(others), 'other zone')}"
-    unread = Counter(one["type"] for one in managed if one["type"] not in RECORDS and _RECORD.search(one["type"]))
+
+
+def _unread(managed: Sequence[Resource], zone: StateZone) -> Iterator[str]:
+    """Name the other resources that make records, unless they say that they are in another zone."""
+    types = (one["type"] for one in managed if zone.may_have(one))
+    unread = Counter(type_ for type_ in types if type_ not in RECORDS and _RECORD.search(type_))
     for type_, number in unread.items():
         yield f"skipped {count(number, 'resource')} of the type {type_}"
 
@@ -96,7 +108,7 @@ def _at_route53(values: Mapping[str, Any]) -> Found:
     given["multiValueAnswer"] = values.get("multivalue_answer_routing_policy")
     given["healthCheckID"] = values.get("health_check_id")
     unsupported = next((reason for block, reason in _UNSUPPORTED if values.get(block)), "")
-    return routing.routed(_content(values), values.get("set_identifier"), given, unsupported)
+    return routing.routed(_FIELDS.checked(_content(values), values), values.get("set_identifier"), given, unsupported)
 
 
 def _content(values: Mapping[str, Any]) -> Found:

@@ -7,6 +7,7 @@ from typing import Any
 from kubectl_dns.imports import cloudflare
 from kubectl_dns.imports.found import Found, canonical, flag, listed
 from kubectl_dns.imports.structured import LOCATION, single, written
+from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import record_set
 from libdnsapi.dns._rdata import TYPES
 from libdnsapi.dns.names import is_subdomain
@@ -29,6 +30,10 @@ _TEMPLATES = {
     "URI": "{priority} {weight} {target:string}",
 }
 """The types that have their value in `data`."""
+_FIELDS = KnownFields(
+    "id zone_id zone_name domain name hostname type ttl content value data priority proxied proxiable comment tags "
+    "settings meta metadata created_on modified_on comment_modified_on tags_modified_on allow_overwrite timeouts"
+)
 _WORDS_WITHOUT_PRIORITY = {"MX": 1, "SRV": 3, "URI": 2}
 
 
@@ -41,8 +46,8 @@ def record(values: Mapping[str, Any], domain: str) -> Found:
     one = cloudflare.with_attributes(one, proxied=proxied, comment=single(values.get("comment") or ""), tags=tags)
     for name, value in (values.get("settings") or {}).items():
         if value:
-            one = one.changed(cloudflare.FLATTENED if name == "flatten_cname" else f"its setting {name} is dropped")
-    return one
+            one = one.reduced(cloudflare.FLATTENED if name == "flatten_cname" else f"its setting {name} is dropped")
+    return _FIELDS.checked(one, values)
 
 
 def _name(values: Mapping[str, Any], domain: str) -> str:

@@ -31,6 +31,10 @@ class StateZone:
         about = self.domain or f"with {_name(self.records[0])}"
         return f"{self.id} ({about}{', private' if self.private else ''}, {count(len(self.records), 'resource')})"
 
+    def may_have(self, resource: Resource) -> bool:
+        """Return True unless a resource has the id of another zone."""
+        return _id(resource["values"], "hosted_zone_id") in {"", self.id}
+
     def may_be(self, domain: str) -> bool:
         """Return True unless the state shows that this is a zone of another domain."""
         if self.domain:

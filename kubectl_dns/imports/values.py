@@ -10,8 +10,11 @@ from libdnsapi.dns import _generic, _quoting, _rdata
 
 TtlRule = Callable[[Found, Sequence[int]], int | None]
 """Chooses among the different TTLs of a record set."""
+ALIAS_AND_VALUE = "it has an alias and another value"
 _STRING = re.compile(r'"(?:[^"\\]|\\.)++"|""', re.DOTALL)
 _JOINED = "its strings are joined into one text, which is published with the first edit"
+_JOINED_BY_READERS = re.compile(r"v=(?:spf|DKIM|DMARC|STSv|TLSRPTv)1", re.IGNORECASE)
+"""Texts whose readers must join the strings (RFC 7208, 6376, 7489, 8461 and 8460)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,8 +47,12 @@ def record_set(
         body = _body(type_, given, spelling)
     except ValueError as error:
         return replace(empty, left="a value cannot be read" + (f": {error}" if _rdata.is_generic(type_) else ""))
-    joined = _rdata.is_text(type_) and any(_has_own_strings(value, spelling) for value in given)
-    return Found(full, type_, empty.ttl, body, changes=(_JOINED,) if joined else ())
+    one = Found(full, type_, empty.ttl, body)
+    joined = [spelling.text(value) for value in given if _rdata.is_text(type_) and _has_own_strings(value, spelling)]
+    if not joined:
+        return one
+    means_the_same = "._domainkey." in full or all(map(_JOINED_BY_READERS.match, joined))
+    return one.changed(_JOINED) if means_the_same else one.reduced(_JOINED)
 
 
 def aliased(name: str, type_: str, target: str, hosted_zone: str, *, evaluate: bool) -> Found:
@@ -76,11 +83,15 @@ def _merge(same: Sequence[Found], ttl_of: TtlRule) -> Found:
         same[0],
         addresses=tuple(address for one in same for address in one.addresses),
         changes=tuple(dict.fromkeys(change for one in same for change in one.changes)),
+        losses=tuple(dict.fromkeys(loss for one in same for loss in one.losses)),
     )
     if left := next((one.left for one in same if one.left), ""):
         return replace(first, body=None, left=left)
     if any(one.routing != first.routing for one in same):
         return replace(first, body=None, left="the file has this set identifier with different routing policies")
+    if any(one.body is None for one in same):
+        is_repeated = all(one.options == first.options for one in same)
+        return first if is_repeated else replace(first, body=None, left=ALIAS_AND_VALUE)
     row = _row(first.type)
     listed = (value for one in same if one.body for value in ([one.body[row.key]] if row.single else one.body[row.key]))
     values = list({repr(value): value for value in listed}.values())

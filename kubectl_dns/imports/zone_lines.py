@@ -50,8 +50,8 @@ class RecordFields:
     values: list[str]
 
 
-def entries(text: str) -> Iterator[Entry]:
-    """Yield the entries that have words. Raises LineError."""
+def entries(text: str, *, with_comments: bool = False) -> Iterator[Entry]:
+    """Yield the entries that have words, and on request those that are only a comment. Raises LineError."""
     line = first = 1
     start = depth = 0
     words, remark = list[str](), ""
@@ -64,7 +64,8 @@ def entries(text: str) -> Iterator[Entry]:
         elif token[0] == "\n":
             line += 1
             if not depth:
-                yield from [Entry(first, text[start] in " \t", words, remark)] if words else ()
+                if words or (with_comments and remark):
+                    yield Entry(first, text[start] in " \t", words, remark)
                 first, start, words, remark = line, token.end(), [], ""
         elif token.lastgroup == "sign":
             depth = _depth(token[0], depth, line)
@@ -110,17 +111,18 @@ def record_fields(words: list[str]) -> RecordFields:
 
 
 def _type(word: str, values: list[str]) -> str:
-    if known := _known_type(word):
+    if known := known_type(word):
         return known
     if word.upper() in {"ALIAS", "ANAME"}:
         return "ALIAS"
-    misplaced = values and (_CLASS.fullmatch(values[0]) or (_known_type(values[0]) and word not in _TAKE_A_TYPE))
+    misplaced = values and (_CLASS.fullmatch(values[0]) or (known_type(values[0]) and word not in _TAKE_A_TYPE))
     if not _OWN_TYPE.fullmatch(word) or not values or misplaced:
         raise ValueError(f"{word} is not a record type; a name must be at the start of its line")
     return word
 
 
-def _known_type(word: str) -> str:
+def known_type(word: str) -> str:
+    """Return the DNS type that a word names, or ""."""
     try:
         return dns.rdatatype.to_text(dns.rdatatype.from_text(word))
     except (dns.exception.DNSException, ValueError):

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field, replace
 
 import dns.name
 
-from kubectl_dns.imports import cloudflare, generated
+from kubectl_dns.imports import cli53, cloudflare, generated, pseudo_records
 from kubectl_dns.imports.found import ONE_ZONE, Found
 from kubectl_dns.imports.includes import IncludeError, Includes
 from kubectl_dns.imports.zone_lines import Entry, LineError, RecordFields, bare, entries, record_fields, ttl_of
@@ -24,10 +24,16 @@ class ZoneReader:
     with_remarks: bool = False
     """True if the comments of records are Cloudflare's attributes."""
     records: list[Found] = field(default_factory=list)
+    commented: list[Found] = field(default_factory=list)
+    """The pseudo-records in comments that are left out."""
+    includes_export: bool = False
+    """True if an included file comes from Cloudflare."""
     defaulted: int = 0
     """The number of records that got `default_ttl`."""
     _origin: dns.name.Name = dns.name.root
     _owner: dns.name.Name = dns.name.root
+    _owner_doubt: str = ""
+    """Why a line without a name cannot be imported here."""
     _ttl: int | None = None
     _last_ttl: int | None = None
     _generated: generated.Generated = field(default_factory=generated.Generated)
@@ -43,11 +49,29 @@ class ZoneReader:
             for entry in entries(text):
                 if entry.words[0].upper() == generated.DIRECTIVE:
                     self._generated.add(entry)
-        for entry in entries(text):
+        for entry in entries(text, with_comments=True):
             try:
-                (self._directive if entry.words[0].startswith("$") else self._record)(entry)
+                if entry.words:
+                    (self._directive if entry.words[0].startswith("$") else self._record)(entry)
+                else:
+                    self._comment(entry)
             except (IncludeError, ValueError) as error:
                 raise LineError(entry.line, str(error)) from error
+
+    def _comment(self, entry: Entry) -> None:
+        """Add a pseudo-record. DNSControl omits its name in the next lines, although BIND never sees that name."""
+        if (pseudo := pseudo_records.in_comment(entry.remark)) is None:
+            return
+        try:
+            owner = name_of(pseudo.name, self._origin)
+        except ValueError:
+            return
+        found = pseudo.found(self._origin)
+        (self.commented if found.left else self.records).append(found)
+        if pseudo.from_dnscontrol:
+            self._owner, self._owner_doubt = owner, ""
+        elif pseudo.from_dnscontrol is None and owner != self._owner:
+            self._owner_doubt = f"it may belong to {found.name} in the comment in line {entry.line}; write its name"
 
     def _directive(self, entry: Entry) -> None:
         match entry.words[0].upper(), entry.words[1:]:
@@ -69,6 +93,8 @@ class ZoneReader:
         before = self._origin, self._owner
         self._origin = origin
         with self.includes.text(file, from_top=True) as text:
+            if cloudflare.is_export(text):
+                self.with_remarks = self.includes_export = True
             try:
                 self.read(text)
             except LineError as error:
@@ -92,14 +118,19 @@ class ZoneReader:
         if fields.type == "TSIG":  # the signature of a transfer, which dig prints
             return
         if not entry.indented:
-            name = entry.words[0]
+            name, self._owner_doubt = entry.words[0], ""
             # Cloudflare's export has the domain without its final dot here.
             is_apex = fields.type == "SOA" and name_of(name, dns.name.root) == self.domain
             self._owner = self.domain if is_apex else name_of(name, self._origin)
         if fields.type == "SOA" and self._owner == self.domain:
             self._check_soa([word.lower() for word in fields.values])
-        found = record(self._owner, fields, self._ttl_of(fields), self._origin)
-        self.records.append(cloudflare.with_remark(found, entry.remark) if self.with_remarks else found)
+        ttl, alias = self._ttl_of(fields), pseudo_records.cloud_alias(self._owner, fields, self._origin)
+        found = alias or record(self._owner, fields, ttl, self._origin)
+        if cli53.is_policy(entry.remark) and not cloudflare.has_tags(entry.remark):
+            found = cli53.with_policy(found, entry.remark)
+        elif self.with_remarks and not alias:
+            found = cloudflare.with_remark(found, entry.remark)
+        self.records.append(replace(found, left=self._owner_doubt) if self._owner_doubt else found)
 
     def _check_soa(self, values: list[str]) -> None:
         """Refuse two views of a zone in one file, as BIND does. A transfer ends with the same SOA as it begins."""

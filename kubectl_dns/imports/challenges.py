@@ -1,0 +1,40 @@
+"""The TXT records that ACME clients write. A RecordSet for one would remove the token of the next renewal."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from kubectl_dns.imports.found import Found, Read
+from libdnsapi.api._deletion_delay import is_acme_challenge
+
+_WHY = "ACME clients write it, and a RecordSet would remove the token of their next renewal"
+
+
+def without_tokens(read: Read) -> Read:
+    """Leave out the tokens. One that is a RecordSet already is only named: without its manifest, GitOps deletes it."""
+    names = _challenge_names(read.found)
+    tokens = {one.key for one in read.found if one.type == "TXT" and one.name in names}
+    if read.from_record_sets:
+        notes = (
+            f"{name} TXT stays a RecordSet; remove it if an ACME client writes there" for name, _, _ in sorted(tokens)
+        )
+        return replace(read, notes=[*read.notes, *notes])
+    return replace(read, found=[replace(one, left=_WHY) if one.key in tokens else one for one in read.found])
+
+
+def _challenge_names(found: Sequence[Found]) -> set[str]:
+    """Return the names of challenges, and the names that CNAMEs delegate them to."""
+    cnames = {
+        one.name: str(one.body.get("target")) for one in found if one.type == "CNAME" and isinstance(one.body, dict)
+    }
+    names = [one.name for one in found if _is_challenge(one.name)]
+    reached: set[str] = set()
+    while names:
+        reached.add(name := names.pop())
+        if name in cnames:
+            names.append(cnames.pop(name))
+    return reached
+
+
+def _is_challenge(name: str) -> bool:
+    """Return True also for dns-account-01, which puts `_` and a hash of the account in front."""
+    return is_acme_challenge(name, "TXT") or (name.startswith("_") and is_acme_challenge(name.partition(".")[2], "TXT"))
