@@ -6,14 +6,15 @@ from typing import Any
 
 import click
 
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.imports import FORMATS
 from kubectl_dns.imports.run import run
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, grants
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
 
 
@@ -99,7 +100,7 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     """
     if "/" in zone and not options["protect"]:
         return run(zone=zone, provider=provider, namespace=connection.namespace, **options)
-    found = _looked_up(zone, connection)
+    found = _looked_up(zone, connection, protect=options["protect"])
     return run(
         zone="/".join(claims.key_of(found)),
         provider=provider or "{name}/{version}".format_map(found["spec"]["provider"]),
@@ -109,12 +110,26 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     )
 
 
-def _looked_up(text: str, connection: ConnectionOptions) -> Document:
+def _looked_up(text: str, connection: ConnectionOptions, *, protect: bool) -> Document:
     """Return the Zone of a name or domain. --namespace is for the RecordSets, so it does not limit the search."""
     try:
         with connection.open() as cluster:
             namespace, name = typed_names.find_zone(cluster, text, namespace_of(connection))
-            return cluster.get("zones", name, namespace)
+            return _stored(cluster, (namespace, name), "" if protect else namespace_of(connection))
     except CommandError as error:
         hint = "With --zone NAMESPACE/NAME, no cluster is needed. Only --protect always reads the Zone."
         raise CommandError(f"--zone {text}: {error.message}", *error.hints, hint) from error
+
+
+def _stored(cluster: Cluster, key: tuple[str, str], tenant: str) -> Document:
+    """Return a Zone, or its domain and provider from a ZoneGrant in the namespace `tenant`."""
+    try:
+        return cluster.get("zones", key[1], key[0])
+    except RequestError as error:
+        for grant in grants.granted(cluster, tenant) if tenant and error.status == FORBIDDEN else ():
+            if grants.zone_of(grant) == key:
+                return {
+                    "metadata": grant["zoneRef"],
+                    "spec": {name: grant[name] for name in ("domainName", "provider")},
+                }
+        raise

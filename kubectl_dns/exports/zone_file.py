@@ -13,6 +13,8 @@ AUTO = 1
 TAGS = "cf_tags="
 NO_SERVER = "ns.invalid"
 _PROXIABLE = {"A", "AAAA", "CNAME"}
+_OF_TOOLS = re.compile(rf"{TAGS}|CF_|^AWS\s")
+"""Without tags after it, `import` could read such a comment as the attributes that another tool writes."""
 _PLAIN_TAG = re.compile(r'[^\s,"\\]*')
 
 
@@ -70,7 +72,7 @@ def _lines(one: Entry) -> list[str]:
 def _remark(one: Entry) -> str:
     options = one.cloudflare
     comment, tags = options.get("comment", ""), [_tag(tag) for tag in options.get("tags", ())]
-    if options and (one.record.type in _PROXIABLE or TAGS in comment):
+    if options and (one.record.type in _PROXIABLE or _OF_TOOLS.search(comment)):
         tags.append(f"cf-proxied:{json.dumps(bool(options.get('proxied')))}")
     text = " ".join(filter(None, [comment, TAGS + ",".join(tags) if tags else ""]))
     return f" ; {text}" if text else ""

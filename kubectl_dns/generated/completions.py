@@ -194,12 +194,14 @@ import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136, google
 import|--zone-id|text|The zone's id at its provider. Chooses a zone of a Terraform state, and is needed for aliases within a zone.
 import|--default-ttl|text|TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints.
 import|--octodns-target|text|The provider's name in octoDNS's configuration, for records with `included` or `excluded`.
+import|--include-root|files|Also allow included files below this folder. Default: only below the folder of FILE.
+import|--name-suffix|text|End each object's name with .WORD, such as 'private' for a second Zone of the same domain.
 import|--adopt||Take over the existing DNS records.
 import|--no-adopt||Take over the existing DNS records.
 import|--protect||Also write the Zone with spec.protection, if it lacks that. Needs the cluster.
 import|--removed|files|Write Terraform's `removed` blocks to this file.
 import|--all||List every record set that is changed or left out.
-import|--strict||Exit with 1 if a record set is left out, except SOA and apex NS.
+import|--strict||Exit with 1 if a record set or a part of its meaning is left out, except SOA and apex NS.
 import|-o|yaml,json|Output format.
 import|--output|yaml,json|Output format.
 import|-n|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.

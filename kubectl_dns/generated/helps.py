@@ -361,10 +361,11 @@ Usage: kubectl dns import [OPTIONS] FILE
 
   Write RecordSets for the records of FILE (- for standard input).
 
-  FILE is a zone file (also from `dig AXFR` or Cloudflare's export), an
-  octoDNS file, the output of `aws route53 list-resource-record-sets`, `gcloud
-  dns record-sets list --format json`, `az network dns record-set list` or
-  `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
+  FILE is a zone file (also from `dig AXFR`, Cloudflare, DNSControl or cli53),
+  an octoDNS file or folder, the output of `aws route53 list-resource-record-
+  sets`, `gcloud dns record-sets list --format json`, `az network dns record-
+  set list` or `terraform show -json`, DNSEndpoints, RecordSets, or a result
+  of `export`.
 
   The RecordSets are checked by the provider's rules, without a cluster. A
   summary on standard error names what is guessed, changed or left out.
@@ -394,6 +395,11 @@ Options:
   --octodns-target NAME           The provider's name in octoDNS's
                                   configuration, for records with `included`
                                   or `excluded`.
+  --include-root FOLDER           Also allow included files below this folder.
+                                  Default: only below the folder of FILE.
+  --name-suffix WORD              End each object's name with .WORD, such as
+                                  'private' for a second Zone of the same
+                                  domain.
   --adopt / --no-adopt            Take over the existing DNS records.
                                   [default: adopt]
   --protect                       Also write the Zone with spec.protection, if
@@ -402,8 +408,8 @@ Options:
                                   file.
   --all                           List every record set that is changed or
                                   left out.
-  --strict                        Exit with 1 if a record set is left out,
-                                  except SOA and apex NS.
+  --strict                        Exit with 1 if a record set or a part of its
+                                  meaning is left out, except SOA and apex NS.
   -o, --output [yaml|json]        Output format.  [default: yaml]
   -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: the
                                   one that FILE names, else the Zone's.

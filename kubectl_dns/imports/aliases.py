@@ -27,6 +27,8 @@ def as_cname(one: Found) -> Found:
         return one.changed("ALIAS becomes a CNAME at Cloudflare", type="CNAME")
     if (alias := _alias(one)) is None:
         return one
+    if one.type not in {*ADDRESS_TYPES, "CNAME"}:
+        return _left(one, _no_aliases(one, alias))
     body = {"target": str(alias.get("dnsName")).rstrip(".")}
     return one.changed(
         "Route 53's alias becomes a CNAME at Cloudflare", type="CNAME", body=body, options={"ttl": "Auto"}
@@ -45,7 +47,7 @@ def without_cname(one: Found, target: ImportTarget, addresses: Container[tuple[s
     elif alias is None:
         yield one.reduced(_NO_HEALTH) if one.evaluates_health and one.type == "CNAME" else one
     elif target.is_built_in and not at_route53:
-        yield _left(one, _NO_ALIASES.format(str(alias.get("dnsName")).rstrip(".")))
+        yield _left(one, _no_aliases(one, alias))
     else:
         yield one if alias.get("hostedZoneID") else _with_hosted_zone(one, alias, target)
 
@@ -70,6 +72,13 @@ def _with_hosted_zone(one: Found, alias: dict[str, object], target: ImportTarget
     if not zone:
         return _left(one, _NO_ZONE_ID if within else "it is an alias without the hosted zone of its target")
     return replace(one, options={**(one.options or {}), "alias": {**alias, "hostedZoneID": zone}})
+
+
+def _no_aliases(one: Found, alias: dict[str, object]) -> str:
+    name = str(alias.get("dnsName")).rstrip(".")
+    if one.type in ADDRESS_TYPES:
+        return _NO_ALIASES.format(name)
+    return f"this provider has no such aliases; write the {one.type} records of {name}"
 
 
 def _alias(one: Found) -> dict[str, object] | None:

@@ -18,6 +18,8 @@ from kubectl_dns.terminal.output import count
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
 _FAILED = re.compile(r"^;;? (?:Transfer failed|communications error).*", re.MULTILINE)
+_TRANSFER = re.compile(r"^; <<>> DiG (?!.*\+onesoa).*\saxfr(?!\S)", re.MULTILINE | re.IGNORECASE)
+_CUT = "the transfer does not end with its SOA, so records may be missing"
 _HEADER = re.compile(r"^;; Domain:[ \t]+(\S+)", re.MULTILINE)
 
 
@@ -37,7 +39,9 @@ def read(text: str, options: ReadOptions, includes: Includes) -> Read:
     ttls = _ttls(reader.records)
     found = list(merged(reader.records, lambda one, _: ttls[one.key]))
     found += merged(one for one in reader.commented if one.key not in ttls)  # otherwise it is an earlier value
-    return Read("BIND", found, domain, notes=notes, from_cloudflare=is_export)
+    is_cut = _TRANSFER.search(text) and sum(one.type == "SOA" for one in reader.records) == 1
+    unread, origin = [_CUT] if is_cut else [], next((one.only_at for one in found if one.only_at), "")
+    return Read("BIND", found, domain, notes=notes, unread=unread, from_cloudflare=is_export, origin=origin)
 
 
 def _ttls(records: Sequence[Found]) -> dict[tuple[str, str, str], int | None]:

@@ -1,4 +1,4 @@
-"""The routing policies that `cli53 export` writes after a record: `; AWS routing="WEIGHTED" weight=1 identifier="a"`."""
+"""The routing policies that cli53 writes after a record: `; AWS routing="WEIGHTED" weight=1 identifier="a"`."""
 
 import re
 

@@ -55,6 +55,10 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
             kept[one.key] = _admitted(one, target, rules)
         except ValueError as reason:
             result.left.append(replace(one, left=str(reason)))
+    for key in _lone_standbys([one for one, _ in kept.values()], result.left):
+        result.left.append(
+            replace(kept.pop(key)[0], left="its Primary is left out, and alone it would get all traffic")
+        )
     names = object_names((_namespace(one, target), one) for one, _ in kept.values())
     for name, (one, spec) in zip(names, kept.values(), strict=True):
         metadata = {"namespace": _namespace(one, target), "name": name, **_own_metadata(one)}
@@ -62,6 +66,17 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
         result.manifests.append({"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec})
         result.taken.append(one)
     return result
+
+
+def _lone_standbys(kept: Sequence[Found], left: Sequence[Found]) -> list[tuple[str, str, str]]:
+    """Return the keys of the Secondaries whose Primary is left out. A member that cannot be read may be that."""
+    members = {one.key for one in left if one.set_identifier} - set(_with_role(left, "Secondary"))
+    lacking = {key[:2] for key in members} - {key[:2] for key in _with_role(kept, "Primary")}
+    return [key for key in _with_role(kept, "Secondary") if key[:2] in lacking]
+
+
+def _with_role(found: Sequence[Found], role: str) -> list[tuple[str, str, str]]:
+    return [one.key for one in found if (one.routing or one.options or {}).get("failover") == role]
 
 
 def _check_domain(found: Sequence[Found], domain: str) -> None:

@@ -31,22 +31,25 @@ def zone_files(folder: Path, domain: str) -> ZoneFiles:
     own, real = _split_domain(folder), folder.resolve()
     if not (domain := domain or own):
         raise CommandError("the folder's name does not say which zone to read: give its domain with --domain")
-    parts = [] if real.name.endswith(".") or _catch_all(folder) else _parts(folder, domain)
-    is_named = domain in _possible_domains(real) or own == domain
-    if parts and not (is_named and not any(one.is_dir() for one in parts)):
-        return _among_zones(folder, domain, parts)
+    is_named = domain in _possible_domains(real)
+    if own != domain and (parts := _parts(folder, domain)):
+        return _among_zones(folder, domain, parts, may_be_split=is_named)
     if not (own or is_named) and any(_file_domain(one) or one.is_dir() for one in folder.iterdir()):
-        raise CommandError(f"the folder has neither {domain}.yaml nor a folder {domain}.", "Is --domain right?")
+        raise CommandError(
+            f"the folder has neither {domain}.yaml nor a folder {domain}.",
+            "Check --domain, or name the zone's own folder.",
+        )
     beside = real.parent / f"{own or domain}{_YAML}"
     unread = [f"skipped {beside.name} beside the folder; to read both, import the folder above"] * beside.is_file()
     return ZoneFiles(domain, _files(folder), [*unread, *_other_endings(folder)])
 
 
-def _among_zones(folder: Path, domain: str, parts: Sequence[Path]) -> ZoneFiles:
+def _among_zones(folder: Path, domain: str, parts: Sequence[Path], *, may_be_split: bool) -> ZoneFiles:
     splits = [one for one in parts if one.is_dir()]
     if len(splits) > 1:
         raise CommandError(f"several folders are for {domain}: {', '.join(one.name for one in splits)}", ONE_ZONE)
-    doubtful = (one for one in sorted(folder.iterdir()) if one not in parts and domain in _possible_domains(one))
+    others = sorted(set(folder.iterdir()) - set(parts))
+    doubtful = (one for one in others if domain in _possible_domains(one) or (may_be_split and one.suffix == _YAML))
     unread = [f"skipped {one.name}; if it is a part of this zone, import it, too" for one in doubtful]
     files = [file for one in parts for file in (_files(one) if one in splits else [one])]
     return ZoneFiles(domain, files, [*unread, *(line for one in splits for line in _other_endings(one))])

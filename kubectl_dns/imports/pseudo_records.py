@@ -69,8 +69,8 @@ def cloud_alias(owner: dns.name.Name, fields: RecordFields, origin: dns.name.Nam
             full = _target(target, origin if zone == "$self" else dns.name.root)
             return aliased(owner.to_text(), type_, full, zone.removeprefix("$self"), evaluate=health == "true")
         case "R53_ALIAS", [target, *rest] if settings := _ROUTE53.fullmatch(" ".join(rest)):
-            type_, zone, health = settings.groups("")
-            return aliased(owner.to_text(), type_, _target(target, origin), zone, evaluate=health == "true")
+            type_, zone, evaluate = settings.groups("")
+            return aliased(owner.to_text(), type_, _target(target, origin), zone, evaluate=evaluate == "true")
         case "AZURE", ["ALIAS", type_, resource]:
             return azure.alias(owner.to_text(), type_, resource)
         case "AZURE_ALIAS", [resource, type_] if type_.startswith("atype="):

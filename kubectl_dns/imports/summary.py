@@ -35,16 +35,14 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
 
 
 def tell_missing(read: Read, result: ImportResult, *, everything: bool) -> bool:
-    """Say why --strict fails, and return True if it does."""
-    left = sum(one.left != MANAGED for one in result.left)
-    parts = [*([f"{output.count(left, 'record set')} left out"] if left else []), *read.unread]
+    """Name the notes and changes that make --strict fail. Return True if it fails, also for what is left out."""
     losses = [(one, loss) for one in result.taken for loss in one.losses]
-    if parts or losses:
+    if read.unread or losses:
         output.say("--strict: the result does not have everything that the file says")
-    for part in parts:
+    for part in read.unread:
         output.say(f"  missing   {part}")
     _list("missing ", losses, everything=everything)
-    return bool(parts or losses)
+    return bool(read.unread or losses) or any(one.left != MANAGED for one in result.left)
 
 
 def _list(verb: str, reasons: Sequence[tuple[Found, str]], *, everything: bool) -> None:

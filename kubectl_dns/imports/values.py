@@ -58,8 +58,6 @@ def record_set(
 def aliased(name: str, type_: str, target: str, hosted_zone: str, *, evaluate: bool) -> Found:
     """Return a record set that is an alias of Route 53, or the reason why it is left out."""
     empty = record_set(name, type_, (), ttl=None, left="its target cannot be read")
-    if empty.type not in {"A", "AAAA"}:
-        return replace(empty, left="it is an alias of a type other than A or AAAA")
     zone = hosted_zone.removeprefix("/hostedzone/")
     try:
         alias = {"dnsName": f"{canonical(target)}.", "hostedZoneID": zone, "evaluateTargetHealth": evaluate}

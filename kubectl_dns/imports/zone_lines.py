@@ -64,8 +64,8 @@ def entries(text: str, *, with_comments: bool = False) -> Iterator[Entry]:
         elif token[0] == "\n":
             line += 1
             if not depth:
-                if words or (with_comments and remark):
-                    yield Entry(first, text[start] in " \t", words, remark)
+                is_wanted = words or (with_comments and remark)
+                yield from [Entry(first, text[start] in " \t", words, remark)] if is_wanted else ()
                 first, start, words, remark = line, token.end(), [], ""
         elif token.lastgroup == "sign":
             depth = _depth(token[0], depth, line)

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 import dns.name
 
 from kubectl_dns.imports import cli53, cloudflare, generated, pseudo_records
-from kubectl_dns.imports.found import ONE_ZONE, Found
+from kubectl_dns.imports.found import ONE_ZONE, Found, canonical
 from kubectl_dns.imports.includes import IncludeError, Includes
 from kubectl_dns.imports.zone_lines import Entry, LineError, RecordFields, bare, entries, record_fields, ttl_of
 from kubectl_dns.imports.zone_records import name_of, record
@@ -32,8 +32,8 @@ class ZoneReader:
     """The number of records that got `default_ttl`."""
     _origin: dns.name.Name = dns.name.root
     _owner: dns.name.Name = dns.name.root
-    _owner_doubt: str = ""
-    """Why a line without a name cannot be imported here."""
+    _pseudo_owner: tuple[dns.name.Name, bool] | None = None
+    """The name of a pseudo-record since the last line with a name, and whether DNSControl wrote it for certain."""
     _ttl: int | None = None
     _last_ttl: int | None = None
     _generated: generated.Generated = field(default_factory=generated.Generated)
@@ -59,7 +59,6 @@ class ZoneReader:
                 raise LineError(entry.line, str(error)) from error
 
     def _comment(self, entry: Entry) -> None:
-        """Add a pseudo-record. DNSControl omits its name in the next lines, although BIND never sees that name."""
         if (pseudo := pseudo_records.in_comment(entry.remark)) is None:
             return
         try:
@@ -68,10 +67,18 @@ class ZoneReader:
             return
         found = pseudo.found(self._origin)
         (self.commented if found.left else self.records).append(found)
-        if pseudo.from_dnscontrol:
-            self._owner, self._owner_doubt = owner, ""
-        elif pseudo.from_dnscontrol is None and owner != self._owner:
-            self._owner_doubt = f"it may belong to {found.name} in the comment in line {entry.line}; write its name"
+        if pseudo.from_dnscontrol is not False:
+            self._pseudo_owner = None if owner == self._owner else (owner, bool(pseudo.from_dnscontrol))
+
+    def _after_comment(self, found: Found) -> Found:
+        """Name a record. DNSControl omits a name that a comment above has, although BIND never sees that."""
+        if self._pseudo_owner is None:
+            return found
+        owner, is_certain = self._pseudo_owner
+        name = canonical(owner.to_text())
+        if is_certain:
+            return found.changed(f"it has the name in DNSControl's comment above; BIND reads {found.name}", name=name)
+        return replace(found, left=f"it may belong to {name} in the comment above; write its name on its line")
 
     def _directive(self, entry: Entry) -> None:
         match entry.words[0].upper(), entry.words[1:]:
@@ -90,7 +97,7 @@ class ZoneReader:
                 raise ValueError(f"this {directive[:40]} is not a directive such as {known}")
 
     def _include(self, file: str, origin: dns.name.Name) -> None:
-        before = self._origin, self._owner
+        before = self._origin, self._owner, self._pseudo_owner
         self._origin = origin
         with self.includes.text(file, from_top=True) as text:
             if cloudflare.is_export(text):
@@ -99,7 +106,7 @@ class ZoneReader:
                 self.read(text)
             except LineError as error:
                 raise ValueError(f"in {file}, {error}") from error
-        self._origin, self._owner = before
+        self._origin, self._owner, self._pseudo_owner = before
 
     def _generate(self, entry: Entry) -> None:
         owner = self._owner
@@ -118,7 +125,7 @@ class ZoneReader:
         if fields.type == "TSIG":  # the signature of a transfer, which dig prints
             return
         if not entry.indented:
-            name, self._owner_doubt = entry.words[0], ""
+            name, self._pseudo_owner = entry.words[0], None
             # Cloudflare's export has the domain without its final dot here.
             is_apex = fields.type == "SOA" and name_of(name, dns.name.root) == self.domain
             self._owner = self.domain if is_apex else name_of(name, self._origin)
@@ -130,7 +137,7 @@ class ZoneReader:
             found = cli53.with_policy(found, entry.remark)
         elif self.with_remarks and not alias:
             found = cloudflare.with_remark(found, entry.remark)
-        self.records.append(replace(found, left=self._owner_doubt) if self._owner_doubt else found)
+        self.records.append(self._after_comment(found))
 
     def _check_soa(self, values: list[str]) -> None:
         """Refuse two views of a zone in one file, as BIND does. A transfer ends with the same SOA as it begins."""

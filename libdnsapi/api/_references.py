@@ -4,8 +4,13 @@ from pydantic.config import JsonDict
 
 from libdnsapi.api.schema import immutable, rule
 
+ZONE_FIELDS = ("zoneRef", "provider")
+OTHER_ZONE = "for another Zone, keep this object and use another metadata.name (kubectl dns import: --name-suffix)"
+"""The advice when one of those fields of a RecordSet changes. A public and a private Zone often have equal names of
+objects, and to delete the stored one would delete a live record."""
 
-def immutable_reference(name: str, *, in_parent: bool = False) -> JsonDict:
+
+def immutable_reference(name: str, *, in_parent: bool = False, advice: str = "") -> JsonDict:
     """Return the rule for a reference whose namespace is optional.
 
     CEL cannot see the object's namespace, so the two spellings cannot count as equal. But to replace the object for a
@@ -13,7 +18,7 @@ def immutable_reference(name: str, *, in_parent: bool = False) -> JsonDict:
     """
     new, old = (f"self.{name}", f"oldSelf.{name}") if in_parent else ("self", "oldSelf")
     namespace = "__namespace__"  # CEL reserves the word
-    message = str(immutable(name)[0]["message"])
+    message = f"{name} is immutable: {advice}" if advice else str(immutable(name)[0]["message"])
     words = (
         f"{new}.name != {old}.name || has({new}.{namespace}) == has({old}.{namespace}) ? '{message}' : "
         f"'{name} is immutable, also in how it is written. If you mean the same, keep this object and write {name}: {{'"

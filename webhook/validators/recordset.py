@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
+from libdnsapi.api._references import OTHER_ZONE, ZONE_FIELDS
 from libdnsapi.api.cloudflare._advice import proxy_advice
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import RecordContent
@@ -35,7 +36,8 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     spec = record_set.spec
     declared = declared_version(spec.provider, Target.RECORD_SET, snapshot)
     problems = (
-        *immutable_problems(review, "zoneRef", "provider", "type", "name", "setIdentifier"),
+        *immutable_problems(review, *ZONE_FIELDS, advice=OTHER_ZONE),
+        *immutable_problems(review, "type", "name", "setIdentifier"),
         *_preview_problems(review, spec),
         *reference_problems("spec.zoneRef", spec.zone_ref),
         *declared.problems,

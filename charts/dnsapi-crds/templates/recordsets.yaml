@@ -260,11 +260,13 @@ spec:
                 - name
                 type: object
                 x-kubernetes-validations:
-                - message: 'zoneRef is immutable: create another object and delete this one'
+                - message: 'zoneRef is immutable: for another Zone, keep this object and use another metadata.name
+                    (kubectl dns import: --name-suffix)'
                   messageExpression: 'self.name != oldSelf.name || has(self.__namespace__) == has(oldSelf.__namespace__)
-                    ? ''zoneRef is immutable: create another object and delete this one'' : ''zoneRef is immutable,
-                    also in how it is written. If you mean the same, keep this object and write zoneRef: {'' + (has(oldSelf.__namespace__)
-                    ? ''namespace: '' + oldSelf.__namespace__ + '', '' : '''') + ''name: '' + oldSelf.name + ''}'''
+                    ? ''zoneRef is immutable: for another Zone, keep this object and use another metadata.name (kubectl
+                    dns import: --name-suffix)'' : ''zoneRef is immutable, also in how it is written. If you mean
+                    the same, keep this object and write zoneRef: {'' + (has(oldSelf.__namespace__) ? ''namespace:
+                    '' + oldSelf.__namespace__ + '', '' : '''') + ''name: '' + oldSelf.name + ''}'''
                   rule: self == oldSelf
               provider:
                 description: The Provider and version that options and adoption are written for. Immutable.
@@ -284,7 +286,8 @@ spec:
                 - version
                 type: object
                 x-kubernetes-validations:
-                - message: 'provider is immutable: create another object and delete this one'
+                - message: 'provider is immutable: for another Zone, keep this object and use another metadata.name
+                    (kubectl dns import: --name-suffix)'
                   rule: self == oldSelf
               type:
                 description: The record type. Immutable.

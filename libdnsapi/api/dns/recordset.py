@@ -2,7 +2,7 @@
 
 from pydantic import ConfigDict, Field
 
-from libdnsapi.api._references import immutable_reference
+from libdnsapi.api._references import OTHER_ZONE, immutable_reference
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import MAX_VALUES, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
@@ -65,9 +65,11 @@ class RecordSetSpec(RecordContent):
         json_schema_extra=validations(*_ONLY_OWN_BODY, *_BODY_REQUIRED, _RDATA, *_DELEGATION, _KEEPS_SET_IDENTIFIER)
     )
 
-    zone_ref: LocalRef = Field(json_schema_extra=validations(immutable_reference("zoneRef")))
+    zone_ref: LocalRef = Field(json_schema_extra=validations(immutable_reference("zoneRef", advice=OTHER_ZONE)))
     """The Zone; its namespace defaults to the RecordSet's. Immutable."""
-    provider: ProviderRef = Field(json_schema_extra=immutable_field("provider"))
+    provider: ProviderRef = Field(
+        json_schema_extra=validations(rule("self == oldSelf", f"provider is immutable: {OTHER_ZONE}"))
+    )
     """The Provider and version that options and adoption are written for. Immutable."""
     type: RecordType = Field(json_schema_extra=immutable_field("type"))
     """The record type. Immutable."""

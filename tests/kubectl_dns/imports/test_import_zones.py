@@ -7,6 +7,7 @@ import yaml
 
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.explain.test_new_tenant import Tenant
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, MemoryCluster, zone
 
 PROVIDER = {"name": "rfc2136.dns.appthrust.io", "version": "v1alpha1"}
@@ -48,3 +49,12 @@ def test_a_zone_that_does_not_fit_is_an_error(
 
     assert (ended.status, ended.out) == (2, "")
     assert said in ended.err
+
+
+def test_a_tenant_gets_domain_and_provider_from_its_grant(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    Tenant(monkeypatch).grant("public")
+    (tmp_path / "file").write_text("team-a 60 A 192.0.2.1")
+    arguments = ("import", tmp_path / "file", "--zone=example.com", "--namespace=team-a")
+
+    assert "team-a.example.com-a" in called(*arguments).out
+    assert called(*arguments, "--protect").status != 0

@@ -128,7 +128,8 @@ def test_identity_never_changes(changes: dict[str, JsonValue], path: str, snapsh
     """A renamed claim cannot exist, the answer says what to do instead."""
     answer = recordset.validate_spec(update(record_set(), record_set(**changes)), snapshot)
     assert [problem.path for problem in answer.problems] == [path]
-    assert "create another object and delete this one" in answer.problems[0].message
+    said, is_of_zone = answer.problems[0].message, path != "spec.name"
+    assert ("--name-suffix" in said, "delete" in said) == (is_of_zone, not is_of_zone)
 
 
 def test_what_never_changes_is_told_with_what_it_is(snapshot: Snapshot) -> None:
