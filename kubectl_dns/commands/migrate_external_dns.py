@@ -5,8 +5,9 @@ from typing import Any
 import click
 
 from kubectl_dns.inputs.options import FILE, NAMESPACE, ZONE, ConnectionOptions, connected
-from kubectl_dns.migration.request import CHARTS, Request
+from kubectl_dns.migration.request import BLANK, CHARTS, Request
 from kubectl_dns.migration.run import run
+from kubectl_dns.terminal.errors import CommandError
 
 
 def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -> dict[str, list[str]]:
@@ -28,7 +29,7 @@ def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -
     "files",
     type=FILE,
     multiple=True,
-    help="Read a manifest, Helm values or a HelmRelease (- for standard input); can be given several times.",
+    help="Read a manifest, Helm values, a HelmRelease or an Application (- for standard input); can be given several times.",
 )
 @click.option("--chart", type=click.Choice(CHARTS), help="The chart that the values are for. Default: detected.")
 @click.option(
@@ -47,7 +48,9 @@ def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -
     metavar="FLAG=VALUE",
     help="Translate as if ExternalDNS had this value for a flag; FLAG= removes the flag. Can be given several times.",
 )
-@click.option("--aws-account-id", default="", metavar="ID", help="The AWS account, if no role names it.")
+@click.option(
+    "--aws-account-id", "aws_account_ids", multiple=True, metavar="ID", help="The AWS account, if no role names it."
+)
 @click.option("--name", default="", help="The name of the pipeline. Default: that of the Deployment.")
 @click.option(
     "--zone",
@@ -85,5 +88,10 @@ def command(connection: ConnectionOptions, **options: Any) -> int:  # noqa: ANN4
     A report on standard error says how each flag was translated, and names the chart values, the missing rights and the
     next steps. No secret is printed. The exit status is 1 if an installation cannot be translated, if dnsapi could
     publish more than ExternalDNS did, or if an upgrade of dnsapi has not finished.
+
+    If something is missing, the report ends with the command to run next. Write DEPLOYMENT: before the value of --set,
+    --var, --witness, --zone or --aws-account-id to give it to one of several deployments.
     """
+    if blanks := dict.fromkeys(BLANK.findall(str((connection.flags, options)))):
+        raise CommandError(f"the command still has blanks: replace {', '.join(blanks)}")
     return run(connection, Request(namespace=connection.namespace, **options))

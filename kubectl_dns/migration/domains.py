@@ -13,20 +13,15 @@ _LISTS = ("domain-filter", "exclude-domains")
 def translate(draft: Draft, *, may_have_parent: bool) -> None:
     """Set `spec.domainFilter`. `may_have_parent`: ExternalDNS also used zones above its domains."""
     patterns = draft.one("regex-domain-filter"), draft.one("regex-domain-exclusion")
-    if any(patterns):
-        for flag in filter(draft.many, _LISTS):
-            draft.revise(flag, Fate.NOT_NEEDED, "ExternalDNS ignores it when a regular expression is set")
+    include, exclude = (listed(draft, flag) for flag in _LISTS)
+    # A list has no form for "only below", finds no zone above its domains, and cannot stand beside an expression.
+    is_deep = may_have_parent and any(one.count(".") > 1 for one in include)
+    if is_deep or any(patterns) or any(one.startswith(".") for one in (*include, *exclude)):
+        draft.put("spec.domainFilter.regexInclude", patterns[0] or _pattern(include))
+        draft.put("spec.domainFilter.regexExclude", "|".join(filter(None, (_pattern(exclude), patterns[1]))))
     else:
-        include, exclude = (listed(draft, flag) for flag in _LISTS)
-        # A list has no form for "only below", and finds no zone above its domains.
-        is_deep = may_have_parent and any(one.count(".") > 1 for one in include)
-        if not is_deep and not any(one.startswith(".") for one in (*include, *exclude)):
-            draft.put("spec.domainFilter.include", include)
-            draft.put("spec.domainFilter.exclude", exclude)
-            return
-        patterns = _pattern(include), _pattern(exclude)
-    draft.put("spec.domainFilter.regexInclude", patterns[0])
-    draft.put("spec.domainFilter.regexExclude", patterns[1])
+        draft.put("spec.domainFilter.include", include)
+        draft.put("spec.domainFilter.exclude", exclude)
 
 
 def listed(draft: Draft, flag: str) -> list[str]:

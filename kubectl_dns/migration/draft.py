@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.installation import Installation
-from kubectl_dns.migration.notes import Fate, Note
+from kubectl_dns.migration.notes import Fate, Note, Option
 from kubectl_dns.migration.reading.shapes import merged, nested
 from kubectl_dns.migration.request import Request
 
@@ -30,6 +30,14 @@ class Draft:
     """The namespace of the pipeline's Zones and Secret."""
     release_namespace: str
     """The namespace that dnsapi runs in."""
+    scope: str = ""
+    """`DEPLOYMENT:` if the call has several. It limits an option to this one."""
+    given: dict[str, Given] = field(default_factory=dict)
+    """All flags, also those without effect."""
+    refused: set[str] = field(default_factory=set)
+    """The flags whose values are not usable. The translation goes on without them, to find what else is missing."""
+    is_read: bool = False
+    """True if enough is known to translate all flags."""
     flags: dict[str, Given] = field(default_factory=dict)
     """The flags that have an effect."""
     spec: Document = field(default_factory=dict)
@@ -55,16 +63,25 @@ class Draft:
         elif value:
             self.values = merged(self.values, nested(path, value))
 
-    def note(self, fate: Fate, subject: str, text: str) -> None:
+    def note(self, fate: Fate, subject: str, text: str, *options: Option) -> None:
         """Add a line to the report."""
-        self.notes.append(Note(fate, subject, text))
+        self.notes.append(Note(fate, subject, text, options))
 
-    def revise(self, flag: str, fate: Fate, text: str) -> None:
-        """Replace the table's note about a flag."""
+    def revise(self, flag: str, fate: Fate, text: str, *options: Option) -> None:
+        """Replace the table's note about a flag, unless that refuses it."""
+        if flag in self.refused:
+            return
         subject = self.flags[flag].subject if flag in self.flags else f"--{flag}"
         self.notes = [one for one in self.notes if one.subject != subject]
-        self.note(fate, subject, text)
+        self.note(fate, subject, text, *options)
 
     def has(self, fate: Fate) -> bool:
         """Return True if any note has this fate."""
         return any(one.fate is fate for one in self.notes)
+
+    @property
+    def lacks_only_options(self) -> bool:
+        """True if options end all refusals, or there is none. `--name` and `--chart` cannot name a deployment."""
+        refusals = [one.options for one in self.notes if one.fate is Fate.REFUSED]
+        names = {one.name for options in refusals for one in options}
+        return all(refusals) and not (self.scope and names & {"--name", "--chart"})

@@ -23,6 +23,7 @@ class Given:
     values: tuple[str, ...]
     subject: str
     """How the report names it: as the flag or the variable, and where it comes from."""
+    is_default: bool = False
 
 
 def variable_of(flag: str) -> str:
@@ -59,7 +60,7 @@ def read(installation: Installation, changes: Mapping[str, Sequence[str]]) -> tu
             found[flag] = _given(flag, value.splitlines() if row_of(flag).takes is Takes.MANY else [value], variable)
     found |= {name: _given(name, values, f"--{name} (from --set)") for name, values in changes.items()}
     missing = [name for name in DEFAULTS if name not in found or not found[name].values]
-    found |= {name: _given(name, DEFAULTS[name], f"--{name} (default)") for name in missing}
+    found |= {name: Given(tuple(DEFAULTS[name]), f"--{name} (default)", is_default=True) for name in missing}
     return found, notes
 
 

@@ -4,8 +4,10 @@ import re
 from dataclasses import dataclass, field
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.migration.notes import Note
+from kubectl_dns.migration.notes import Note, Option, blank, variable
 
+Version = tuple[int, ...]
+"""Empty if it is not known."""
 OF_POD = ("dnsConfig", "dnsPolicy", "hostAliases", "hostNetwork", "imagePullSecrets", "nodeSelector")
 """Fields of a pod that a provider's container may depend on. Both charts have values of the same names."""
 _PLACEHOLDER = re.compile(r"\$\(([\w.-]+)\)|\$\{([A-Za-z_][\w.-]*)[^{}]{0,200}\}")
@@ -53,6 +55,10 @@ class Installation:
     """The arguments before `$(NAME)` is replaced."""
     gap: str = ""
     """Why `container` lacks parts that a chart adds, and what to do."""
+    version: Version = ()
+    """The version of ExternalDNS."""
+    is_partial: bool = False
+    """True if a file of its values is missing."""
     notes: list[Note] = field(default_factory=list)
 
     @property
@@ -71,6 +77,24 @@ def unresolved(value: str) -> str:
     if names := dict.fromkeys(first or second for first, second in _PLACEHOLDER.findall(value)):
         options = " ".join(f"--var {name}=VALUE" for name in names)
         return f"the value has variables that are in a Secret or are not known here. Add {options}"
+    if "<path:" in value:
+        return "the value is filled in by a plugin of Argo CD. Add --set FLAG=VALUE"
     if _HELM.search(value):
         return "the value is a template of Helm. Pass the output of helm template, or add --set FLAG=VALUE"
     return "the value is encrypted. Decrypt the file, or add --set FLAG=VALUE" if "ENC[" in value else ""
+
+
+def missing_variables(value: str) -> tuple[Option, ...]:
+    """Return the options for a value's variables. `$(NAME)` belongs to one pod, `${NAME}` to all files."""
+    return tuple(variable(own or shared, is_shared=not own) for own, shared in _PLACEHOLDER.findall(value))
+
+
+def with_blanks(value: str) -> str:
+    """Return a value with a blank for each variable."""
+    return _PLACEHOLDER.sub(lambda match: blank(match[1] or match[2]), value)
+
+
+def version_of(image: str) -> Version:
+    """Return the version in an image's tag. Vendors have their own numbers, which do not begin with 0."""
+    found = re.search(r":v?(0)\.(\d{1,9})\.(\d{1,9})[^/]*$", image)
+    return tuple(map(int, found.groups())) if found else ()

@@ -9,10 +9,36 @@ class Fate(Enum):
 
     REFUSED = "CANNOT BE TRANSLATED"
     WIDER = "WARNING: DNSAPI COULD PUBLISH MORE THAN EXTERNALDNS"
+    NARROWER = "WARNING: DNSAPI COULD PUBLISH LESS THAN EXTERNALDNS"
     UNSUPPORTED = "Not supported"
     REMARK = "Good to know"
     TRANSLATED = "Translated"
     NOT_NEEDED = "Not needed"
+
+
+@dataclass(frozen=True, slots=True)
+class Option:
+    """An option that the next call needs. The user fills in each `<BLANK>` of its value."""
+
+    name: str
+    value: str
+    is_shared: bool = False
+    """True if it is for all installations of the call."""
+
+
+def setting(flag: str, value: str = "") -> Option:
+    """Return the option that sets a flag of ExternalDNS, by default to a blank."""
+    return Option("--set", f"{flag}={value or blank(flag)}")
+
+
+def variable(name: str, *, is_shared: bool = False) -> Option:
+    """Return the option that asks for a variable."""
+    return Option("--var", f"{name}={blank(name)}", is_shared)
+
+
+def blank(name: str) -> str:
+    """Return what stands for a missing value."""
+    return f"<{name.upper().replace('-', '_')}>"
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,3 +48,5 @@ class Note:
     fate: Fate
     subject: str
     text: str
+    options: tuple[Option, ...] = ()
+    """What ends a refusal. Empty if the user must decide or repair something."""

@@ -1,12 +1,13 @@
 """The report on standard error: the outcome for each setting, the rights, the chart values and the next steps. Pure."""
 
+import re
 import shlex
 import textwrap
 from collections.abc import Iterable, Iterator, Sequence
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.draft import Draft, Step
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.terminal import manual, yaml_output
 
 WIDTH = 118
@@ -37,10 +38,20 @@ def lines(drafts: Sequence[Draft], values: Document, unchecked: Sequence[str]) -
         elif draft.has(Fate.WIDER):
             causes = _subjects(draft, Fate.WIDER)
             yield f"WARNING: {draft.name} could publish more than ExternalDNS: see {causes} above."
+        if draft.has(Fate.NARROWER) and not draft.has(Fate.REFUSED):
+            causes = _subjects(draft, Fate.NARROWER)
+            yield f"WARNING: {draft.name} could publish less than ExternalDNS: see {causes} above."
 
 
 def _subjects(draft: Draft, fate: Fate) -> str:
     return ", ".join(dict.fromkeys(one.subject for one in draft.notes if one.fate is fate))
+
+
+def _advice(note: Note, draft: Draft) -> str:
+    """Return a note's text. Among several deployments, the options in it are only for this one."""
+    if any(one.is_shared for one in note.options):
+        return note.text
+    return re.sub(r"--(?:set|var|witness|zone) (?=\S+[=/])", lambda option: option[0] + draft.scope, note.text)
 
 
 def _section(draft: Draft) -> Iterator[str]:
@@ -50,7 +61,7 @@ def _section(draft: Draft) -> Iterator[str]:
     for fate in Fate:
         subjects: dict[str, list[str]] = {}
         for note in (one for one in draft.notes if one.fate is fate):
-            subjects.setdefault(note.text, []).append(note.subject)
+            subjects.setdefault(_advice(note, draft), []).append(note.subject)
         if subjects:
             yield "Can be translated:" if is_refused and fate is Fate.TRANSLATED else f"{fate.value}:"
             for text, names in subjects.items():

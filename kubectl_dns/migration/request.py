@@ -1,9 +1,12 @@
 """What the user asked of `kubectl dns migrate external-dns`."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 
 OFFICIAL, BITNAMI = CHARTS = ("official", "bitnami")
+BLANK = re.compile(r"(?<!\?)(?<!\?P)<[A-Z_][A-Z0-9_./]*>")
+"""Matches a blank of a printed command, but no named group of a regular expression."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -16,7 +19,7 @@ class Request:
     chart: str | None = None
     variables: Mapping[str, Sequence[str]] = field(default_factory=dict)
     flags: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    aws_account_id: str = ""
+    aws_account_ids: Sequence[str] = ()
     name: str = ""
     zones: Sequence[str] = ()
     witnesses: Sequence[str] = ()
@@ -29,3 +32,30 @@ class Request:
     def variable(self, name: str) -> str | None:
         """Return the value that `--var` gives a variable."""
         return self.variables[name][-1] if name in self.variables else None
+
+    @property
+    def scopes(self) -> set[str]:
+        """The deployments that options name."""
+        texts = (*self.variables, *self.flags, *self.aws_account_ids, *self.zones, *self.witnesses)
+        return {scoped(one)[0] for one in texts} - {""}
+
+    def of(self, *names: str) -> "Request":
+        """Return the options for the deployment with these names. Its own override those for all."""
+
+        def own(texts: Iterable[str]) -> dict[str, str]:
+            return {scoped(one)[1]: one for scope in ("", *names) for one in texts if scoped(one)[0] == scope}
+
+        return replace(
+            self,
+            variables={name: self.variables[key] for name, key in own(self.variables).items()},
+            flags={name.removeprefix("--"): self.flags[key] for name, key in own(self.flags).items()},
+            aws_account_ids=[*own(self.aws_account_ids)],
+            zones=[*own(self.zones)],
+            witnesses=[*own(self.witnesses)],
+        )
+
+
+def scoped(text: str) -> tuple[str, str]:
+    """Split `DEPLOYMENT:REST`. Without a deployment, the first part is empty."""
+    found = re.fullmatch(r"([^=:]+):(.*)", text, re.DOTALL)
+    return (found[1], found[2]) if found else ("", text)

@@ -9,14 +9,15 @@ from pathlib import Path
 
 from kubectl_dns.client.cluster import Cluster, Document, collection
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
-from kubectl_dns.migration import chart_values, report, sharing, target, zones
+from kubectl_dns.migration import chart_values, controller_settings, next_call, report, sharing, target, zones
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.installation import Installation
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.notes import Fate, Option
 from kubectl_dns.migration.reading import search, surroundings
 from kubectl_dns.migration.request import Request
 from kubectl_dns.migration.target import Target
 from kubectl_dns.migration.translation import API_VERSION, manifest, translate
+from kubectl_dns.start.program import called
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
@@ -29,7 +30,7 @@ def run(connection: ConnectionOptions, request: Request) -> int:
     """Print the pipelines and the report, and return the exit status."""
     if request.offline and not request.files:
         raise CommandError("--offline needs --filename")
-    documents = surroundings.read(request.files)
+    read = surroundings.read(request.files)
     with ExitStack() as stack:
         cluster = _cluster(stack, connection, request)
         unseen = Target(unchecked=[f"No cluster was asked, so this was not checked: {target.UNSEEN}"])
@@ -37,15 +38,17 @@ def run(connection: ConnectionOptions, request: Request) -> int:
         if cluster is not None and not request.files:
             found = search.in_cluster(cluster, request, namespace_of(connection))
         else:
-            found = search.in_files(documents, cluster, request)
+            found = search.in_files([one for _, one in read], cluster, request, [path for path, _ in read])
         drafts = drafted(found, request, installed)
-        for draft in _printed(drafts) if cluster is not None and installed.is_installed else ():
+        for draft in drafts if cluster is not None and installed.is_installed else ():
             _try(draft, cluster, installed)
     values = chart_values.joined(_printed(drafts), installed) if _printed(drafts) else {}
     _write(drafts, values, request.values_file)
     if not installed.namespace and values:
         installed.unchecked.append(f"The steps assume that dnsapi runs in the namespace {target.NAMESPACE}")
     for line in report.lines(drafts, values, installed.unchecked):
+        output.say(line)
+    for line in next_call.lines(f"{called()} migrate external-dns", connection.flags, request, drafts):
         output.say(line)
     return ExitCode.NO if any(one.has(Fate.REFUSED) or one.has(Fate.WIDER) for one in drafts) else ExitCode.DONE
 
@@ -74,26 +77,42 @@ def _has_context() -> bool:
 
 def drafted(found: Sequence[Installation], request: Request, installed: Target) -> list[Draft]:
     """Translate installations, and choose the Zones of each. Pure."""
-    if len(found) > 1 and (request.name or request.zones):
-        titles = ", ".join(one.title for one in found)
-        raise CommandError("--name and --zone are for one installation", f"Name one of these: {titles}")
+    _check_scopes(found, request)
     release = installed.namespace or target.NAMESPACE
     home = request.pipeline_namespace or next(iter(installed.setting("sources", "pipeline-namespace")), release)
     drafts = [
-        Draft(one, request, request.name or name, home, release) for one, name in zip(found, _names(found), strict=True)
+        Draft(one, request.of(one.name, one.title), request.name or name, home, release)
+        for one, name in zip(found, _names(found), strict=True)
     ]
     for draft in drafts:
+        draft.scope = f"{draft.installation.title}:" if len(drafts) > 1 else ""
         translate(draft)
+        for flag in request.of().flags if draft.scope else ():
+            words = f"changes every deployment of this call. For this one alone, write --set {flag}=VALUE"
+            draft.note(Fate.REMARK, f"--set {flag}", words)
+    controller_settings.refuse_differences(drafts)
+    for draft in (one for one in drafts if one.has(Fate.REFUSED) and one.is_read and one.lacks_only_options):
+        if not (draft.refused & zones.FILTERS or draft.request.zones or request.create_zones):
+            zones.refuse_second_zones(draft, installed)
     earlier: list[Draft] = []
     for draft in sorted(_printed(drafts), key=sharing.narrowness):
-        if request.zones:
+        if draft.request.zones:
             zones.use_named(draft, installed)
         elif not request.create_zones:
             sharing.share(draft, _printed(earlier))
             if "zones" not in draft.spec:
                 zones.refuse_second_zones(draft, installed)
         earlier.append(draft)
+    controller_settings.keep_principals(_printed(earlier))
     return [*earlier, *(one for one in drafts if not any(one is other for other in earlier))]
+
+
+def _check_scopes(found: Sequence[Installation], request: Request) -> None:
+    hint = f"Name one of these: {', '.join(one.title for one in found)}"
+    if len(found) > 1 and (request.name or request.of().zones):
+        raise CommandError("--name and --zone are for one installation", hint)
+    if any(sum(scope in {one.name, one.title} for one in found) != 1 for scope in request.scopes):
+        raise CommandError("the text before an option's colon must name exactly one deployment", hint)
 
 
 def _names(found: Sequence[Installation]) -> list[str]:
@@ -116,10 +135,11 @@ def _try(draft: Draft, cluster: Cluster | None, installed: Target) -> None:
         if existing["spec"].get("preview"):
             draft.note(Fate.REMARK, f"the preview {draft.name}", "exists, and is replaced. To keep it, add --name")
         else:
-            draft.note(Fate.REFUSED, f"the pipeline {draft.name}", "exists and already publishes. Add --name")
+            words = "exists and already publishes. Add --name"
+            draft.note(Fate.REFUSED, f"the pipeline {draft.name}", words, Option("--name", "<NAME>"))
         return
     try:
-        if cluster is not None:
+        if cluster is not None and not draft.has(Fate.REFUSED):
             path = collection(CLUSTER_DNS_PROVIDERS.plural, "", API_VERSION)
             for warning in cluster.request("POST", f"{path}?dryRun=All", manifest(draft)).warnings:
                 draft.note(Fate.REMARK, "the API server", warning)

@@ -36,14 +36,11 @@ def sources(draft: Draft) -> None:
     for name in (name for name in named if name not in SOURCE_NAMES and name != "empty"):
         words = "dnsapi does not read this kind. Its records stay, and nobody updates them"
         draft.note(Fate.UNSUPPORTED, f"--source={name[:63]}", words)
-    if not served and not any(one.subject.startswith("--source") and one.fate is Fate.REFUSED for one in draft.notes):
+    if not served:
         draft.revise("source", Fate.REFUSED, f"names none of {', '.join(SOURCE_NAMES)}")
     draft.put("spec.sources", served)
     draft.put("sources.settings.source", [*served])
     draft.note(Fate.REMARK, "annotations", "ExternalDNS reads one prefix, dnsapi both: with and without `alpha`")
-    if "traefik-proxy" in served and "traefik-enable-legacy" not in draft.flags:
-        words = "is not read, although older ExternalDNS did. For it, add --set traefik-enable-legacy=true"
-        draft.note(Fate.REMARK, "traefik.containo.us", words)
 
 
 def _gateways(draft: Draft) -> None:

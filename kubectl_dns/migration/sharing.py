@@ -46,7 +46,8 @@ def _overlap(one: Draft, other: Draft) -> bool:
     """Return True if two managed pipelines may find the same zone."""
     accounts = {(each.spec["type"], *(at(each.spec, f"config.{key}") for key in ACCOUNT)) for each in (one, other)}
     ids = [{id_.rpartition("/")[2] for id_ in texts(each.spec, "zoneIDFilter")} for each in (one, other)]
-    if len(accounts) > 1 or (all(ids) and ids[0].isdisjoint(ids[1])) or types_of(one).isdisjoint(types_of(other)):
+    ids_meet = any(first.endswith(second) or second.endswith(first) for first in ids[0] for second in ids[1])
+    if len(accounts) > 1 or (all(ids) and not ids_meet) or types_of(one).isdisjoint(types_of(other)):
         return False
     if zones_of(one.spec.get("config", {})):
         return not set(domains_of(one)).isdisjoint(domains_of(other))
@@ -69,6 +70,10 @@ def _covers(first: Draft, second: Draft) -> bool:
         return named == domains_of(second) and (is_same or (has_all and "exclude" not in filters))
     if domains_of(second) == [""] and "zoneIDFilter" not in second.spec and _credentials(first) != _credentials(second):
         return False  # only its credentials decide which zones it has
+    if "zoneIDFilter" not in second.spec and mapping(second.spec, "domainFilter").keys() - {"include", "exclude"}:
+        return is_same and finds_parents(first) == finds_parents(
+            second
+        )  # expressions choose only a pipeline's own Zones
     is_plain = "zoneIDFilter" not in first.spec and filters.keys() <= {"include"}
     if finds_parents(second) and not finds_parents(first):
         return is_plain and all(is_below(domain, domains_of(first)) for domain in reach_of(second))

@@ -5,8 +5,8 @@ from collections.abc import Mapping
 from kubectl_dns.migration import flags
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
-from kubectl_dns.migration.installation import unresolved
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.installation import missing_variables, unresolved
+from kubectl_dns.migration.notes import Fate, Option, setting
 from kubectl_dns.migration.table.clouds import OTHER_NAMES
 from kubectl_dns.migration.table.lookup import FLAGS, VARIABLES, row_of
 from kubectl_dns.migration.table.rows import Row, Takes
@@ -19,14 +19,36 @@ def sort(draft: Draft) -> dict[str, Given]:
     draft.notes += [*draft.installation.notes, *notes]
     for name, given in found.items():
         fate, text = _verdict(name, given, found)
-        draft.note(fate, given.subject, text)
+        draft.note(fate, given.subject, text, *(_options(name, given) if fate is Fate.REFUSED else ()))
+        if fate is Fate.REFUSED:
+            draft.refused.add(name)
         if fate is Fate.TRANSLATED:
             draft.flags[name] = given
     for variable in draft.installation.variables:
         if flags.flag_of(variable, draft.installation) is None:
             fate, text = _variable_verdict(variable, draft, found)
             draft.note(fate, variable, text)
+    draft.given = found
+    _recall_markers(draft)
     return found
+
+
+def _options(name: str, given: Given) -> tuple[Option, ...]:
+    row = row_of(name)
+    if row.takes is not Takes.MANY and len(given.values) > 1:
+        return (setting(name),)
+    if _problem(name, given, row):
+        return missing_variables("\n".join(given.values)) or (setting(name),)
+    return (setting(name, row.instead),) if row.instead else ()
+
+
+def _recall_markers(draft: Draft) -> None:
+    """`--set` ends the refusal, but the provider still has no markers that dnsapi can read."""
+    written, _ = flags.read(draft.installation, {})
+    for name in ("registry", "txt-encrypt-enabled"):
+        if name in written.keys() - draft.refused and _verdict(name, written[name], written)[0] is Fate.REFUSED:
+            words = "finds no markers, so it takes nothing over. For equal records, replace it by `adoption: Matching`"
+            draft.note(Fate.NARROWER, "spec.takeOver", words)
 
 
 def _verdict(name: str, given: Given, found: Mapping[str, Given]) -> tuple[Fate, str]:
@@ -60,7 +82,8 @@ def _applies(row: Row, found: Mapping[str, Given]) -> bool:
     provider, sources = (found[name].values if name in found else () for name in ("provider", "source"))
     types = (OTHER_NAMES.get(name, name) for name in provider)
     first_types = [PIPELINE_PROVIDERS[type_].pipeline_type for type_ in types if type_ in PIPELINE_PROVIDERS]
-    return not row.only or row.only in first_types or any(source.startswith(row.only) for source in sources)
+    kinds = (kind.strip() for source in sources for kind in source.split(","))
+    return not row.only or row.only in first_types or any(kind.startswith(row.only) for kind in kinds)
 
 
 def _variable_verdict(variable: str, draft: Draft, found: Mapping[str, Given]) -> tuple[Fate, str]:

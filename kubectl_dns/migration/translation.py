@@ -6,10 +6,11 @@ from importlib import import_module
 from pydantic import ValidationError
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.migration import domains, selection, sorting
+from kubectl_dns.migration import domains, selection, sorting, versions
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.installation import missing_variables
+from kubectl_dns.migration.notes import Fate, Option
 from kubectl_dns.migration.table.clouds import OTHER_NAMES
 from kubectl_dns.migration.table.lookup import FLAGS
 from kubectl_dns.migration.table.rows import Takes
@@ -37,8 +38,10 @@ def translate(draft: Draft) -> None:
     draft.spec = {"type": provider, "preview": True}
     draft.values = {"sources": {"enabled": True}}
     selection.sources(draft)
-    if draft.has(Fate.REFUSED):
+    if provider not in PROVIDERS or draft.installation.is_partial:
         return
+    draft.is_read = True
+    versions.adjust(draft)
     for name, row in ((name, FLAGS[name]) for name in FLAGS if name in draft.flags and FLAGS[name].is_copied):
         draft.put(row.text, {Takes.NOTHING: True, Takes.ONE: draft.one(name), Takes.MANY: draft.many(name)}[row.takes])
     if draft.one("policy") == "upsert-only":  # ExternalDNS updates a record for an object of any namespace
@@ -52,7 +55,10 @@ def translate(draft: Draft) -> None:
         draft.put("sources.managed.enabled", value=True)
         draft.put(f"{PIPELINE_PROVIDERS[provider].name}.enabled", value=True)
         draft.put("sources.settings.pipelineNamespace", draft.request.pipeline_namespace)
-    for subject, problem in () if draft.has(Fate.REFUSED) else list(_problems(draft)):
+    if not is_object_name(draft.name):
+        options = missing_variables(draft.name) or (Option("--name", "<NAME>"),)
+        draft.note(Fate.REFUSED, "metadata.name", "is not a valid name for a Kubernetes object. Add --name", *options)
+    for subject, problem in list(_problems(draft)) if draft.lacks_only_options else ():
         draft.note(Fate.REFUSED, subject, problem)
 
 
@@ -64,14 +70,13 @@ def manifest(draft: Draft) -> Document:
 
 def _problems(draft: Draft) -> Iterator[tuple[str, str]]:
     """Yield what the API server would refuse, as far as that is known without it."""
-    if not is_object_name(draft.name):
-        yield "metadata.name", "is not a valid name for a Kubernetes object. Add --name"
     if {"txt-prefix", "txt-suffix"} <= draft.flags.keys():
         yield "spec.takeOver", "ExternalDNS accepts either --txt-prefix or --txt-suffix"
     try:
         spec = ClusterDNSProviderSpec.model_validate(draft.spec)
     except ValidationError as error:
-        yield from ((".".join(map(str, ("spec", *one["loc"]))), one["msg"]) for one in error.errors())
+        errors = (one for one in error.errors() if one["type"] != "missing" or not draft.has(Fate.REFUSED))
+        yield from ((".".join(map(str, ("spec", *one["loc"]))), one["msg"]) for one in errors)
     else:
         problems = (str(one).partition(": ") for one in pipeline_filter_problems(spec, ""))
         yield from ((path, words) for path, _, words in problems)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration import zone_types
 from kubectl_dns.migration.draft import Draft, Step
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.notes import Fate, Option
 from kubectl_dns.migration.providers.aws import MATCH_PARENT
 from kubectl_dns.migration.reading.shapes import at, mapping, text, texts
 from kubectl_dns.migration.table.lookup import FLAGS, VARIABLES
@@ -29,6 +29,11 @@ _OF_IDENTITY = (
     *(key for key in SETTINGS if SETTINGS[key].is_of_identity),
 )
 _OF_SERVER = ("rfc2136-tsig-keyname", "rfc2136-tsig-secret", "rfc2136-tsig-secret-alg", "rfc2136-zone")
+FILTERS = {
+    *("domain-filter", "exclude-domains", "regex-domain-filter", "regex-domain-exclusion", "zone-id-filter"),
+    *("aws-zone-type", "google-zone-visibility", "rfc2136-zone", "zone-name-filter"),
+}
+"""The flags that choose zones."""
 _PROTECT = '{"spec":{"protection":{}}}'
 ANYWAY = "If it is another zone of the same name, add --create-zones"
 
@@ -65,7 +70,7 @@ def refuse_second_zones(draft: Draft, target: Target) -> None:
     if found := [_key(one) for one in others if _is_of_provider(one, draft) and _would_find(draft, one)]:
         options = " ".join(f"--zone {key}" for key in found)
         words = f"the cluster has Zones for these domains, and a second one would conflict. Add {options}. {ANYWAY}"
-        draft.note(Fate.REFUSED, "Zones", words)
+        draft.note(Fate.REFUSED, "Zones", words, *(Option("--zone", key) for key in found))
 
 
 def use(draft: Draft, selection: Document) -> None:

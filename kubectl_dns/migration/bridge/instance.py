@@ -9,7 +9,7 @@ from kubectl_dns.migration.bridge import settings, volumes
 from kubectl_dns.migration.bridge.copies import Copies
 from kubectl_dns.migration.bridge.sidecar import PORT
 from kubectl_dns.migration.draft import Draft
-from kubectl_dns.migration.installation import OF_POD, unresolved
+from kubectl_dns.migration.installation import OF_POD, missing_variables, unresolved
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.reading.shapes import at, mapping, objects, text
 from libdnsapi.api.bridge.names import INSTANCE_PATTERN
@@ -46,8 +46,8 @@ def values(draft: Draft, container: Document, original: Document, port: int) -> 
     }
     webhook: Document = {key: value for key, value in own.items() if value} | dict(_probes(draft, container))
     found = {"identityNamespaces": [draft.home], "webhook": webhook} | ({"extraVolumes": mounted} if mounted else {})
-    if problem := unresolved(json.dumps(found).replace("$(", "")):
-        draft.note(Fate.REFUSED, "the provider's container", problem)
+    if problem := unresolved(printed := json.dumps(found).replace("$(", "")):
+        draft.note(Fate.REFUSED, "the provider's container", problem, *missing_variables(printed))
     _surroundings(draft, container)
     _short_names(draft, [*arguments, *(text(one, "value") for one in webhook.get("env", ()))])
     draft.steps += copies.steps()
@@ -72,8 +72,12 @@ def _probes(draft: Draft, container: Document) -> Iterator[tuple[str, Document]]
             draft.note(Fate.UNSUPPORTED, key, "is not copied, because its command or headers may have a secret")
             probe = {}
         for kind in ("httpGet", "tcpSocket"):
-            if number := ports.get(text(probe, f"{kind}.port")):
+            port = text(probe, f"{kind}.port")
+            if number := int(port) if port.isdecimal() else ports.get(port):
                 probe = probe | {kind: probe[kind] | {"port": number}}
+            elif port:
+                draft.note(Fate.UNSUPPORTED, key, f"is not copied, because the container has no port {port[:63]}")
+                probe = {}
         if probe or key != "startupProbe":
             yield key, probe
 

@@ -7,9 +7,11 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration import flags
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
-from kubectl_dns.migration.notes import Fate, Note
+from kubectl_dns.migration.installation import version_of
+from kubectl_dns.migration.notes import Fate, Note, variable
 from kubectl_dns.migration.reading.shapes import objects, text, texts
 from kubectl_dns.migration.table.bridge import SERVED
+from kubectl_dns.migration.versions import TAG
 
 HEALTH_PORT = 7979
 FIRST_VERSION = (0, 14)
@@ -80,7 +82,7 @@ def _report(draft: Draft, given: Mapping[str, Given], kept: list[str]) -> None:
     copied = [given[name].subject for name in kept if name not in {*_FILTERS, "txt-owner-id"}]
     copied += [name for name in found.variables if flags.flag_of(name, found) is None]
     caches = [one.subject for name, one in given.items() if name.endswith("-cache-duration")]
-    draft.notes = [one for one in draft.notes if one.subject not in {*copied, *caches}]
+    draft.notes = [one for one in draft.notes if one.subject not in {*copied, *caches} or one.fate is Fate.REFUSED]
     draft.notes += [Note(Fate.TRANSLATED, subject, _COPIED) for subject in copied]
     draft.notes += [Note(Fate.NOT_NEEDED, subject, "dnsapi must read what the provider has now") for subject in caches]
     draft.revise("provider", Fate.TRANSLATED, f"spec.type webhook; ExternalDNS itself is {_COPIED}")
@@ -89,15 +91,19 @@ def _report(draft: Draft, given: Mapping[str, Given], kept: list[str]) -> None:
 
 
 def _image(draft: Draft) -> str:
-    image, tag = text(draft.installation.container, "image"), draft.request.variable("IMAGE_TAG")
+    image, tag = text(draft.installation.container, "image"), draft.request.variable(TAG)
     repository = re.sub(r"(:[^/@]*)?(@.*)?$", "", image, count=1)
     image = f"{repository}:{tag}" if tag else image
-    version = re.match(r":v?(\d{1,9})\.(\d{1,9})\.", image.removeprefix(repository))
+    version = version_of(image)
     advice = "Add --var IMAGE_TAG=TAG with a version that has this provider"
     if image == repository:
-        draft.note(Fate.REFUSED, "the image", f"its tag is not known here. {advice}, such as the one that runs")
-    elif version is None:
+        draft.note(
+            Fate.REFUSED, "the image", f"its tag is not known here. {advice}, such as the one that runs", variable(TAG)
+        )
+    elif not version:
         draft.note(Fate.REMARK, "the image", "must be ExternalDNS v0.14.0 or later")
-    elif (int(version[1]), int(version[2])) < FIRST_VERSION:
-        draft.note(Fate.REFUSED, "the image", f"ExternalDNS can serve a provider only from v0.14.0. {advice}")
+    elif version < FIRST_VERSION:
+        draft.note(
+            Fate.REFUSED, "the image", f"ExternalDNS can serve a provider only from v0.14.0. {advice}", variable(TAG)
+        )
     return image

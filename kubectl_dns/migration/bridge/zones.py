@@ -2,7 +2,8 @@
 
 from kubectl_dns.migration import domains
 from kubectl_dns.migration.draft import Draft
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.installation import missing_variables, with_blanks
+from kubectl_dns.migration.notes import Fate, Option
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.bridge._pipeline import ZONE_WORDS, ZONES, entries, zone_of, zone_problems
 from libdnsapi.dns.names import is_subdomain
@@ -16,8 +17,7 @@ _WHAT = (
 
 def translate(draft: Draft) -> None:
     """Set the zones whose witnesses concern this installation. Each domain of its filter needs one."""
-    is_listed = not (draft.one("regex-domain-filter") or draft.one("regex-domain-exclusion"))
-    wanted = [one.removeprefix(".") for one in domains.listed(draft, "domain-filter")] if is_listed else []
+    wanted = [one.removeprefix(".") for one in domains.listed(draft, "domain-filter")]
     named = {entry: _domain(entry) for text in draft.request.witnesses for entry in entries(text)}
     used = {entry: domain for entry, domain in named.items() if not wanted or any(_meet(domain, one) for one in wanted)}
     for entry in (entry for entry in named if entry not in used):
@@ -25,10 +25,12 @@ def translate(draft: Draft) -> None:
     bare = [one for one in wanted if not any(is_subdomain(one, domain) for domain in used.values())]
     missing = [one for one in bare if not any(_meet(one, domain) for domain in used.values())]
     if missing or not used:
-        options = " ".join(f"{OPTION} {one}=NAME/TYPE" for one in _highest(missing) or ["DOMAIN"])
+        asked = _highest(missing or _unknown(draft))
+        options = " ".join(f"{OPTION} {one}=NAME/TYPE" for one in asked or ["DOMAIN"])
+        needed = (Option(OPTION, f"{one}=<NAME/TYPE>") for one in asked or ["<DOMAIN>"])
         unused = (domain for entry, domain in named.items() if entry not in used)
         typos = "".join(f"{domain} matches no domain of --domain-filter, and " for domain in unused)
-        draft.note(Fate.REFUSED, OPTION, f"{typos}each zone needs a witness. Add {options}. {_WHAT}")
+        draft.note(Fate.REFUSED, OPTION, f"{typos}each zone needs a witness. Add {options}. {_WHAT}", *needed)
         return
     for problem in zone_problems(",".join(used)):
         draft.note(Fate.REFUSED, OPTION, problem)
@@ -36,6 +38,12 @@ def translate(draft: Draft) -> None:
         words = f"names outside {', '.join(used.values())} get no more updates. Add {OPTION} for each further zone"
         draft.note(Fate.UNSUPPORTED, "other domains", words)
     draft.put(f"spec.config.{ZONES}", ",".join(used))
+
+
+def _unknown(draft: Draft) -> list[str]:
+    """Return the domains of a filter that has variables, with blanks for these."""
+    values = draft.given["domain-filter"].values if "domain-filter" in draft.refused else ()
+    return [with_blanks(one).strip(".") for one in values] if any(map(missing_variables, values)) else []
 
 
 def _domain(entry: str) -> str:

@@ -8,8 +8,8 @@ from kubectl_dns.migration import zone_types
 from kubectl_dns.migration.domains import listed
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.flags import Given
-from kubectl_dns.migration.installation import unresolved
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.installation import missing_variables, unresolved
+from kubectl_dns.migration.notes import Fate, Option, variable
 from kubectl_dns.migration.providers import secrets
 from kubectl_dns.migration.providers.ttls import seconds
 
@@ -39,7 +39,7 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
     draft.put("spec.config.aws-routing-policies", "true")
     zone_types.translate(draft)
     _parents(draft)
-    if not draft.request.zones and not draft.has(Fate.REFUSED):
+    if not draft.request.zones:
         _identity(draft)
 
 
@@ -50,8 +50,7 @@ def _parents(draft: Draft) -> None:
     """
     if not draft.one(MATCH_PARENT):
         return
-    is_listed = not (draft.one("regex-domain-filter") or draft.one("regex-domain-exclusion"))
-    dotted = {one.startswith(".") for one in listed(draft, "domain-filter")} if is_listed else set()
+    dotted = {one.startswith(".") for one in listed(draft, "domain-filter")}
     if dotted == {True}:
         draft.revise(MATCH_PARENT, Fate.NOT_NEEDED, "no effect on domains that begin with a dot")
         return
@@ -66,10 +65,13 @@ def _identity(draft: Draft) -> None:
     own = "" if _keys(draft) else found.variables.get("AWS_ROLE_ARN") or found.annotations.get(IRSA, "")
     for subject, arn in (("--aws-assume-role", assumed), ("the role of the service account", own)):
         if arn and not _ROLE.fullmatch(arn):
-            draft.note(Fate.REFUSED, subject, unresolved(arn) or "is not the ARN of an IAM role")
+            draft.note(
+                Fate.REFUSED, subject, unresolved(arn) or "is not the ARN of an IAM role", *missing_variables(arn)
+            )
     role = _ROLE.fullmatch(assumed or own or found.annotations.get(KUBE2IAM, ""))
     partition = role["partition"] if role else "aws"
-    _account(draft, role["account"] if role else "")
+    if role or not (assumed or own or "aws-assume-role" in draft.refused):  # a role will name the account
+        _account(draft, role["account"] if role else "")
     _region(draft, is_needed=partition != "aws" and not assumed)
     draft.put("spec.config.aws-assume-role", assumed)
     if assumed:
@@ -97,11 +99,10 @@ def _keys(draft: Draft) -> dict[str, str]:
 
 
 def _account(draft: Draft, of_role: str) -> None:
-    chosen = draft.request.aws_account_id
+    chosen = "".join(draft.request.aws_account_ids[-1:])
     if not re.fullmatch(r"[0-9]{12}", of_role or chosen):
-        draft.note(
-            Fate.REFUSED, "the AWS account", "no role ARN contains it. Add --aws-account-id with its twelve digits"
-        )
+        words = "no role ARN contains it. Add --aws-account-id with its twelve digits"
+        draft.note(Fate.REFUSED, "the AWS account", words, Option("--aws-account-id", "<AWS_ACCOUNT_ID>"))
     elif of_role and chosen and chosen != of_role:
         draft.note(Fate.REMARK, "--aws-account-id", "is not used here, because the role names another account")
     draft.put("spec.config.aws-account-id", of_role or chosen)
@@ -113,7 +114,9 @@ def _region(draft: Draft, *, is_needed: bool) -> None:
     if re.fullmatch(r"[a-z]+(-[a-z]+)+-[0-9]", region):
         draft.put("spec.config.aws-region", region)
     elif is_needed:
-        draft.note(Fate.REFUSED, "the AWS region", "this partition needs one. Add --var AWS_REGION=REGION")
+        draft.note(
+            Fate.REFUSED, "the AWS region", "this partition needs one. Add --var AWS_REGION=REGION", variable(names[0])
+        )
     elif region:
         draft.notes = [one for one in draft.notes if one.subject not in names]
         subject = ", ".join(filter(variables.get, names))

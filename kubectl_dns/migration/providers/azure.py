@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from kubectl_dns.migration import domains
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.flags import Given
-from kubectl_dns.migration.installation import unresolved
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.installation import missing_variables, unresolved
+from kubectl_dns.migration.notes import Fate, setting
 from kubectl_dns.migration.providers import secrets
 from kubectl_dns.migration.providers.ttls import seconds
 from libdnsapi.api.azure import _pipeline as keys
@@ -34,13 +34,15 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
     """Set the TTL. Without existing Zones, also the zones and the identity."""
     del given
     draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or TTL)
+    subscription, group = _scope(draft)
+    _shorten_ids(draft, subscription, group)
     if draft.request.zones:
         for flag in filter(draft.many, (ZONE_NAMES, WORKLOAD_IDENTITY, ASSIGNED)):
             draft.revise(flag, Fate.NOT_NEEDED, "--zone names the Zones, and these have their own identity")
         return
     _zones(draft)
-    _setting(draft, keys.SUBSCRIPTION, draft.one(keys.SUBSCRIPTION))
-    _setting(draft, keys.GROUP, draft.one(keys.GROUP))
+    _setting(draft, keys.SUBSCRIPTION, subscription)
+    _setting(draft, keys.GROUP, group)
     if cloud := draft.one(keys.CLOUD):
         _setting(draft, keys.CLOUD, _CLOUDS.get(cloud.lower(), cloud))
     else:
@@ -49,12 +51,37 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
     _credentials(draft)
 
 
+def _scope(draft: Draft) -> tuple[str, str]:
+    """Return the subscription and the resource group: those of the flags, or else those that all zone ids have."""
+    ids = (re.match(r"(?i)/subscriptions/([^/]+)/resourceGroups/([^/]+)/", one) for one in draft.many("zone-id-filter"))
+    named = {(one[1], one[2]) if one else ("", "") for one in ids}
+    subscription, group = named.pop() if len(named) == 1 else ("", "")
+    return draft.one(keys.SUBSCRIPTION) or subscription, draft.one(keys.GROUP) or group
+
+
+def _shorten_ids(draft: Draft, subscription: str, group: str) -> None:
+    """Keep only `/DOMAIN` of a resource id. Azure may list the rest in another letter case than the flags have."""
+    kind = "dnszones" if draft.spec["type"] == "azure" else "privatednszones"
+    own = f"/subscriptions/{subscription}/resourcegroups/{group}/providers/microsoft.network/{kind}".lower()
+    ids = []
+    for start, slash, domain in (one.rpartition("/") for one in draft.many("zone-id-filter")):
+        if own.endswith(start.lower()) or not (subscription and group):
+            ids.append(slash + domain)
+        else:
+            words = "names another subscription, resource group or kind of zone, so ExternalDNS found no zone for it"
+            draft.note(Fate.REMARK, f"--zone-id-filter for {domain[:253]}", words)
+    if not ids and draft.many("zone-id-filter"):
+        draft.revise("zone-id-filter", Fate.REFUSED, "matches no zone of the resource group. Correct it with --set")
+    draft.spec.pop("zoneIDFilter", None)
+    draft.put("spec.zoneIDFilter", list(dict.fromkeys(ids)))
+
+
 def _zones(draft: Draft) -> None:
     """Select zones by the end of their ids. With this flag, ExternalDNS also uses zones above its domains."""
     names = domains.listed(draft, ZONE_NAMES)
     if not names:
         return
-    ids = draft.many("zone-id-filter")
+    ids = draft.spec.get("zoneIDFilter", [])
     names += [] if ids else domains.listed(draft, "domain-filter")
     ends = (end for name in names for end in ((name,) if name.startswith(".") else (f"/{name}", f".{name}")))
     draft.spec["zoneIDFilter"] = list(dict.fromkeys((*ids, *ends)))
@@ -64,18 +91,20 @@ def _zones(draft: Draft) -> None:
 
 
 def _setting(draft: Draft, key: str, value: str) -> None:
-    setting = keys.SETTINGS[key]
+    shape = keys.SETTINGS[key]
     if not value:
-        draft.revise(key, Fate.REFUSED, f"is not known here. Add --set {key}=VALUE with {_IN_FILE[key]} of azure.json")
-    elif not re.fullmatch(setting.pattern, value):
-        draft.revise(key, Fate.REFUSED, unresolved(value) or f"{setting.words}. Add --set {key}=VALUE")
+        words = f"is not known here. Add --set {key}=VALUE with {_IN_FILE[key]} of azure.json"
+        draft.revise(key, Fate.REFUSED, words, setting(key))
+    elif not re.fullmatch(shape.pattern, value):
+        words = unresolved(value) or f"{shape.words}. Add --set {key}=VALUE"
+        draft.revise(key, Fate.REFUSED, words, *(missing_variables(value) or [setting(key)]))
     draft.put(f"spec.config.{key}", value)
 
 
 def _credentials(draft: Draft) -> None:
     tenant, client = (_known(draft, key) for key in (keys.TENANT, keys.CLIENT))
     is_federated = draft.one(WORKLOAD_IDENTITY) or f"{_PREFIX}/client-id" in draft.installation.annotations
-    if draft.one(keys.MANAGED_IDENTITY) or (draft.one(ASSIGNED) and not is_federated):
+    if draft.one(keys.MANAGED_IDENTITY) or (ASSIGNED in {*draft.flags, *draft.refused} and not is_federated):
         _managed_identity(draft)
         return
     _setting(draft, keys.TENANT, tenant)

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.flags import Given
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.notes import Fate, setting
 from kubectl_dns.migration.providers import secrets
 from kubectl_dns.migration.providers.ttls import seconds
 from kubectl_dns.migration.table.google import KEY_VARIABLE
@@ -59,7 +59,7 @@ def _project(draft: Draft) -> None:
         draft.put(f"spec.config.{PROJECT}", project)
     else:
         problem = PROJECT_WORDS if project else "is missing, so ExternalDNS used the project of its cluster"
-        draft.revise(PROJECT, Fate.REFUSED, f"{problem}. Add --set {PROJECT}=ID")
+        draft.revise(PROJECT, Fate.REFUSED, f"{problem}. Add --set {PROJECT}=ID", setting(PROJECT))
 
 
 def _key(draft: Draft) -> None:

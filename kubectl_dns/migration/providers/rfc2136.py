@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from kubectl_dns.migration import domains
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.flags import Given, variable_of
-from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.notes import Fate, setting
 from kubectl_dns.migration.providers import secrets
 from kubectl_dns.migration.providers.ttls import seconds
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL
@@ -43,13 +43,15 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
 def _server(draft: Draft) -> None:
     for flag, (pattern, words) in _SHAPES.items():
         if not re.fullmatch(pattern, draft.one(flag)):
-            draft.revise(flag, Fate.REFUSED, f"{words}. Add --set {flag}=VALUE")
+            draft.revise(flag, Fate.REFUSED, f"{words}. Add --set {flag}=VALUE", setting(flag))
         draft.put(f"spec.config.{flag}", draft.one(flag))
     if len(draft.many(HOST)) > 1:
         draft.note(Fate.UNSUPPORTED, f"further values of --{HOST}", "dnsapi sends all updates to the first server")
     zones = domains.listed(draft, ZONE)
     if not zones:
-        draft.revise(ZONE, Fate.REFUSED, f"dnsapi must know the server's zones. Add --set {ZONE}=DOMAIN for each")
+        draft.revise(
+            ZONE, Fate.REFUSED, f"dnsapi must know the server's zones. Add --set {ZONE}=DOMAIN for each", setting(ZONE)
+        )
     draft.put(f"spec.config.{ZONE}", ",".join(zones))
     secrets.require(draft, {"secret": variable_of("rfc2136-tsig-secret")}, "the TSIG secret")
     words = "The key must be allowed to update and to transfer each zone, from the addresses of dnsapi's pods. In BIND:"

@@ -1,116 +1,129 @@
-"""Reads a HelmRelease of Flux: its chart, its values with `valuesFrom`, and the variables of its Kustomization."""
+"""Reads a HelmRelease of Flux: its chart, and its values with `valuesFrom`."""
 
 import re
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
-from typing import Any
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import reduce
+from pathlib import Path
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.imports.expansion import Expansion
-from kubectl_dns.inputs.limits import SUBSTITUTED_CHARACTERS
 from kubectl_dns.migration.installation import Installation
-from kubectl_dns.migration.notes import Fate, Note
-from kubectl_dns.migration.reading.helm_values import NAME, detected, from_values
-from kubectl_dns.migration.reading.shapes import as_text, at, mapping, merged, nested, objects, text
-from kubectl_dns.migration.reading.surroundings import Surroundings, parsed
-from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
-from kubectl_dns.terminal.errors import CommandError
-
-_VARIABLE = re.compile(r"\$\{([A-Za-z_]\w*)(?::?[-=][^{}]{0,200})?\}")
-"""Matches a variable. Its default is not used, because a Kustomization outside these files may set it."""
-_DEEPEST_PATH = 16
-
-
-def variables(around: Surroundings, request: Request) -> dict[str, str]:
-    """Return the variables of `--var`, and those on which the Kustomizations among the files agree."""
-    found: dict[str, set[str]] = {}
-    for one in around.of_kind("Kustomization"):
-        own: dict[str, str] = {}
-        for source in objects(one, "spec.postBuild.substituteFrom"):
-            own |= around.data(text(source, "kind"), text(source, "name"), text(one, "metadata.namespace")) or {}
-        own |= {key: as_text(value, "substitute") for key, value in mapping(one, "spec.postBuild.substitute").items()}
-        for name, value in own.items():
-            found.setdefault(name, set()).add(value)
-    agreed = {name: value for name, (value, *others) in found.items() if not others and not value.startswith("ENC[")}
-    return agreed | {name: given[-1] for name, given in request.variables.items()}
-
-
-def substituted(documents: Sequence[Document], known: Mapping[str, str]) -> list[Document]:
-    """Replace `${NAME}` in all texts. An unknown variable stays."""
-    if known and sum(len(known.get(name, "")) for name in _VARIABLE.findall(str(documents))) > SUBSTITUTED_CHARACTERS:
-        raise CommandError(f"variables add more than {SUBSTITUTED_CHARACTERS:,} characters")
-    return [_replaced(one, known) if known else one for one in documents]
-
-
-def _replaced(value: Any, known: Mapping[str, str]) -> Any:  # noqa: ANN401 — whatever a file has
-    if isinstance(value, dict):
-        return {key: _replaced(one, known) for key, one in value.items()}
-    if isinstance(value, list):
-        return [_replaced(one, known) for one in value]
-    return _VARIABLE.sub(lambda match: known.get(match[1]) or match[0], value) if isinstance(value, str) else value
+from kubectl_dns.migration.notes import Fate, Note, Option, blank
+from kubectl_dns.migration.reading.helm_values import NAME, are_values, from_values, unwrapped
+from kubectl_dns.migration.reading.origins import Origin
+from kubectl_dns.migration.reading.parameters import is_path, with_parameter
+from kubectl_dns.migration.reading.shapes import at, mapping, merged, objects, text, texts
+from kubectl_dns.migration.reading.surroundings import Surroundings, parsed, read
+from kubectl_dns.migration.reading.value_files import ValueFiles, inside
+from kubectl_dns.migration.request import Request
 
 
 def is_external_dns(release: Document, around: Surroundings) -> bool:
     """Return True if a HelmRelease installs one of the charts of ExternalDNS."""
-    chart = text(release, "spec.chart.spec.chart") or text(_repository(release, around), "spec.url")
-    if chart:
-        return chart.rstrip("/").rpartition("/")[2] == NAME
+    origin, values = _origin(release, around), unwrapped(mapping(release, "spec.values"))
+    if origin.name:
+        return origin.is_external_dns(values)
     names = (text(release, "spec.chartRef.name"), text(release, "metadata.name"))
-    has_values = {"provider", "txtOwnerId", "domainFilters"} & mapping(release, "spec.values").keys()
-    return names[0] != "app-template" and (bool(has_values) or any(NAME in name for name in names))
+    has_values = {"provider", "txtOwnerId", "domainFilters"} & values.keys()
+    is_generic = names[0] == "app-template" or "controllers" in values
+    return not is_generic and (bool(has_values) or any(NAME in name for name in names))
 
 
-def _repository(release: Document, around: Surroundings) -> Document | None:
-    reference = mapping(release, "spec.chartRef") or mapping(release, "spec.chart.spec.sourceRef")
-    return around.in_files(text(reference, "kind"), text(reference, "name"), text(reference, "namespace"))
+def _origin(release: Document, around: Surroundings) -> Origin:
+    chart = mapping(release, "spec.chart.spec")
+    reference = mapping(release, "spec.chartRef") or mapping(chart, "sourceRef")
+    namespace = text(reference, "namespace") or text(release, "metadata.namespace")
+    source = around.in_files(text(reference, "kind"), text(reference, "name"), namespace)
+    chart = chart or mapping(source, "spec")  # a HelmChart has the same fields
+    is_tagged = not (at(chart, "ref.semver") or at(chart, "ref.digest"))
+    revision = text(chart, "version") or (text(chart, "ref.tag") if is_tagged else "")
+    return Origin(text(chart, "chart"), text(source, "spec.url") or text(chart, "sourceRef.name"), revision)
 
 
-def from_release(release: Document, loose: Document, around: Surroundings, request: Request) -> Installation:
-    """Return the installation of a HelmRelease. `loose` are values of other files, for a missing `valuesFrom`."""
+def from_release(
+    release: Document, file: Path, files: ValueFiles, around: Surroundings, request: Request
+) -> Installation:
+    """Return the installation of a HelmRelease.
+
+    Values are merged as by Flux: `valuesFrom` in order, then `values`, then the entries with `targetPath`.
+    """
     name, target = text(release, "metadata.name"), text(release, "spec.targetNamespace")
     namespace = text(release, "metadata.namespace") or request.namespace
     notes: list[Note] = []
-    values = _values(release, loose, around, namespace, notes)
+    sources = [_Source.read(one, namespace, around) for one in objects(release, "spec.valuesFrom")]
+    whole = _whole([one for one in sources if not one.path], file, files, notes)
+    values: Document = reduce(merged, [*whole, mapping(release, "spec.values")], {})
+    for source in (one for one in sources if one.path):
+        if is_path(source.path):
+            content = f"$({source.key})" if source.content is None else source.content
+            is_quoted = bool(re.fullmatch(r"""(["']).*\1""", content))
+            values = with_parameter(values, source.path, content[1:-1] if is_quoted else content, is_string=is_quoted)
+        else:
+            notes.append(Note(Fate.WIDER, source.subject, "has a targetPath that is not a path of values"))
     if at(release, "spec.postRenderers"):
         notes.append(Note(Fate.WIDER, "postRenderers", "may change any flag. Translate the running Deployment"))
-    chart = request.chart or _chart(release, around) or detected(values)
     release_name = text(release, "spec.releaseName") or (f"{target}-{name}" if target else name)
-    found = from_values(values, chart, release_name, around, replace(request, namespace=target or namespace))
+    request = replace(request, namespace=target or namespace)
+    found = from_values(values, _origin(release, around), release_name, around, request)
     found.notes += notes
+    found.is_partial = any(one.fate is Fate.REFUSED for one in notes)
     return found
 
 
-def _chart(release: Document, around: Surroundings) -> str:
-    origin = text(_repository(release, around), "spec.url") or text(release, "spec.chart.spec.sourceRef.name")
-    major = re.match(r"[~^v>= ]*(\d+)\.", text(release, "spec.chart.spec.version"))
-    if "bitnami" in origin:
-        return BITNAMI
-    if major:  # the official chart has only versions 1.x
-        return OFFICIAL if major[1] == "1" else BITNAMI
-    return OFFICIAL if "kubernetes-sigs" in origin else ""
+@dataclass(frozen=True, slots=True)
+class _Source:
+    """An entry of `valuesFrom`. Its content is None if it is missing or encrypted."""
 
+    kind: str
+    namespace: str
+    name: str
+    key: str
+    path: str
+    is_optional: bool
+    content: str | None
 
-def _values(release: Document, loose: Document, around: Surroundings, namespace: str, notes: list[Note]) -> Document:
-    """Merge as Flux does: `valuesFrom` in order, then `values`, then the entries with `targetPath`."""
-    whole, single = dict[str, Any](), dict[str, Any]()
-    for source in objects(release, "spec.valuesFrom"):
-        kind, name, key = text(source, "kind"), text(source, "name"), text(source, "valuesKey") or "values.yaml"
-        subject, path = f"valuesFrom {kind} {name}", text(source, "targetPath")
+    @classmethod
+    def read(cls, entry: Document, namespace: str, around: Surroundings) -> "_Source":
+        kind, name, key = text(entry, "kind"), text(entry, "name"), text(entry, "valuesKey") or "values.yaml"
         content = (around.data(kind, name, namespace) or {}).get(key)
         content = None if content is None or content.startswith("ENC[") else content
-        if path and re.fullmatch(rf"[\w-]+(\.[\w-]+){{0,{_DEEPEST_PATH}}}", path) and "{" not in (content or ""):
-            single = merged(single, nested(path, f"$({key})" if content is None else content))
-        elif path:
-            notes.append(Note(Fate.WIDER, subject, "has a targetPath or value with Helm's syntax, which is not read"))
-        elif content is not None:
-            for document in parsed(content, subject, Expansion()):
-                whole = merged(whole, document)
-        elif loose:
-            whole, loose = merged(whole, loose), {}
-            notes.append(Note(Fate.REMARK, subject, "was not found; the values file is read instead"))
+        return cls(kind, namespace, name, key, text(entry, "targetPath"), bool(entry.get("optional")), content)
+
+    @property
+    def subject(self) -> str:
+        return f"valuesFrom {self.kind} {self.name}"
+
+
+def _whole(sources: Sequence[_Source], file: Path, files: ValueFiles, notes: list[Note]) -> Iterator[Document]:
+    """Yield the values of each source. Files of values stand in for missing ones."""
+    generated = {one: _generated(one, file) for one in sources if one.content is None}
+    spare = [one for one in files.near(file) if one not in generated.values()]
+    spare = spare if any(are_values(files.given[one]) for one in spare) else []
+    for source in sources:
+        if source.content is not None:
+            yield from parsed(source.content, source.subject, Expansion())
+            continue
+        if (own := generated[source]) and (own in files.given or not spare or not all(generated.values())):
+            paths = [own]
         else:
-            words = "cannot be read. Add it or its values with --filename, or translate the running Deployment"
-            notes.append(Note(Fate.WIDER if source.get("optional") else Fate.REFUSED, subject, words))
-    if loose:
-        raise CommandError("the files have a HelmRelease, and values that it does not refer to", "Pass one of them.")
-    return merged(merged(whole, mapping(release, "spec.values")), single)
+            paths, spare = spare, []
+        for path in paths:
+            notes.append(Note(Fate.REMARK, source.subject, f"was not found; {path} is read instead"))
+            yield unwrapped(files.take(path, f"{source.namespace}/{source.name}".lstrip("/")))
+        words = "cannot be read. Add it or its values with --filename, or translate the running Deployment"
+        if not paths and source.is_optional:
+            notes.append(Note(Fate.WIDER, source.subject, words))
+        elif not paths:
+            option = Option("--filename", blank(f"file-of-{source.name}"), is_shared=True)
+            notes.append(Note(Fate.REFUSED, source.subject, words, (option,)))
+
+
+def _generated(source: _Source, file: Path) -> Path | None:
+    """Return the file from which the kustomization.yaml beside a release generates a ConfigMap."""
+    if source.kind != "ConfigMap" or not file.is_file() or not (beside := inside(file.parent, "kustomization.yaml")):
+        return None
+    generators = (one for _, document in read([str(beside)]) for one in objects(document, "configMapGenerator"))
+    entries = (entry for one in generators if one.get("name") == source.name for entry in texts(one, "files"))
+    paths = {key or Path(path).name: path for key, _, path in (entry.rpartition("=") for entry in entries)}
+    return inside(file.parent, paths[source.key]) if source.key in paths else None

@@ -5,9 +5,10 @@ from collections.abc import Iterator
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.installation import OF_POD, Installation
-from kubectl_dns.migration.notes import Fate, Note
-from kubectl_dns.migration.reading import bitnami, official
+from kubectl_dns.migration.notes import Fate, Note, Option
+from kubectl_dns.migration.reading import bitnami, chart_versions, official
 from kubectl_dns.migration.reading.charts import BITNAMI_DEFAULTS, CHARTS
+from kubectl_dns.migration.reading.origins import Origin
 from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, text, texts
 from kubectl_dns.migration.reading.surroundings import Surroundings
 from kubectl_dns.migration.reading.workloads import installation_of
@@ -33,7 +34,7 @@ def are_values(document: Document) -> bool:
 
 
 def detected(values: Document) -> str:
-    """Return the chart that values are for. Raises if that is unclear and changes their meaning."""
+    """Return the chart that values are for. It is "" if that is unclear and changes their meaning."""
     official, other = CHARTS[OFFICIAL].keys, CHARTS[BITNAMI].keys
     if isinstance(values.get("provider"), dict):
         return OFFICIAL
@@ -42,14 +43,31 @@ def detected(values: Document) -> str:
     is_official, is_bitnami = bool(values.keys() & official - other), bool(values.keys() & other - official)
     if is_official != is_bitnami:
         return OFFICIAL if is_official else BITNAMI
-    if is_official or text(values, "provider") in BITNAMI_DEFAULTS:
-        message = "these values fit both charts of ExternalDNS, which read them differently"
-        raise CommandError(message, "Add --chart official or --chart bitnami.")
-    return OFFICIAL
+    return "" if is_official or text(values, "provider") in BITNAMI_DEFAULTS else OFFICIAL
 
 
-def from_values(values: Document, chart: str, release: str, around: Surroundings, request: Request) -> Installation:
+def from_values(given: Document, origin: Origin, release: str, around: Surroundings, request: Request) -> Installation:
     """Return the installation of a release in the namespace of the request."""
+    values, notes = unwrapped(given), list[Note]()
+    if values is not given:
+        words = "may set any flag in its own values.yaml. Translate the running Deployment"
+        notes += [Note(Fate.WIDER, "the parent chart", words)] if not origin.has_defaults else []
+        origin = Origin()  # the parent chart's version says nothing about ExternalDNS
+    elif origin.name not in {"", NAME}:
+        words = "is read as a copy of ExternalDNS's chart. If it was changed, translate the running Deployment"
+        notes.append(Note(Fate.REMARK, "the chart", words))
+    if not (chart := request.chart or origin.chart or detected(values)):
+        words = "fit both charts of ExternalDNS, which read them differently. Add --chart official or --chart bitnami"
+        notes.append(Note(Fate.REFUSED, "these values", words, (Option("--chart", "<OFFICIAL_OR_BITNAMI>"),)))
+    version = origin.version if chart == OFFICIAL else ()
+    values = chart_versions.as_read(values, version, notes)
+    found = _rendered(values, chart or OFFICIAL, release, around, request)
+    found.version = found.version or (() if at(values, "image.tag") else chart_versions.at_least(version))
+    found.notes += notes
+    return found
+
+
+def _rendered(values: Document, chart: str, release: str, around: Surroundings, request: Request) -> Installation:
     own = text(values, "nameOverride") or NAME
     name = text(values, "fullnameOverride") or (release if own in release else f"{release}-{own}")[:63].rstrip("-")
     namespace = text(values, "namespaceOverride") or request.namespace

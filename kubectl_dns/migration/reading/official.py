@@ -7,11 +7,13 @@ WEBHOOK = "webhook"
 """The name of the provider that is a sidecar, and of its container."""
 _REPOSITORY = "registry.k8s.io/external-dns/external-dns"
 _SECRETS = "secrets"
+_PORTS = ("http-webhook", "http-wh-metrics", "http-webhook-metrics")
+"""The names that versions of the chart gave the port for health and metrics."""
 _PROBE = {"httpGet": {"path": "/healthz", "port": "http-webhook"}, "timeoutSeconds": 5}
 
 
 def container(values: Document) -> Document:
-    """Return members of the container of ExternalDNS. The default tag is left out: each chart has another."""
+    """Return members of the container of ExternalDNS."""
     mounts = objects(values, "extraVolumeMounts")
     if at(values, "secretConfiguration.enabled"):
         paths = {key: text(values, f"secretConfiguration.{key}") for key in ("mountPath", "subPath")}
@@ -26,7 +28,7 @@ def sidecars(values: Document, provider: str) -> list[Document]:
         return objects(values, "extraContainers")
     probes = {key: merged(_PROBE, mapping(own, key)) for key in ("livenessProbe", "readinessProbe")}
     members = {"name": WEBHOOK, "args": own.get("args"), "volumeMounts": own.get("extraVolumeMounts")}
-    ports = [{"name": "http-webhook", "containerPort": 8080}]
+    ports = [{"name": name, "containerPort": 8080} for name in _PORTS]
     return [{**_members(own, ""), **members, **probes, "ports": ports}, *objects(values, "extraContainers")]
 
 

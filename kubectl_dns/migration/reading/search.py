@@ -2,20 +2,27 @@
 
 from collections.abc import Iterator, Sequence
 from functools import reduce
+from pathlib import Path
 
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate, Note
-from kubectl_dns.migration.reading import flux
-from kubectl_dns.migration.reading.helm_values import NAME, are_values, detected, from_values, unwrapped
+from kubectl_dns.migration.reading import argo, flux, substitution
+from kubectl_dns.migration.reading.helm_values import NAME, are_values, from_values, unwrapped
+from kubectl_dns.migration.reading.origins import Origin
 from kubectl_dns.migration.reading.shapes import merged
 from kubectl_dns.migration.reading.surroundings import EXPECTED, Surroundings
+from kubectl_dns.migration.reading.value_files import ValueFiles
 from kubectl_dns.migration.reading.workloads import container_of, installation_of
 from kubectl_dns.migration.request import Request
 from kubectl_dns.terminal.errors import CommandError
 
 APPS = "apps/v1"
-_ARGO = "An Application of Argo CD is not read: pass its values, or leave out --filename to read the Deployment."
+_HINTS = {
+    "Application": "No Application has a chart of ExternalDNS. Pass the manifests that it syncs.",
+    "ApplicationSet": "An ApplicationSet is a template. Pass the output of kubectl get applications --output yaml.",
+    "HelmRelease": "For another chart than the official one and Bitnami's, pass the output of helm get manifest.",
+}
 _KINDS = {"deploy", "deployment", "deployments", "deployment.apps", "deployments.apps"}
 
 
@@ -32,26 +39,54 @@ def in_cluster(cluster: Cluster, request: Request, namespace: str) -> list[Insta
     return found
 
 
-def in_files(documents: Sequence[Document], cluster: Cluster | None, request: Request) -> list[Installation]:
-    """Return the installations in files. Several documents with values are merged, as by Helm."""
-    known = flux.variables(Surroundings(documents, cluster), request)
-    around = Surroundings(flux.substituted(documents, known), cluster)
+def in_files(
+    documents: Sequence[Document], cluster: Cluster | None, request: Request, paths: Sequence[Path] = ()
+) -> list[Installation]:
+    """Return the installations in files. `paths` has the file of each document."""
+    known = substitution.variables(Surroundings(documents, cluster), request)
+    around = Surroundings(substitution.substituted(documents, known), cluster)
+    placed = list(zip(paths or [Path()] * len(documents), around.documents, strict=True))
+    loose = [(path, one) for path, one in placed if "kind" not in one]
+    given: dict[Path, Document] = {}
+    for path, one in loose:
+        given[path] = merged(given.get(path, {}), one)
+    files = ValueFiles(given, known)
     found = list(_workloads(around.documents, around, request))
-    loose = [unwrapped(one) for one in around.documents if "kind" not in one]
-    values = reduce(merged, loose, dict[str, object]()) if any(map(are_values, loose)) else {}
-    releases = [one for one in around.of_kind("HelmRelease") if flux.is_external_dns(one, around)]
-    found += [flux.from_release(one, values, around, request) for one in releases]
-    if values and not releases:
-        found.append(from_values(values, request.chart or detected(values), NAME, around, request))
+    found += _releases(placed, files, around, request, {(one.namespace, one.name) for one in found})
+    if any(are_values(one) for path, one in loose if path not in files.used):
+        if files.releases:
+            message = "the files have a HelmRelease or an Application, and values that it does not refer to"
+            raise CommandError(message, "Pass one of them.")
+        values: Document = reduce(merged, (unwrapped(one) for _, one in loose), {})
+        found.append(from_values(values, Origin(), NAME, around, request))
         words = "are merged as by Helm, and give one installation. Later ones win"
         found[-1].notes += [Note(Fate.REMARK, "several files of values", words)] if len(loose) > 1 else []
     if not found:
-        hints = [_ARGO] if around.of_kind("Application") else []
+        hints = [hint for kind, hint in _HINTS.items() if around.of_kind(kind)]
         kinds = ", ".join(dict.fromkeys(str(one.get("kind") or "a document without kind")[:63] for one in documents))
         raise CommandError(
             f"the files have no installation of ExternalDNS; they have {kinds or 'nothing'}", EXPECTED, *hints
         )
     return _named(found, request.deployments)
+
+
+def _releases(
+    placed: Sequence[tuple[Path, Document]],
+    files: ValueFiles,
+    around: Surroundings,
+    request: Request,
+    rendered: set[tuple[str, str]],
+) -> Iterator[Installation]:
+    """Yield the installations of Flux and Argo CD. An Application is skipped if the files have its workload."""
+    releases = [(path, one) for path, one in placed if one.get("kind") == "HelmRelease"]
+    releases = [(path, one) for path, one in releases if flux.is_external_dns(one, around)]
+    applications = [(path, one) for path, one in placed if one.get("kind") == "Application"]
+    applications = [(path, one) for path, one in applications if any(argo.sources(one, path))]
+    files.releases = [path for path, _ in (*releases, *applications)]
+    yield from (flux.from_release(one, path, files, around, request) for path, one in releases)
+    for path, application in applications:
+        found = argo.from_application(application, path, files, around, request)
+        yield from (one for one in found if rendered.isdisjoint({("", one.name), (one.namespace, one.name)}))
 
 
 def _workloads(documents: Sequence[Document], around: Surroundings, request: Request) -> Iterator[Installation]:

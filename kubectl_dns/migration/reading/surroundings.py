@@ -14,7 +14,7 @@ from kubectl_dns.imports.files import decoded, hints
 from kubectl_dns.migration.reading.shapes import as_text, mapping, objects, text
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 
-EXPECTED = "Pass a manifest with a Deployment, the values of its Helm chart, or a HelmRelease."
+EXPECTED = "Pass a manifest with a Deployment, the values of its Helm chart, a HelmRelease or an Application."
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,10 +64,14 @@ def _unpacked(value: str) -> str:
         return "ENC[]"
 
 
-def read(paths: Sequence[str]) -> list[Document]:
-    """Return the documents of files, with the items of Lists in their place."""
+def read(paths: Sequence[str]) -> list[tuple[Path, Document]]:
+    """Return the documents of files, each with its file. The items of Lists are in their place."""
     expansion = Expansion()
-    return [one for path in paths for one in parsed(_content(path), "stdin" if path == "-" else path, expansion)]
+    return [
+        (Path(path).resolve(), one)
+        for path in paths
+        for one in parsed(_content(path), "stdin" if path == "-" else path, expansion)
+    ]
 
 
 def _content(path: str) -> str:

@@ -5,7 +5,7 @@ import shlex
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.inputs.limits import SUBSTITUTED_CHARACTERS
-from kubectl_dns.migration.installation import Installation, SecretKey
+from kubectl_dns.migration.installation import Installation, SecretKey, version_of
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, text, texts
 from kubectl_dns.migration.reading.surroundings import Surroundings
@@ -49,6 +49,7 @@ def installation_of(workload: Document, container: Document, around: Surrounding
     """Return the arguments and variables of a container, with `$(NAME)` replaced."""
     namespace = text(workload, "metadata.namespace") or request.namespace
     found = Installation(text(workload, "metadata.name") or "external-dns", namespace, workload["kind"])
+    request, found.version = request.of(found.name, found.title), version_of(text(container, "image"))
     pod = mapping(workload, TEMPLATES[found.kind])
     for source in objects(container, "envFrom"):
         _add_all(found, source, around)

@@ -39,12 +39,14 @@ MARKERS = (
         Fate.REFUSED,
         f"only the registry txt has markers that dnsapi can read. {WITHOUT_MARKERS.format('registry=txt')}",
         idle=("txt",),
+        instead="txt",
     ),
     Row(
         "txt-encrypt-enabled",
         Fate.REFUSED,
         f"dnsapi cannot read encrypted markers. {WITHOUT_MARKERS.format('txt-encrypt-enabled=false')}",
         NOTHING,
+        instead="false",
     ),
     Row("txt-encrypt-aes-key", _UNSUPPORTED, "records with an encrypted marker are not taken over", is_secret=True),
     Row("migrate-from-txt-owner", _UNSUPPORTED, "records that still have the old owner id are not taken over"),
@@ -70,6 +72,7 @@ SOURCES = (
     copied("traefik-enable-legacy", f"{_SETTINGS}.traefikEnableLegacy", NOTHING, "traefik-proxy"),
     copied("traefik-disable-new", f"{_SETTINGS}.traefikDisableNew", NOTHING, "traefik-proxy"),
     Row("traefik-disable-legacy", _NOT_NEEDED, "dnsapi reads traefik.containo.us only on request", NOTHING),
+    Row("enable-legacy-annotation-prefix", _NOT_NEEDED, "dnsapi always reads both standard prefixes", NOTHING),
     Row("gateway-listener-sets", _NOT_NEEDED, "dnsapi always reads ListenerSets", NOTHING),
     Row(
         "annotation-prefix",

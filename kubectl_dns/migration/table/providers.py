@@ -54,7 +54,7 @@ CLOUDFLARE = (
         "dnsapi manages only DNS records; custom hostnames and regional services stay as they are",
         only="cloudflare",
     ),
-    Row("cloudflare-dns-records-per-page", _NOT_NEEDED, _PACES),
+    Row("cloudflare-dns-records-per-page cloudflare-zones-per-page", _NOT_NEEDED, _PACES),
 )
 RFC2136 = (
     coded("rfc2136-host", "spec.config", MANY, "rfc2136", "one host only"),
@@ -64,8 +64,8 @@ RFC2136 = (
     coded("rfc2136-tsig-secret-alg", "spec.config", only="rfc2136", remark="hmac-sha256, -sha384 or -sha512"),
     Row("rfc2136-tsig-secret", _TRANSLATED, _SECRET, only="rfc2136", is_secret=True),
     coded("rfc2136-min-ttl", "spec.defaults.ttl", only="rfc2136", remark="a lower TTL of an annotation is not raised"),
-    Row("rfc2136-insecure", Fate.REFUSED, _NEW_KEY.format("rfc2136-insecure"), NOTHING, "rfc2136"),
-    Row("rfc2136-gss-tsig", Fate.REFUSED, _NEW_KEY.format("rfc2136-gss-tsig"), NOTHING, "rfc2136"),
+    Row("rfc2136-insecure", Fate.REFUSED, _NEW_KEY.format("rfc2136-insecure"), NOTHING, "rfc2136", instead="false"),
+    Row("rfc2136-gss-tsig", Fate.REFUSED, _NEW_KEY.format("rfc2136-gss-tsig"), NOTHING, "rfc2136", instead="false"),
     Row(
         "rfc2136-use-tls",
         Fate.REFUSED,

@@ -32,6 +32,8 @@ class Row:
     is_copied: bool = False
     """True if the value goes to the field as it is. Code translates the others."""
     is_secret: bool = False
+    instead: str = ""
+    """For a refused flag: a value with which dnsapi publishes no more, and no less securely."""
 
     @property
     def words(self) -> str:

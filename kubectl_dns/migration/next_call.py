@@ -1,0 +1,81 @@
+"""The command that adds everything that a call lacked. It repeats no value that could be a secret. Pure."""
+
+import shlex
+from collections.abc import Iterator, Sequence
+
+from kubectl_dns.migration.bridge.settings import is_harmless
+from kubectl_dns.migration.draft import Draft
+from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.request import BLANK, Request, scoped
+from kubectl_dns.migration.table.bridge import URL
+from kubectl_dns.migration.table.lookup import FLAGS, row_of
+from kubectl_dns.migration.versions import TAG
+
+_HIDDEN = "<AS_BEFORE>"
+_NAMES = {"--as", "--as-group", "--cluster", "--context", "--kubeconfig", "--user"}
+"""kubectl's flags whose values are only names."""
+
+
+def lines(program: str, connection: Sequence[str], request: Request, drafts: Sequence[Draft]) -> Iterator[str]:
+    """Yield the end of the report, if options can give an installation its pipeline."""
+    helped = [one for one in drafts if one.lacks_only_options]
+    added = dict.fromkeys(
+        (option.name, option.value if option.is_shared else draft.scope + option.value)
+        for draft in helped
+        for note in draft.notes
+        for option in note.options
+    )
+    if not added:
+        return
+    replaced = {_setting(*pair) for pair in added}
+    kept = [word for pair in _given(request, drafts) if _setting(*pair) not in replaced for word in pair]
+    switches = {"--protect": request.protect, "--create-zones": request.create_zones, "--offline": request.offline}
+    words = [*request.deployments, *map(_connection, connection), *kept, *filter(switches.get, switches)]
+    command = [f"{program} {shlex.join(words)}".rstrip(), *(f"  {shlex.join(pair)}" for pair in added)]
+    yield ""
+    yield "Replace each <BLANK>, and run:" if any(map(BLANK.search, command)) else "Run:"
+    yield from (f"    {line} \\" for line in command[:-1])
+    yield f"    {command[-1]}"
+    for draft in drafts:
+        if draft.has(Fate.REFUSED) and not draft.lacks_only_options:
+            yield f"This does not help {draft.installation.title}, which needs your decision first."
+        elif not draft.is_read:
+            yield f"A part of {draft.installation.title} could not be read, and may need further options."
+
+
+def _setting(option: str, value: str) -> tuple[str, str]:
+    """Return what an option sets. A new value for it replaces the old one."""
+    if option in {"--name", "--aws-account-id"}:
+        return option, scoped(value)[0]
+    return option, value.partition("=")[0]
+
+
+def _connection(flag: str) -> str:
+    name, _, value = flag.partition("=")
+    return flag if name in _NAMES or is_harmless(name, value) else f"{name}={_HIDDEN}"
+
+
+def _given(request: Request, drafts: Sequence[Draft]) -> Iterator[tuple[str, str]]:
+    plain: dict[str, Sequence[str | None]] = {
+        "--filename": request.files,
+        "--namespace": [request.namespace],
+        "--chart": [request.chart],
+        "--aws-account-id": request.aws_account_ids,
+        "--name": [request.name],
+        "--zone": request.zones,
+        "--witness": request.witnesses,
+        "--pipeline-namespace": [request.pipeline_namespace],
+        "--values-file": [request.values_file],
+    }
+    yield from ((option, value) for option, values in plain.items() for value in values if value)
+    public = [value for one in drafts for flag in filter(_is_public, one.given) for value in one.given[flag].values]
+    for option, pairs in (("--var", request.variables), ("--set", request.flags)):
+        for key, value in ((key, value) for key, values in pairs.items() for value in values):
+            name = scoped(key)[1]
+            is_known = name == TAG or value in row_of(name).idle or any(value in one for one in public)
+            yield option, f"{key}={value if is_known or is_harmless(name, value) else _HIDDEN}"
+
+
+def _is_public(flag: str) -> bool:
+    """Return True if the pipeline shows a flag's value."""
+    return flag in FLAGS and FLAGS[flag].fate is Fate.TRANSLATED and not FLAGS[flag].is_secret and flag != URL

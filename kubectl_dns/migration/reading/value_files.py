@@ -1,0 +1,66 @@
+"""The files of Helm values, and which release each belongs to."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import reduce
+from os.path import commonprefix
+from pathlib import Path
+
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.migration.reading import surroundings
+from kubectl_dns.migration.reading.shapes import merged
+from kubectl_dns.migration.reading.substitution import substituted
+from kubectl_dns.terminal.errors import CommandError
+
+
+@dataclass(slots=True)
+class ValueFiles:
+    """Hands out values. A file that the user gave never silently stands for two different ones."""
+
+    given: Mapping[Path, Document]
+    variables: Mapping[str, str]
+    releases: Sequence[Path] = ()
+    """The file of each release."""
+    used: dict[Path, str] = field(default_factory=dict)
+    """What each file stands for."""
+
+    def take(self, path: Path, purpose: str) -> Document:
+        """Return the values of a file. It is read now, unless the user gave it."""
+        if path not in self.given:
+            return reduce(merged, substituted([one for _, one in surroundings.read([str(path)])], self.variables), {})
+        if self.used.setdefault(path, purpose) != purpose:
+            message = f"{path.name} could be the values of {self.used[path]} or of {purpose}"
+            raise CommandError(message, "Pass each file of values at its path in the repository.")
+        return self.given[path]
+
+    def near(self, release: Path) -> list[Path]:
+        """Return the given files to which no other release's file is closer."""
+        return [
+            path
+            for path in self.given
+            if all(_shared(path.parts, release.parts) >= _shared(path.parts, one.parts) for one in self.releases)
+        ]
+
+    def named(self, wanted: str) -> Path | None:
+        """Return the given file whose path ends with a relative one."""
+        parts = Path(wanted).parts
+        found = [path for path in self.given if path.parts[-len(parts) :] == parts]
+        return found[0] if len(found) == 1 else None
+
+
+def _shared(one: Sequence[str], other: Sequence[str]) -> int:
+    return len(commonprefix([list(one), list(other)]))
+
+
+def inside(folder: Path | None, relative: str) -> Path | None:
+    """Return an existing file of a folder. Neither `..` nor a link leads out of it."""
+    try:
+        found = (folder / relative).resolve() if folder else None
+        return found if folder and found and found.is_relative_to(folder) and found.is_file() else None
+    except (OSError, RuntimeError, ValueError):
+        return None
+
+
+def checkout_of(file: Path) -> Path | None:
+    """Return the root of the Git checkout that has a file."""
+    return next((one for one in file.parents if (one / ".git").exists()), None) if file.is_file() else None
