@@ -35,7 +35,7 @@ steps.
 | **refused** | No pipeline is printed for this installation. | 1 |
 
 A flag is not needed if it is empty, switched off, or for a provider or source that the installation does not use.
-`EXTERNAL_DNS_TXT_OWNER_ID` counts as `--txt-owner-id`, and so on. Values in `sources.settings` hold for all pipelines.
+`EXTERNAL_DNS_TXT_OWNER_ID` counts as `--txt-owner-id`, and so on.
 
 These sources are read: {", ".join(f"`{name}`" for name in SOURCE_NAMES)}.
 
@@ -47,10 +47,21 @@ These sources are read: {", ".join(f"`{name}`" for name in SOURCE_NAMES)}.
 | manifests | Deployment, DaemonSet, StatefulSet or CronJob, with their ConfigMaps, Secrets and ServiceAccounts. |
 | Helm values | The official chart and Bitnami's, each with its defaults. Several files are merged as by Helm. |
 | a HelmRelease of Flux | With `valuesFrom`. `${{NAME}}` comes from a Kustomization among the files, or from `--var`. |
+| an Application of Argo CD | With `valueFiles`, `values` or `valuesObject`, `parameters`, and several sources. |
+
+A chart in a mirror is recognised by its name or its values. Unless you pass them, two kinds of files are looked up:
+`valueFiles` in the Application's Git checkout, and those of a `configMapGenerator` beside the HelmRelease. The report
+names them. ApplicationSets and other charts, such as app-template, are not read: pass what they generate.
 
 Objects that the files lack are read from the cluster. With a cluster, the command refuses to run until an upgrade of
 dnsapi has finished, and lets the API server check the pipeline. With `--offline` or without a cluster, it says what it
 could not check.
+
+## What is missing
+
+The report ends with a command that adds all missing options. Replace each `<BLANK>` in it. An option of yours that
+could be a secret is repeated as `<AS_BEFORE>`. A file that could not be read may need further options. The command
+never drops a filter or TLS for you.
 
 | the report says | add |
 | --- | --- |
@@ -60,8 +71,31 @@ could not check.
 | no role names the AWS account | `--aws-account-id ID` |
 | the cluster has Zones for these domains | `--zone NAMESPACE/NAME`, or `--create-zones` if the zones differ |
 
-Two deployments that share zones give two pipelines, and the second uses the Zones of the first. Translate them in one
-call, so that the chart values fit both.
+## Several deployments
+
+Translate them in one call, so that the chart values fit all. Each pipeline selects the same objects and names as alone.
+
+- An option is for all deployments. To limit `--set`, `--var`, `--witness`, `--zone` or `--aws-account-id`, write
+  `[NAMESPACE/]DEPLOYMENT:` before its value: `--set network/public:min-ttl=60s`. Flux's `${{NAME}}` has one value.
+- Values in `sources.settings` hold for all pipelines. A deployment is refused if its value would change another one.
+- If two deployments share zones, the second pipeline uses the Zones of the first.
+- A controller runs with the first deployment's AWS role or Google service account. Other pipelines assume their own.
+
+## Versions
+
+The version of ExternalDNS comes from the image's tag, the exact version of the official chart, or
+`--var IMAGE_TAG=TAG`. A warning that dnsapi could publish *less* leaves the exit status at 0.
+
+| before | ExternalDNS, and so the pipeline | if the version is not known |
+| --- | --- | --- |
+| v0.21 | ignores `--regex-domain-exclusion` alone, and keeps `--domain-filter` | both apply; warning |
+| v0.21 | ignores `--regex-domain-filter` beside `--regex-domain-exclusion` | both apply; warning |
+| v0.21 | publishes unschedulable nodes for NodePort Services | as the flag says |
+| v0.19 | publishes the nodes' internal IPv6 addresses for them, from v0.13.5 | as the flag says |
+| v0.19 | reads `traefik.containo.us` by default | not read; warning |
+| v0.13.5 | manages only A and CNAME by default | also AAAA |
+
+A value that an older official chart does not read, such as `annotationFilter` before 1.19, is named and not translated.
 
 ## Defaults
 

@@ -29,7 +29,7 @@ def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -
     "files",
     type=FILE,
     multiple=True,
-    help="Read a manifest, Helm values, a HelmRelease or an Application (- for standard input); can be given several times.",
+    help="Read a manifest, Helm values, HelmRelease or Application (- for standard input); can be given several times.",
 )
 @click.option("--chart", type=click.Choice(CHARTS), help="The chart that the values are for. Default: detected.")
 @click.option(

@@ -22,7 +22,7 @@ _PRINCIPALS = {
     "aws": ("route53.aws", "roleARN", "aws-assume-role", "sts:AssumeRole, and a place in the trust policy"),
     "google": ("google.serviceAccount.annotations", LINK, IMPERSONATE, "roles/iam.serviceAccountTokenCreator"),
 }
-"""By type: the chart value with the controller's principal, the config key to act as another, and the right for that."""
+"""By type: the chart value with the controller's principal, the config key to act as another, and its right."""
 
 
 def refuse_differences(drafts: Sequence[Draft]) -> None:

@@ -33,14 +33,16 @@ def lines(drafts: Sequence[Draft], values: Document, unchecked: Sequence[str]) -
     for text in unchecked:
         yield from _wrapped(f"{text}.", "")
     for draft in drafts:
-        if draft.has(Fate.REFUSED):
-            yield f"error: no pipeline for {draft.installation.title}: see {_subjects(draft, Fate.REFUSED)} above."
-        elif draft.has(Fate.WIDER):
-            causes = _subjects(draft, Fate.WIDER)
-            yield f"WARNING: {draft.name} could publish more than ExternalDNS: see {causes} above."
-        if draft.has(Fate.NARROWER) and not draft.has(Fate.REFUSED):
-            causes = _subjects(draft, Fate.NARROWER)
-            yield f"WARNING: {draft.name} could publish less than ExternalDNS: see {causes} above."
+        yield from _summary(draft)
+
+
+def _summary(draft: Draft) -> Iterator[str]:
+    if draft.has(Fate.REFUSED):
+        yield f"error: no pipeline for {draft.installation.title}: see {_subjects(draft, Fate.REFUSED)} above."
+        return
+    for fate, word in ((Fate.NARROWER, "less"), (Fate.WIDER, "more")):
+        if causes := _subjects(draft, fate):
+            yield f"WARNING: {draft.name} could publish {word} than ExternalDNS: see {causes} above."
 
 
 def _subjects(draft: Draft, fate: Fate) -> str:

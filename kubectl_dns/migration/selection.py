@@ -8,11 +8,7 @@ from libdnsapi.api._selector_text import parse_selector, selector_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
 
-_GATEWAYS = {
-    "gateway-name": "gatewayName",
-    "gateway-namespace": "gatewayNamespace",
-    "gateway-label-filter": "gatewayLabelFilter",
-}
+_GATEWAYS = ("gateway-name", "gateway-namespace", "gateway-label-filter")
 _NETWORKS = {"target-net-filter": "include", "exclude-target-net": "exclude"}
 
 
@@ -20,6 +16,8 @@ def translate(draft: Draft) -> None:
     """Set what the pipeline reads, and what its Zones admit."""
     _gateways(draft)
     _networks(draft)
+    if draft.one("exclude-unschedulable"):  # only "false" has an effect
+        draft.put("spec.compatibility", {"excludeUnschedulable": False})
     draft.put("sources.settings.fqdnTemplate", ",".join(draft.many("fqdn-template")))
     namespaces = [name.strip() for value in draft.many("namespace") for name in value.split(",")]
     draft.put("spec.namespaces", namespaces)
@@ -44,21 +42,17 @@ def sources(draft: Draft) -> None:
 
 
 def _gateways(draft: Draft) -> None:
-    """Use `spec.gateways` if it is equivalent. With flags all conditions must match, with `spec.gateways` only one."""
+    """With ExternalDNS, a Gateway must match all of the three flags."""
     name, namespace, labels = map(draft.one, _GATEWAYS)
     if problem := selector_problem(labels):
         draft.revise("gateway-label-filter", Fate.REFUSED, problem)
-    elif name and namespace and not labels:
-        draft.put("spec.gateways.refs", [{"namespace": namespace, "name": name}])
-    elif labels and not name and not namespace:
-        draft.put("spec.gateways.selector", parse_selector(labels).to_json())
-    else:
-        for flag in filter(draft.one, _GATEWAYS):
-            draft.put(f"sources.settings.{_GATEWAYS[flag]}", draft.one(flag))
-            draft.revise(flag, Fate.TRANSLATED, f"sources.settings.{_GATEWAYS[flag]}")
         return
-    for flag in filter(draft.one, _GATEWAYS) if not problem else ():
-        draft.revise(flag, Fate.TRANSLATED, "spec.gateways")
+    if name:
+        draft.put("spec.gateways.refs", [{"namespace": namespace, "name": name} if namespace else {"name": name}])
+    elif namespace:
+        draft.put("spec.gateways.namespaces", [namespace])
+    draft.put("spec.gateways.selector", parse_selector(labels).to_json() if labels else None)
+    draft.put("spec.gateways.matchAll", len(draft.spec.get("gateways", ())) > 1)
 
 
 def _networks(draft: Draft) -> None:

@@ -71,9 +71,8 @@ def _covers(first: Draft, second: Draft) -> bool:
     if domains_of(second) == [""] and "zoneIDFilter" not in second.spec and _credentials(first) != _credentials(second):
         return False  # only its credentials decide which zones it has
     if "zoneIDFilter" not in second.spec and mapping(second.spec, "domainFilter").keys() - {"include", "exclude"}:
-        return is_same and finds_parents(first) == finds_parents(
-            second
-        )  # expressions choose only a pipeline's own Zones
+        # Expressions choose among the zones that a pipeline finds, but not among those of spec.zones.
+        return is_same and finds_parents(first) == finds_parents(second)
     is_plain = "zoneIDFilter" not in first.spec and filters.keys() <= {"include"}
     if finds_parents(second) and not finds_parents(first):
         return is_plain and all(is_below(domain, domains_of(first)) for domain in reach_of(second))

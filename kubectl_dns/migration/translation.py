@@ -35,7 +35,7 @@ def translate(draft: Draft) -> None:
     if provider not in PROVIDERS and (provider or "provider" not in given or not given["provider"].values):
         words = f"dnsapi has no provider {provider[:63]}" if provider else "is missing"
         draft.revise("provider", Fate.REFUSED, f"{words}. Supported are {', '.join((*PROVIDERS, *OTHER_NAMES))}")
-    draft.spec = {"type": provider, "preview": True}
+    draft.spec = {"type": provider, "preview": True, "compatibility": {"level": 1}}
     draft.values = {"sources": {"enabled": True}}
     selection.sources(draft)
     if provider not in PROVIDERS or draft.installation.is_partial:

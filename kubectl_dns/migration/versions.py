@@ -16,6 +16,8 @@ def adjust(draft: Draft) -> None:
     version = draft.installation.version or version_of(f":{draft.request.variable(TAG)}")
     _expressions(draft, version)
     _traefik(draft, version)
+    if "service" in draft.spec.get("sources", ()):
+        _nodes(draft, version)
     if version and version < (0, 13, 5) and draft.given["managed-record-types"].is_default:
         _default(draft, "managed-record-types", ("A", "CNAME"), "v0.13.5")
 
@@ -48,6 +50,17 @@ def _traefik(draft: Draft, version: Version) -> None:
         )
 
 
+def _nodes(draft: Draft, version: Version) -> None:
+    """Older versions had these flags only for the source node, and Services always got the addresses."""
+    if not version:
+        words = f"are translated as of v0.21. Older versions published more addresses of nodes. {_ADVICE}"
+        draft.note(Fate.REMARK, "NodePort Services", words)
+    if version and version < (0, 21):
+        _default(draft, "exclude-unschedulable", ("false",), "v0.21")
+    if (0, 13, 5) <= version < (0, 19):
+        _default(draft, "expose-internal-ipv6", ("true",), "v0.19")
+
+
 def _drop(draft: Draft, flag: str, fate: Fate, words: str) -> None:
     if flag in draft.flags:
         draft.revise(flag, fate, words)
@@ -55,5 +68,7 @@ def _drop(draft: Draft, flag: str, fate: Fate, words: str) -> None:
 
 
 def _default(draft: Draft, flag: str, values: tuple[str, ...], until: str) -> None:
-    draft.flags[flag] = Given(values, f"--{flag} (default)", is_default=True)
+    if flag in draft.request.flags:
+        return
+    draft.flags[flag] = Given(values, draft.given[flag].subject if flag in draft.given else f"--{flag} (default)")
     draft.revise(flag, Fate.TRANSLATED, f"{', '.join(values)}, as in ExternalDNS before {until}")

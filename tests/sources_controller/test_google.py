@@ -47,3 +47,31 @@ async def test_the_zones_of_a_project_are_only_adopted(
     }
     assert zone_class["parameters"] == {"zoneCreationPolicy": "Deny", "zoneDeletionPolicy": "Retain", **parameters}
     assert zone["adoption"] == {"managedZoneID": "42"}
+
+
+@pytest.mark.parametrize(
+    ("entry", "fields", "adoptions"),
+    [
+        ("corp-blue", {"compatibility": {"level": 1}}, [{"managedZone": "corp-blue"}]),
+        ("blue", {"compatibility": {"level": 1}}, [{"managedZone": "corp-blue"}]),
+        ("42", {"compatibility": {"level": 1}}, [{"managedZoneID": "42"}]),
+        ("corp-blue", {}, []),
+    ],
+)
+async def test_the_zone_id_filter_takes_names_in_a_pipeline_that_follows_external_dns(
+    world: World, entry: str, fields: dict[str, object], adoptions: list[object]
+) -> None:
+    await world.delete(CLUSTER_DNS_PROVIDERS, "", "main")
+    await world.start()
+    spec = {"type": "google", "credentialsRef": {"name": "mine"}, "config": {"google-project": "acme-dns"}, **fields}
+    metadata = {"namespace": "apps", "name": "foo"}
+    world.put(DNS_PROVIDERS, {"metadata": metadata, "spec": {**spec, "zoneIDFilter": [entry]}})
+    await world.settle()
+    (identity,) = (world.api.read(GOOGLE_IDENTITIES, key) for key in world.api.keys(GOOGLE_IDENTITIES))
+    names = {"41": "corp-green", "42": "corp-blue"}
+    found = [{"id": id_, "name": "foo.example.org", "managedZone": name} for id_, name in names.items()]
+    world.put(GOOGLE_IDENTITIES, {**identity, "status": {"zones": found}})
+    await world.settle()
+
+    zones = [world.api.read(ZONES, key) for key in world.api.keys(ZONES) if key.namespace == "apps"]
+    assert [one["spec"]["adoption"] for one in zones] == adoptions

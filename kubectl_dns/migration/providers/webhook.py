@@ -8,10 +8,15 @@ from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.providers.ttls import seconds
+from kubectl_dns.migration.reading.shapes import text
 from kubectl_dns.terminal import manual
-from libdnsapi.api.bridge._pipeline import INSTANCE, RECORD_TYPES, TYPE
+from libdnsapi.api.bridge._pipeline import INSTANCE, RECORD_TYPES, TXT, TYPE
 from libdnsapi.api.bridge.identity import DEFAULT_TYPES, BridgeType
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL
+
+_BARE_TXT = ("adguard", "mikrotik", "unifi")
+"""Words in the images of webhooks that take TXT values without quotes."""
+_HIDDEN = {"unifi": "MX"}
 
 
 def translate(draft: Draft, given: Mapping[str, Given]) -> None:
@@ -28,7 +33,6 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
         draft.note(Fate.WIDER, dry_run.subject, words)
     if not draft.request.zones:
         zones.translate(draft)
-        _types(draft)
         _instance(draft, given, is_built_in=is_built_in)
     words = f"is best effort, and passes on no annotations such as webhook-*; see {manual.page('how-to/migrate.md')}"
     draft.note(Fate.REMARK, "the bridge", words)
@@ -42,14 +46,18 @@ def _ttl(draft: Draft) -> None:
         draft.note(Fate.REMARK, "TTL", words)
 
 
-def _types(draft: Draft) -> None:
-    """Let the identity have the types that ExternalDNS published."""
-    published, known = draft.spec["allowedRecords"]["types"], get_args(BridgeType)
+def _types(draft: Draft, image: str) -> None:
+    """Let the identity have the types that ExternalDNS published, and write TXT as this webhook needs it."""
+    hidden = {type_ for word, type_ in _HIDDEN.items() if word in image}
+    published, known = draft.spec["allowedRecords"]["types"], set(get_args(BridgeType)) - hidden
     for name in (name for name in published if name not in known):
-        words = "the bridge has no such type. Its records stay, and nobody updates them"
+        cause = "this webhook does not list the type" if name in hidden else "the bridge has no such type"
+        words = f"{cause}. Its records stay, and nobody updates them"
         draft.note(Fate.UNSUPPORTED, f"--managed-record-types={name}", words)
     if more := [name for name in published if name in known and name not in DEFAULT_TYPES]:
         draft.put(f"spec.config.{RECORD_TYPES}", ",".join((*DEFAULT_TYPES, *more)))
+    if any(word in image for word in _BARE_TXT):
+        draft.put(f"spec.config.{TXT}", "Bare")
 
 
 def _instance(draft: Draft, given: Mapping[str, Given], *, is_built_in: bool) -> None:
@@ -58,6 +66,7 @@ def _instance(draft: Draft, given: Mapping[str, Given], *, is_built_in: bool) ->
         return
     container = server.container(draft, given) if is_built_in else sidecar.container(draft)
     if container is not None:
+        _types(draft, "" if is_built_in else text(container, "image").rpartition("/")[2])
         name, original = instance.name_of(draft.name), draft.installation.container if is_built_in else container
         draft.put(f"spec.config.{INSTANCE}", name)
         draft.put(f"bridge.instances.{name}", instance.values(draft, container, original, port))

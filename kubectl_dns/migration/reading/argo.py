@@ -55,8 +55,8 @@ def from_application(
         notes: list[Note] = []
         values: Document = reduce(merged, [*_files(source, file, files, notes), _inline(source)], {})
         values = _with_parameters(values, source, known, notes)
-        for key in (key for key in ("helm.fileParameters", "plugin") if at(source, key)):
-            notes.append(Note(Fate.WIDER, key, f"is not read, and may set any flag. {_RUNNING}"))
+        unread = (key for key in ("helm.fileParameters", "plugin") if at(source, key))
+        notes += [Note(Fate.WIDER, key, f"is not read, and may set any flag. {_RUNNING}") for key in unread]
         own = replace(request, namespace=text(source, "helm.namespace") or namespace)
         found = from_values(values, _origin(source), text(source, "helm.releaseName") or name, around, own)
         found.notes += notes

@@ -53,7 +53,7 @@ def from_values(given: Document, origin: Origin, release: str, around: Surroundi
         words = "may set any flag in its own values.yaml. Translate the running Deployment"
         notes += [Note(Fate.WIDER, "the parent chart", words)] if not origin.has_defaults else []
         origin = Origin()  # the parent chart's version says nothing about ExternalDNS
-    elif origin.name not in {"", NAME}:
+    elif origin.has_defaults or origin.name not in {"", NAME}:
         words = "is read as a copy of ExternalDNS's chart. If it was changed, translate the running Deployment"
         notes.append(Note(Fate.REMARK, "the chart", words))
     if not (chart := request.chart or origin.chart or detected(values)):

@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import reduce
-from os.path import commonprefix
 from pathlib import Path
 
 from kubectl_dns.client.cluster import Document
@@ -49,7 +48,7 @@ class ValueFiles:
 
 
 def _shared(one: Sequence[str], other: Sequence[str]) -> int:
-    return len(commonprefix([list(one), list(other)]))
+    return sum(one[:length] == other[:length] for length in range(1, len(one) + 1))
 
 
 def inside(folder: Path | None, relative: str) -> Path | None:

@@ -11,7 +11,6 @@ WITHOUT_MARKERS = (
     "To take over equal records instead, regardless of who created them, add --set {}, and replace takeOver by "
     "`adoption: Matching` in the result"
 )
-_ONE_GATEWAY = f"or a value in {_SETTINGS} if spec.gateways cannot express the three flags"
 
 NAMES = (
     coded("provider", "spec.type", remark=f"{', '.join(PIPELINE_PROVIDERS)}; other built-in providers become webhook"),
@@ -19,7 +18,9 @@ NAMES = (
     coded("exclude-domains", "spec.domainFilter", MANY),
     coded("regex-domain-filter", "spec.domainFilter.regexInclude"),
     coded("regex-domain-exclusion", "spec.domainFilter.regexExclude"),
-    coded("zone-id-filter", "spec.zoneIDFilter", MANY),
+    coded(
+        "zone-id-filter", "spec.zoneIDFilter", MANY, remark="also a zone's name at Google and its resource id at Azure"
+    ),
     copied("policy", "spec.policy"),
     coded("managed-record-types", "spec.managedRecordTypes", MANY),
     coded("exclude-record-types", "spec.excludeRecordTypes", MANY),
@@ -60,9 +61,9 @@ SOURCES = (
     copied("annotation-filter", "spec.annotationFilter"),
     copied("ingress-class", "spec.ingressClassNames", MANY, "ingress"),
     copied("ignore-ingress-tls-spec", "spec.ignoreIngressTLSSpec", NOTHING, "ingress"),
-    coded("gateway-name", "spec.gateways", only="gateway-", remark=_ONE_GATEWAY),
-    coded("gateway-namespace", "spec.gateways", only="gateway-", remark=_ONE_GATEWAY),
-    coded("gateway-label-filter", "spec.gateways", only="gateway-", remark=_ONE_GATEWAY),
+    coded("gateway-name", "spec.gateways", only="gateway-"),
+    coded("gateway-namespace", "spec.gateways", only="gateway-"),
+    coded("gateway-label-filter", "spec.gateways", only="gateway-"),
     coded("target-net-filter", "spec.targetNetFilter.include", MANY),
     coded("exclude-target-net", "spec.targetNetFilter.exclude", MANY),
     coded("fqdn-template", f"{_SETTINGS}.fqdnTemplate", MANY, remark="it cannot read ports or a route's rules"),
@@ -139,12 +140,16 @@ SOURCES = (
         "service",
     ),
     Row("compatibility", _UNSUPPORTED, "annotations of mate, molecule and kOps are not read"),
+    copied("expose-internal-ipv6", "spec.compatibility.exposeInternalIPv6", NOTHING, "service"),
     Row(
-        "exclude-unschedulable expose-internal-ipv6 ignore-non-host-network-pods",
-        _NOT_NEEDED,
-        "only for the sources node and pod, which are not supported",
+        "exclude-unschedulable",
+        Fate.TRANSLATED,
+        "spec.compatibility.excludeUnschedulable",
         NOTHING,
+        "service",
+        ("true",),
     ),
+    Row("ignore-non-host-network-pods", _NOT_NEEDED, "only for the source pod, which is not supported", NOTHING),
     Row(
         "cf-api-endpoint cf-password cf-username connector-source-server contour-load-balancer gloo-namespace "
         "pod-source-domain skipper-routegroup-groupversion unstructured-resource",

@@ -2,7 +2,7 @@
 
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.google._pipeline import IMPERSONATE, KEY_FILE, PROJECT
-from libdnsapi.api.google.identity import GOOGLE_IDENTITY_KIND, GoogleIdentity
+from libdnsapi.api.google.identity import GOOGLE_IDENTITY_KIND, DiscoveredManagedZone, GoogleIdentity
 from libdnsapi.api.meta import JsonObject
 from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery, secret_ref
 from sources_controller.pipelines.visibility import is_private
@@ -19,8 +19,19 @@ def _identity(spec: PipelineSpec) -> JsonObject:
     }
 
 
-def _zones(_: PipelineSpec, identity: GoogleIdentity) -> list[FoundZone]:
-    return [FoundZone(zone.id, zone.name, {"managedZoneID": zone.id}) for zone in identity.status.zones or ()]
+def _adoption(spec: PipelineSpec, zone: DiscoveredManagedZone) -> JsonObject:
+    """Adopt by what `spec.zoneIDFilter` names, because the filter is compared with the adoption.
+
+    ExternalDNS matches the number or the name. Without `spec.compatibility`, a name must not begin to find zones.
+    """
+    ends = spec.zone_id_filter or ()
+    if spec.compatibility is not None and zone.managed_zone.endswith(ends) and not zone.id.endswith(ends):
+        return {"managedZone": zone.managed_zone}
+    return {"managedZoneID": zone.id}
+
+
+def _zones(spec: PipelineSpec, identity: GoogleIdentity) -> list[FoundZone]:
+    return [FoundZone(zone.id, zone.name, _adoption(spec, zone)) for zone in identity.status.zones or ()]
 
 
 ACCOUNT = AccountType(

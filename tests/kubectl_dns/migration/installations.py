@@ -25,6 +25,7 @@ AZURE = (
 )
 WEBHOOK = ("--provider=webhook", "--source=ingress")
 PDNS = ("--provider=pdns", "--source=ingress", "--pdns-server=http://pdns:8081")
+NEWEST = "external-dns:v0.22.0"
 WITNESS = "--witness example.com=_dnsapi/TXT"
 BASES = {"webhook": WEBHOOK, "aws": AWS, "azure": AZURE, "google": GOOGLE, "cloudflare": CLOUDFLARE, "rfc2136": BIND}
 
@@ -104,6 +105,7 @@ EVERYTHING = (
     *("--combine-fqdn-annotation", "--ignore-hostname-annotation", "--openshift-router-name=default"),
     *("--traefik-enable-legacy", "--traefik-disable-new", "--no-aws-evaluate-target-health", "--aws-prefer-cname"),
     *("--aws-zone-type=public", "--aws-zone-match-parent", "--aws-assume-role-external-id=id", "--cloudflare-proxied"),
+    *("--expose-internal-ipv6", "--no-exclude-unschedulable"),
     *("--cloudflare-record-comment=by: us", "--rfc2136-tsig-secret-alg=hmac-sha512"),
 )
 SAMPLES = {
@@ -130,7 +132,10 @@ SAMPLES = {
             volumeMounts=[{"name": "tmp", "mountPath": "/etc/unifi"}],
         )
     ],
-    "expressions": [deployment(*AWS, r"--regex-domain-filter=\.com$", "--regex-domain-exclusion=^x")],
+    "expressions": [deployment(*AWS, r"--regex-domain-filter=\.com$", "--regex-domain-exclusion=^x", image=NEWEST)],
+    "labelled Gateways of a namespace": [
+        deployment(*AWS, "--source=gateway-httproute", "--gateway-namespace=a", "--gateway-label-filter=a=b")
+    ],
     "a role and a Gateway": [
         deployment(
             *("--provider=aws", "--source=gateway-httproute", "--gateway-name=outside"),

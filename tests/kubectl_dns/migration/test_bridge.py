@@ -258,3 +258,13 @@ def test_long_names_give_valid_and_different_instances() -> None:
     names = {name_of(one) for one in ("external-dns-unifi-internal-a", "external-dns-unifi-internal-b", "1.2", "9")}
 
     assert [bool(re.fullmatch(INSTANCE_PATTERN, one)) for one in names] == [True] * 4
+
+
+@pytest.mark.parametrize(
+    ("name", "txt", "has_mx"), [("unifi", "Bare", False), ("mikrotik", "Bare", True), ("other", None, True)]
+)
+def test_known_webhooks_get_the_settings_that_they_need(name: str, txt: str | None, has_mx: bool) -> None:
+    document = with_sidecar("--managed-record-types=MX", image=f"acme/external-dns-{name}-webhook:v1")
+    config = translated(document, options=WITNESS).spec["config"]
+
+    assert (config.get("webhook-txt"), "MX" in str(config)) == (txt, has_mx)

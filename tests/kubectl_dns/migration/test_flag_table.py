@@ -20,6 +20,7 @@ from tests.docs.test_iam import PERMISSIONS, granted
 from tests.kubectl_dns.migration.installations import (
     AWS,
     BASES,
+    NEWEST,
     SAMPLES,
     WITNESS,
     Translated,
@@ -45,6 +46,7 @@ VALUES = {
     **dict.fromkeys(("target-net-filter", "exclude-target-net"), "10.0.0.0/8"),
     **dict.fromkeys(("domain-filter", "exclude-domains", "rfc2136-zone"), "example.org"),
     "aws-evaluate-target-health": "false",
+    "exclude-unschedulable": "false",
     "azure-cloud": "AzureChinaCloud",
     **{
         f"azure-{name}-id": "22222222-2222-2222-2222-222222222222"
@@ -55,7 +57,7 @@ VALUES = {
 
 @cache
 def unchanged(arguments: tuple[str, ...]) -> tuple[str, Translated]:
-    text = yaml.safe_dump(deployment(*arguments, *SOURCES))
+    text = yaml.safe_dump(deployment(*arguments, *SOURCES, image=NEWEST))
     return text, translated(text, options=WITNESS)
 
 
@@ -90,8 +92,7 @@ def test_a_flag_is_named_and_does_what_its_row_says(flag: str) -> None:
     elif row.fate is not Fate.TRANSLATED or row.is_secret:
         assert (after.spec, after.values) == (before.spec, before.values)
     else:
-        path = f"sources.settings.gateway{flag[8:].title()}" if flag.startswith("gateway-name") else row.text
-        old, new = (at({"spec": one.spec, **one.values}, path) for one in (before, after))
+        old, new = (at({"spec": one.spec, **one.values}, row.text) for one in (before, after))
         assert new not in (None, old)
 
 

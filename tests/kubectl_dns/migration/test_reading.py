@@ -35,6 +35,13 @@ def release(values: Document, **spec: object) -> Document:
     return {"kind": "HelmRelease", "metadata": metadata, "spec": {"chart": chart, "values": values, **spec}}
 
 
+def application(name: str = "external-dns", **helm: object) -> Document:
+    chart = {"chart": "external-dns", "targetRevision": "1.19.0", "helm": helm}
+    sources = [{"repoURL": "https://git.example/external-dns", "ref": "values"}, chart]
+    spec = {"sources": sources, "destination": {"namespace": "edns"}}
+    return {"kind": "Application", "metadata": {"name": name, "namespace": "argocd"}, "spec": spec}
+
+
 def kustomization(**post_build: object) -> Document:
     return {"kind": "Kustomization", "metadata": {"name": "apps"}, "spec": {"postBuild": post_build}}
 
@@ -68,6 +75,30 @@ SPELLINGS: dict[str, list[Document | str]] = {
     "keys of the other chart": [{**OFFICIAL, "cloudflare": {"proxied": True}}],
     "Bitnami's values": [{"provider": "cloudflare", "cloudflare": {"proxied": False}, **SHARED}],
     "a HelmRelease": [release(OFFICIAL)],
+    "a mirrored chart": [release(OFFICIAL, chart={"spec": {"chart": "mirror/external-dns-chart"}})],
+    "a renamed chart": [release(OFFICIAL, chart={"spec": {"chart": "dns"}})],
+    "beside its CRDs": [release(OFFICIAL), release({}, chart={"spec": {"chart": "external-dns-crds"}})],
+    "the flag for both prefixes": [deployment(*FLAGS, "--enable-legacy-annotation-prefix")],
+    "an Application with values": [application(values=yaml.safe_dump(OFFICIAL))],
+    "valuesObject, which hides values": [application(values="txtPrefix: a", valuesObject=OFFICIAL)],
+    "valueFiles": [
+        application(valueFiles=["$values/dns.yaml"], values="txtOwnerId: prod"),
+        {**OFFICIAL, "txtOwnerId": "base"},
+    ],
+    "parameters": [
+        application(
+            valuesObject={**OFFICIAL, "domainFilters": ["a.example"], "txtPrefix": "a", "sources": ["crd"]},
+            parameters=variables(**{"domainFilters[1]": r"b\.example", "txtPrefix": "null", "sources": "{ingress}"}),
+        )
+    ],
+    "an Application beside its Deployment": [application(), PLAIN],
+    "valuesFrom with an index": [
+        release(
+            {**OFFICIAL, "domainFilters": ["a.example"]},
+            valuesFrom=[{"kind": "Secret", "name": "v", "valuesKey": "b", "targetPath": "domainFilters[1]"}],
+        ),
+        holder("Secret", "v", {"b": "b.example"}),
+    ],
     "valuesFrom": [
         release({"txtOwnerId": "prod"}, valuesFrom=[{"kind": "ConfigMap", "name": "v"}]),
         holder("ConfigMap", "v", {"values.yaml": yaml.safe_dump({**OFFICIAL, "txtOwnerId": "base"})}),
@@ -135,6 +166,12 @@ BOMB = variables(V0="x" * 10, **{f"V{number + 1}": f"$(V{number})" * 10 for numb
             "--var EXTERNAL_DNS_NAMESPACE=",
         ),
         ([deployment(". /env; external-dns " + " ".join(FLAGS), command=["sh", "-c"])], 1, "runs something before"),
+        ([application(valueFiles=["$values/a/b.yaml"])], 1, "--filename '<CHECKOUT>/a/b.yaml'"),
+        ([application(valuesObject=OFFICIAL, fileParameters=[{}])], 1, "fileParameters: is not read"),
+        ([application(valuesObject={**OFFICIAL, "txtOwnerId": "<path:a#b>"})], 1, "by a plugin of Argo CD"),
+        ([application(parameters=variables(txtOwnerId="$ARGOCD_ENV_ID"))], 1, "--var ARGOCD_ENV_ID="),
+        ([release({"external-dns": OFFICIAL})], 1, "the parent chart: may set any flag"),
+        ([{"kind": "ApplicationSet"}], 2, "kubectl get applications"),
         ([SIDECAR], 0, "container unifi: is not copied"),
         ([release(OFFICIAL, valuesFrom=[{"kind": "Secret", "name": "v"}])], 1, "valuesFrom Secret v: cannot be read"),
         ([release(OFFICIAL, postRenderers=[{}])], 1, "postRenderers: may change any flag"),
@@ -152,9 +189,9 @@ BOMB = variables(V0="x" * 10, **{f"V{number + 1}": f"$(V{number})" * 10 for numb
             "provider.webhook: the chart reads them only for the provider webhook",
         ),
         ([{**OFFICIAL, "sources": ["node", "crd"], "registry": "noop"}], 1, "--source=node: dnsapi does not read"),
-        ([{"kind": "Application"}], 2, "An Application of Argo CD is not read"),
+        ([{"kind": "Application"}], 2, "No Application has a chart of ExternalDNS"),
         ([release({"a": ["${A}" * 999]}), kustomization(substitute={"A": "x" * 9999})], 2, "variables add more than"),
-        ([{"provider": "cloudflare"}], 2, "Add --chart"),
+        ([{"provider": "cloudflare"}], 1, "Add --chart"),
         ([holder("ConfigMap", "x", {})], 2, "no installation of ExternalDNS; they have ConfigMap"),
         (["- a\n"], 2, "not an object with keys"),
         (["{{- if .Values.enabled }}\n"], 2, "helm template"),

@@ -3,9 +3,10 @@
 import pytest
 
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
+from libdnsapi.api.google._pipeline import IMPERSONATE
 from libdnsapi.api.meta import ObjectKey
 from sources_controller.pipelines.model import Pipeline
-from tests.kubectl_dns.migration.installations import AWS, BIND, CLOUDFLARE, deployment, from_secret, translated
+from tests.kubectl_dns.migration.installations import AWS, BIND, CLOUDFLARE, GOOGLE, deployment, from_secret, translated
 
 ROUTES = ("--provider=cloudflare", "--source=gateway-httproute")
 
@@ -109,17 +110,48 @@ def test_two_parts_of_one_zone_on_a_dns_server_share_its_zone() -> None:
     assert (done.status, ["zones" in one["spec"] for one in done.pipelines]) == (0, [False, True])
 
 
-def test_a_setting_of_the_whole_controller_on_which_deployments_differ_is_a_warning() -> None:
-    done = translated(*(deployment(*ROUTES, f"--gateway-name={name}", name=name) for name in "ab"))
+def test_each_deployment_keeps_its_own_gateway() -> None:
+    done = translated(deployment(*ROUTES, name="a"), deployment(*ROUTES, "--gateway-name=b", name="b"))
 
-    assert (done.status, done.out.count("# WARNING")) == (1, 2)
-    assert "gatewayName" not in done.values["sources"]["settings"]
+    assert [one["spec"].get("gateways") for one in done.pipelines] == [None, {"refs": [{"name": "b"}]}]
+    assert (done.status, done.values["sources"]["settings"]) == (0, {"source": ["gateway-httproute"]})
 
 
-def test_a_setting_for_gateways_does_not_concern_a_deployment_without_routes() -> None:
-    done = translated(deployment(*AWS, name="a"), deployment(*ROUTES, "--gateway-name=b", name="b"))
+def test_a_setting_of_the_whole_controller_refuses_the_deployment_that_would_change_another() -> None:
+    documents = deployment(*ROUTES, name="a"), deployment(*ROUTES, "--ignore-hostname-annotation", name="b")
+    done, advice = translated(*documents), "--set edns/b:ignore-hostname-annotation="
 
-    assert (done.status, done.values["sources"]["settings"]["gatewayName"]) == (0, "b")
+    assert (done.status, done.out, advice in done.report) == (1, translated(documents[0]).out, True)
+    assert translated(*documents, options=advice).status == 0
+
+
+def test_a_setting_for_one_source_does_not_concern_a_deployment_without_it() -> None:
+    routes = deployment(*CLOUDFLARE, "--source=openshift-route", "--openshift-router-name=b", name="b")
+    done = translated(deployment(*AWS, name="a"), routes)
+
+    assert (done.status, done.values["sources"]["settings"]["openshiftRouterName"]) == (0, "b")
+
+
+@pytest.mark.parametrize(
+    ("flags", "annotation", "principal", "key"),
+    [
+        (AWS[:2], "eks.amazonaws.com/role-arn", "arn:aws:iam::123456789012:role/{}", "aws-assume-role"),
+        (GOOGLE, "iam.gke.io/gcp-service-account", "dns-of-{}@acme-dns.iam.gserviceaccount.com", IMPERSONATE),
+    ],
+)
+def test_each_pipeline_acts_as_the_principal_of_its_deployment(
+    flags: tuple[str, ...], annotation: str, principal: str, key: str
+) -> None:
+    accounts = [
+        {"name": "default", "namespace": one, "annotations": {annotation: principal.format(one)}} for one in "ab"
+    ]
+    done = translated(
+        *(deployment(*flags, f"--domain-filter={one}.example", namespace=one) for one in "ab"),
+        *({"kind": "ServiceAccount", "metadata": one} for one in accounts),
+    )
+
+    assert principal.format("a") in str(done.values)
+    assert [one["spec"]["config"].get(key) for one in done.pipelines] == [None, principal.format("b")]
 
 
 def test_one_deployment_that_cannot_be_translated_does_not_hide_the_other() -> None:

@@ -8,10 +8,10 @@ import yaml
 
 from kubectl_dns.client.cluster import ClusterAnswer
 from kubectl_dns.migration import chart_values, target
+from kubectl_dns.migration.drafting import drafted
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.reading.search import in_files
 from kubectl_dns.migration.request import Request
-from kubectl_dns.migration.run import drafted
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.migration.installations import AWS, Document, deployment, with_sidecar

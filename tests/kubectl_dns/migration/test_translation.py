@@ -9,8 +9,10 @@ from kubectl_dns.migration.reading.shapes import at
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.migration.installations import (
     AWS,
+    AZURE,
     BIND,
     CLOUDFLARE,
+    GUID,
     ROLE,
     deployment,
     from_secret,
@@ -21,6 +23,7 @@ from tests.kubectl_dns.migration.installations import (
 
 SECRET = "hunter2hunter2"  # noqa: S105 — what must not be printed
 AS_EXTERNAL_DNS = {"aws-routing-policies": "true", "aws-zone-type": "any"}
+ZONE_ID = f"/subscriptions/{GUID}/resourceGroups/DNS/providers/Microsoft.Network/dnszones/a.example"
 PARENTS = (*AWS, "--aws-zone-match-parent")
 GATEWAYS = (*AWS, "--source=gateway-httproute")
 
@@ -33,6 +36,7 @@ def test_the_pipeline_is_a_preview_with_the_defaults_of_external_dns_and_admits_
     assert done.spec == {
         "type": "aws",
         "preview": True,
+        "compatibility": {"level": 1},
         "takeOver": {"txtOwnerId": "default"},
         "policy": "sync",
         "sources": ["ingress"],
@@ -71,7 +75,13 @@ def test_the_pipeline_is_a_preview_with_the_defaults_of_external_dns_and_admits_
         ((*AWS, "--source=node"), "sources", ["ingress"]),
         ((*AWS, "--target-net-filter=10.1.2.3/8"), "targetNetFilter", {"include": ["10.0.0.0/8"]}),
         ((*GATEWAYS, "--gateway-name=a", "--gateway-namespace=b"), "gateways.refs", [{"namespace": "b", "name": "a"}]),
-        ((*GATEWAYS, "--gateway-name=a", "--gateway-label-filter=b=c"), "gateways", None),
+        ((*GATEWAYS, "--gateway-name=a", "--gateway-label-filter=b=c"), "gateways.matchAll", True),
+        ((*GATEWAYS, "--gateway-name=a"), "gateways", {"refs": [{"name": "a"}]}),
+        ((*GATEWAYS, "--gateway-namespace=b"), "gateways", {"namespaces": ["b"]}),
+        ((*AZURE, f"--zone-id-filter={ZONE_ID}"), "zoneIDFilter", ["/a.example"]),
+        ((*AZURE, "--zone-id-filter=dnszones/a.example"), "zoneIDFilter", ["/a.example"]),
+        ((*AZURE, "--zone-id-filter=a.example"), "zoneIDFilter", ["a.example"]),
+        ((*AZURE[:2], *AZURE[4:], f"--zone-id-filter={ZONE_ID}"), "config.azure-resource-group", "DNS"),
         ((*AWS, "--aws-zone-type=private"), "config.aws-zone-type", "private"),
         ((*AWS, "--aws-zone-type=public"), "config.aws-zone-type", "public"),
         ((*PARENTS, "--domain-filter=k8s.a.example"), "config.aws-zone-match-parent", "true"),
@@ -95,6 +105,7 @@ def test_flags_keep_their_meaning(arguments: tuple[str, ...], path: str, value: 
         (("--provider=aws", "--source=ingress"), "Add --aws-account-id"),
         (("--provider=cloudflare", "--source=node"), "--source: names none of"),
         ((*AWS, "--aws-zone-type=any"), "must be public or private"),
+        ((*AZURE, f"--zone-id-filter={ZONE_ID.replace('DNS', 'other')}"), "matches no zone"),
         ((*AWS, "--registry=noop"), "adoption: Matching"),
         ((*AWS, "--registry=dynamodb"), "only the registry txt"),
         ((*AWS, "--txt-encrypt-enabled"), "cannot read encrypted markers"),
