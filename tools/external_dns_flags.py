@@ -106,7 +106,7 @@ A value that an older official chart does not read, such as `annotationFilter` b
 | types | A, AAAA and CNAME |
 | TTL | Auto at Cloudflare, otherwise 300. On DNS servers ExternalDNS writes 0, which becomes 300. |
 | namespaces and names | all, with the apex and wildcards |
-"""
+"""  # noqa: S608 — prose, not SQL
 BRIDGED = f"""
 ## Other providers
 

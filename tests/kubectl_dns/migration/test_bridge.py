@@ -47,7 +47,11 @@ def test_a_sidecar_becomes_an_instance_that_refers_to_copies() -> None:
 
     assert (done.status, done.values["bridge"]["enabled"], "credentialsRef" in done.spec) == (0, True, False)
     assert (done.spec["type"], done.spec["takeOver"]) == ("webhook", {"txtOwnerId": "default"})
-    assert done.spec["config"] == {"webhook-instance": "external-dns", "webhook-zones": "example.com=_dnsapi/TXT"}
+    assert done.spec["config"] == {
+        "webhook-instance": "external-dns",
+        "webhook-zones": "example.com=_dnsapi/TXT",
+        "webhook-txt": "Bare",
+    }
     assert instance(done) == {
         "identityNamespaces": ["dns"],
         "webhook": {
@@ -242,7 +246,11 @@ def test_each_installation_gets_its_own_instance_witnesses_and_types() -> None:
 
     assert (done.status, done.values["bridge"]["instances"].keys()) == (0, {"external-dns", "mail"})
     assert {one["metadata"]["name"]: one["spec"].get("config") for one in done.pipelines} == {
-        "external-dns": {"webhook-instance": "external-dns", "webhook-zones": "example.com=_dnsapi/TXT"},
+        "external-dns": {
+            "webhook-instance": "external-dns",
+            "webhook-zones": "example.com=_dnsapi/TXT",
+            "webhook-txt": "Bare",
+        },
         "mail": {"webhook-instance": "mail", "webhook-zones": "b.test=@/SOA", "webhook-types": "A,AAAA,CNAME,TXT,MX"},
         "public": None,
     }
