@@ -236,8 +236,8 @@ export|--help||Show this message and exit.
 migrate|-h||Show this message and exit.
 migrate|--help||Show this message and exit.
 migrate external-dns|*|text|
-migrate external-dns|-f|files|Read a manifest, Helm values or a HelmRelease (- for standard input); can be given several times.
-migrate external-dns|--filename|files|Read a manifest, Helm values or a HelmRelease (- for standard input); can be given several times.
+migrate external-dns|-f|files|Read a manifest, Helm values, HelmRelease or Application (- for standard input); can be given several times.
+migrate external-dns|--filename|files|Read a manifest, Helm values, HelmRelease or Application (- for standard input); can be given several times.
 migrate external-dns|--chart|official,bitnami|The chart that the values are for. Default: detected.
 migrate external-dns|--var|text|The value of a variable that cannot be read; can be given several times.
 migrate external-dns|--set|text|Translate as if ExternalDNS had this value for a flag; FLAG= removes the flag. Can be given several times.

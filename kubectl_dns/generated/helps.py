@@ -489,9 +489,13 @@ Usage: kubectl dns migrate external-dns [OPTIONS] [[NAMESPACE/]DEPLOYMENT]...
   could publish more than ExternalDNS did, or if an upgrade of dnsapi has not
   finished.
 
+  If something is missing, the report ends with the command to run next. Write
+  DEPLOYMENT: before the value of --set, --var, --witness, --zone or --aws-
+  account-id to give it to one of several deployments.
+
 Options:
-  -f, --filename PATH             Read a manifest, Helm values or a
-                                  HelmRelease (- for standard input); can be
+  -f, --filename PATH             Read a manifest, Helm values, HelmRelease or
+                                  Application (- for standard input); can be
                                   given several times.
   --chart [official|bitnami]      The chart that the values are for. Default:
                                   detected.
