@@ -6,35 +6,23 @@ import click
 
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, zone_facts
-from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import (
     changes,
-    children,
-    delegations,
     dry_run,
-    groups,
+    evaluation,
     manifests,
     markdown,
-    owners,
-    protection,
-    rules,
     targets,
     texts,
 )
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
+from kubectl_dns.plans.evaluation import Planned
 from kubectl_dns.plans.manifests import Key, Manifests
-from kubectl_dns.plans.offline import compared, rechecked
-from kubectl_dns.plans.pairs import PairRules
-from kubectl_dns.plans.providers import ProviderContracts
-from kubectl_dns.plans.surroundings import Surroundings
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 
 LIMIT = 65000
 """The maximum length of a GitHub comment, minus a margin."""
-Planned = tuple[Sequence[PlannedChange], list[str], texts.Domains]
-"""The changes, the notes about whole Zones, and the domains."""
 
 
 @click.command
@@ -93,7 +81,9 @@ def command(  # noqa: PLR0913 — one argument an option
     before = manifests.read(old, namespace, recursive=recursive)
     if not (new.objects or new.unnamed or before.objects):
         raise CommandError(f"there are no Zones, ZoneClasses and RecordSets in these files: {', '.join(files)}")
-    found, notes, domains = _offline(new, before) if offline else _online(connection, new, before, prune, ask=ask)
+    found, notes, domains = (
+        evaluation.offline(new, before) if offline else _online(connection, new, before, prune, ask=ask)
+    )
     found = [one.in_file(new.files.get(one.key, "")) for one in found]
     for one in new.unnamed:
         found.append(PlannedChange(PlannedAction.CREATE, one.key, after=one.spec, file=one.file).refused(one.problem))
@@ -113,52 +103,12 @@ def command(  # noqa: PLR0913 — one argument an option
     return _code(found, exit_code=exit_code)
 
 
-def _offline(new: Manifests, old: Manifests) -> Planned:
-    providers, around = ProviderContracts(), Surroundings(new, old)
-    allowed = rules.judged(compared(new, old, providers), around)
-    domains = _domains(old) | _domains(new)
-    return *_together(allowed, PairRules(providers, _zones(new)), domains, around), domains
-
-
 def _online(connection: ConnectionOptions, new: Manifests, old: Manifests, prune: str, *, ask: bool) -> Planned:
     gone: list[Key] = [key for key in old.objects if key not in new.objects]
     with connection.open() as cluster:
-        zones = claims.readable(cluster, "zones", [""])
         if prune:
             gone += [key for key in dry_run.labelled(cluster, prune) if key not in new.objects and key not in gone]
-        around, webhook = Surroundings(new, old, cluster), dry_run.has_webhook(cluster, new)
-        providers = ProviderContracts(around.provider)
-        tried = dry_run.online(cluster, new, gone, webhook=webhook)
-        tried = rules.judged(rechecked(tried, new, providers, around, webhook=webhook), around)
-        pairs = PairRules(providers, {claims.key_of(one): one for one in zones} | _zones(new))
-        stored = [one.stored for one in tried if one.stored and one.place]
-        domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
-        tried, notes = _together(tried, pairs, domains, around)
-        if ask:
-            from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
-
-            servers = {claims.key_of(one): zone_facts.name_servers(one) for one in zones}
-            tried = existing_records.noted(tried, domains, servers, around)
-    return tried, notes, domains
-
-
-def _together(
-    found: Sequence[PlannedChange], pairs: PairRules, domains: texts.Domains, around: Surroundings
-) -> tuple[list[PlannedChange], list[str]]:
-    """Evaluate how the changes affect each other."""
-    owned = owners.judged(children.judged(found, domains, around), pairs, around)
-    noted = targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
-    return protection.noted(noted, pairs, around)
-
-
-def _zones(found: Manifests) -> dict[ZoneKey, Document]:
-    return {key[1:]: one for key, one in found.objects.items() if key[0] == "Zone"}
-
-
-def _domains(found: Manifests) -> dict[ZoneKey, str]:
-    """Return the domains of Zones among manifests."""
-    named = {key: manifests.spec_of(one).get("domainName") for key, one in _zones(found).items()}
-    return {key: domain for key, domain in named.items() if isinstance(domain, str)}
+        return evaluation.online(cluster, new, old, gone, ask=ask)
 
 
 def _code(found: Sequence[PlannedChange], *, exit_code: bool) -> ExitCode:

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import click
 
-from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.history import reading
 from kubectl_dns.history.writes import History, Subject, key_of, start_of
 from kubectl_dns.inputs.options import FULL_NAME, NAMESPACE, ZONE, ConnectionOptions, connected, namespace_of
@@ -13,6 +13,7 @@ from kubectl_dns.objects import claims, waiting, zone_facts
 from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
+from kubectl_dns.undo import check
 from kubectl_dns.undo.notes import Remark, Step
 from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, plan
 
@@ -35,9 +36,10 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
     """Print the manifests that undo the last change of NAME, or all changes since a time. Nothing is changed.
 
     NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or NAMESPACE/OBJECT. For a whole Zone, give
-    --zone and --since. A deletion that still waits in a protected Zone counts as a change.
+    --zone and --since. A change that still waits, as in a paused or protected Zone, counts too. The result is checked
+    as `plan` does it.
 
-    Exit status: 0 the manifests undo everything, 1 standard error lists further steps, or a gap in the history, 2
+    Exit status: 0 the manifests undo everything, 1 standard error lists further steps, refusals or doubts, 2
     unknown.
     """
     if not name and not (zone and start):
@@ -49,9 +51,10 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
     subject = reading.subject_of(name, namespace) if name else Subject(namespace=deleted_from)
     with connection.open() as cluster:
         histories = _readable(reading.read(cluster, subject, zone, namespace), name)
-        around = _surroundings(cluster, histories, subject)
-    question = Question(subject, now, since, deletions=bool(deleted_from))
-    found = _chosen([(history, plan(history, question, around)) for history in histories], name)
+        around = _surroundings(cluster, histories, subject, namespace)
+        question = Question(subject, now, since, deletions=bool(deleted_from))
+        found = _chosen([(history, plan(history, question, around)) for history in histories], name)
+        found.notes += list(check.notes(cluster, found, around.gone))
     if since is None and not found.is_relevant:
         hint = "It has only what dnsapi wrote, within its bounds on age and size."
         explain = f"If the name is not live, see: kubectl dns explain {name}"
@@ -79,7 +82,7 @@ def _is_known(subject: Subject, history: History, around: Surroundings) -> bool:
     return any(map(subject.covers, history.writes())) or any(subject.has("", claims.key_of(one)) for one in own)
 
 
-def _surroundings(cluster: Cluster, histories: Sequence[History], subject: Subject) -> Surroundings:
+def _surroundings(cluster: Cluster, histories: Sequence[History], subject: Subject, own: str) -> Surroundings:
     writes = [write for one in histories for write in one.writes()]
     names = {write.key[0] for write in writes if subject.covers(write)}
     owners = (owner for one in writes if one.key[0] in names for owner in (one.record_set, one.old_record_set))
@@ -90,12 +93,14 @@ def _surroundings(cluster: Cluster, histories: Sequence[History], subject: Subje
     lists = {"": _record_sets(cluster, "")}
     if lists[""] is None:
         lists = {one: _record_sets(cluster, one) for one in sorted(namespaces | {one.key[0] for one in histories})}
+        lists |= {} if own in lists else {own: _record_sets(cluster, own) or []}
     listed = [claim for found in lists.values() for claim in found or ()]
     unseen = {namespace for namespace, found in lists.items() if found is None}
     namespaces |= {one["metadata"]["namespace"] for one in listed}
     namespaces -= {one["metadata"]["namespace"] for one in listed if not one["metadata"].get("deletionTimestamp")}
-    gone = frozenset(one for one in namespaces if _is_gone(cluster, one))
-    return Surroundings(listed, gone, frozenset(unseen), delayed)
+    gone = frozenset(one for one in namespaces if _is_gone(cluster, "namespaces", ("", one), "v1"))
+    missing = frozenset(one.key for one in histories if one.zone is None and _is_gone(cluster, "zones", one.key))
+    return Surroundings(listed, gone, frozenset(unseen), delayed, missing)
 
 
 def _record_sets(cluster: Cluster, namespace: str) -> list[Document] | None:
@@ -107,10 +112,10 @@ def _record_sets(cluster: Cluster, namespace: str) -> list[Document] | None:
     return None
 
 
-def _is_gone(cluster: Cluster, namespace: str) -> bool:
-    """Return True if a namespace takes no new objects. One that may not be read counts as existing."""
+def _is_gone(cluster: Cluster, resource: str, key: tuple[str, str], group: str = DNS) -> bool:
+    """Return True if an object is missing or being deleted. One that may not be read counts as existing."""
     try:
-        return "deletionTimestamp" in cluster.get("namespaces", namespace, group="v1")["metadata"]
+        return "deletionTimestamp" in cluster.get(resource, key[1], key[0], group)["metadata"]
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise

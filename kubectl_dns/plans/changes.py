@@ -61,6 +61,10 @@ class PlannedChange:
     """The whole object before the change. Without a cluster, its old manifest."""
     preview: Preview | None = None
     """The cluster's objections, or None if the cluster did not check it against its Zone."""
+    is_forbidden: bool = False
+    """True if the user lacks the right to make it, so that no dry run has checked it."""
+    needs_care: bool = False
+    """True if a note says that it is accepted but not published, or that it sends traffic to standbys."""
 
     @property
     def place(self) -> Place | None:
@@ -80,6 +84,14 @@ class PlannedChange:
     def refused(self, *reasons: str) -> "PlannedChange":
         """Return a refused copy, with the reasons before its notes."""
         return replace(self, verdict=PlanVerdict.REFUSED, notes=(*reasons, *self.notes))
+
+    def untried(self) -> "PlannedChange":
+        """Return a copy without the result of the dry run."""
+        return replace(self, verdict=PlanVerdict.ACCEPTED, notes=())
+
+    def warned(self, *notes: str) -> "PlannedChange":
+        """Return a copy that needs care for these reasons, if there are any."""
+        return replace(self, needs_care=True).noted(*notes) if notes else self
 
     def noted(self, *notes: str) -> "PlannedChange":
         """Return a copy with more notes."""

@@ -129,4 +129,5 @@ def _failed(change: PlannedChange, error: RequestError, typos: Sequence[str]) ->
     """Return a change that the server refused. For typos, use our own message, which shows the correct form."""
     if error.status == NOT_FOUND:  # the namespace
         return replace(change, verdict=PlanVerdict.UNKNOWN, notes=(error.message,))
+    change = replace(change, is_forbidden=error.status == HTTPStatus.FORBIDDEN and replies.lacks_right(error.message))
     return change.refused(*(typos or replies.reasons(error.message)))

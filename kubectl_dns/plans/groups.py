@@ -22,12 +22,15 @@ def noted(changes: Sequence[PlannedChange], around: Surroundings) -> list[Planne
     for one in sorted(changes, key=lambda one: one.key):
         if one.place and members.identifier(one.after or one.before or {}):
             planned.setdefault(one.place, []).append(one)
-    notes: dict[Key, list[str]] = {}
+    result: dict[Key, PlannedChange] = {}
     for place, own in planned.items():
         if first := next((one for one in own if one.action is not PlannedAction.NONE and not one.is_refused), None):
             before, after = _groups(place, own, first.key[1], around)
-            notes[first.key] = list(_misfits(after)) or [*_shares(before, after), *_lone_secondary(after)]
-    return [one.noted(*notes.get(one.key, ())) for one in changes]
+            if misfits := list(_misfits(after)):
+                result[first.key] = first.warned(*misfits)
+            else:
+                result[first.key] = first.noted(*_shares(before, after)).warned(*_only_standbys(after))
+    return [result.get(one.key, one) for one in changes]
 
 
 def _groups(place: Place, own: Sequence[PlannedChange], namespace: str, around: Surroundings) -> tuple[Group, Group]:
@@ -65,11 +68,11 @@ def _shares(before: Group, after: Group) -> Iterator[str]:
     names = sorted(old | new)
     parts = [f"{name} {f'{old.get(name, 0):g}% -> ' * bool(old)}{new.get(name, 0):g}%" for name in names[:_SHOWN]]
     yield f"Shares of these members: {', '.join(parts)}{', ...' if names[_SHOWN:] else '.'}"
-    if not any(members.routing(spec).get("weight") for spec in after.values()):
+
+
+def _only_standbys(group: Group) -> Iterator[str]:
+    if _percentages(group) and not any(members.routing(spec).get("weight") for spec in group.values()):
         yield "All weights are 0, so all members get traffic, unless another cluster has a member with a weight."
-
-
-def _lone_secondary(group: Group) -> Iterator[str]:
     if [members.routing(spec).get("failover") for spec in group.values()] == ["Secondary"]:
         yield "There is only a Secondary, so it gets all traffic, unless the Primary is managed elsewhere."
 

@@ -68,6 +68,12 @@ def read(paths: Sequence[str], namespace: str, *, recursive: bool = False) -> Ma
     return Manifests(objects, labels, others, files, unnamed)
 
 
+def of(documents: Sequence[Document]) -> Manifests:
+    """Return manifests that a command has made."""
+    keys = ((one["kind"], one["metadata"]["namespace"], one["metadata"]["name"]) for one in documents)
+    return Manifests(dict(zip(keys, map(_without_nulls, documents), strict=True)))
+
+
 def spec_of(document: Document) -> Document:
     """Return a manifest's spec, empty if it has none."""
     return _object(document.get("spec"))

@@ -28,10 +28,10 @@ def rechecked(
     result = list(tried)
     for number, one in enumerate(tried):
         is_edit = one.action in {PlannedAction.CREATE, PlannedAction.CHANGE} and not one.is_refused
-        if not is_edit or (webhook and one.verdict is PlanVerdict.ACCEPTED):
+        if not is_edit or (webhook and one.verdict is PlanVerdict.ACCEPTED and not one.is_forbidden):
             continue
         if one.verdict is PlanVerdict.UNKNOWN and around.has_manifest(one.key[1]):
-            result[number] = replace(one, verdict=PlanVerdict.ACCEPTED, notes=())
+            result[number] = one.untried()
         if problems := checks.problems(one.key[0], new.objects[one.key], one.before, providers):
             result[number] = result[number].refused(*problems)
     return result

@@ -13,7 +13,6 @@ from kubectl_dns.plans.contests import address_rival
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.pairs import PairRules, RecordSet
 from kubectl_dns.plans.surroundings import Absent, Surroundings
-from kubectl_dns.undo.manifests import content_of
 from libdnsapi.api._deletion_delay import IMMEDIATE, delay_for, delay_of, is_acme_challenge
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.admission_warnings import RECORD_STAYS
@@ -79,7 +78,7 @@ class _ProtectedZone:
                 new, olds = (one.key, one.after), by_name[one.place[1]]
                 rivals = (old for old in olds if old[0][1] != one.key[1] and self.rules.exclude(key, old, new))
                 if rival := next(rivals, None) or address_rival(new, olds):
-                    self._note(one.key, f"It is not published while the name is kept for namespace {rival[0][1]}.")
+                    self._warn(one.key, f"It is not published while the name is kept for namespace {rival[0][1]}.")
 
     def _enter(self, new: RecordSet, leaving: Sequence[Document]) -> Iterator[Document]:
         """Say what a new RecordSet finds at its name. Yield the records that it takes over at once."""
@@ -88,7 +87,7 @@ class _ProtectedZone:
         for old in (old for old in leaving if old in replaced or _pair(old) == rival):
             record = f"the {old['spec']['type']} record of {'/'.join(claims.key_of(old))}"
             if claims.key_of(old)[0] != new[0][1]:
-                self._note(new[0], f"It waits for {record}. {self._delay(old)}")
+                self._warn(new[0], f"It waits for {record}. {self._delay(old)}")
             else:
                 verb, cost = ("takes over", " without a write") if _is_equal(old, new[1]) else ("replaces", "")
                 self._note(new[0], f"It {verb} {record}{cost}.")
@@ -98,7 +97,7 @@ class _ProtectedZone:
 
     def _note_adoption(self, new: RecordSet) -> None:
         if new[1].get("adoption") and sharing.needs_permission(self.zone, new[0][1]):
-            self._note(new[0], NEEDS_PERMISSION)
+            self._warn(new[0], NEEDS_PERMISSION)
 
     def _delay(self, old: Document) -> str:
         if DUE_AT in old:
@@ -112,6 +111,9 @@ class _ProtectedZone:
         if not length:
             return "The record has no delay."
         return f"The record stays at least {length}, because the Zone is protected."
+
+    def _warn(self, key: Key, note: str) -> None:
+        self.result[key] = self.result[key].warned(note)
 
     def _note(self, key: Key, note: str) -> None:
         """Replace the webhook's warning, which knows neither the other changes nor when they are applied."""
@@ -140,7 +142,7 @@ def _is_new(change: PlannedChange, around: Surroundings) -> bool:
 
 def _is_equal(old: Document, spec: Document) -> bool:
     before, after = (
-        content_of({"spec": one}) | {"type": one["type"], "setIdentifier": members.identifier(one)}
+        differences.content_of({"spec": one}) | {"type": one["type"], "setIdentifier": members.identifier(one)}
         for one in (old["spec"], spec)
     )
     return differences.action(before, after) is PlannedAction.NONE

@@ -11,6 +11,7 @@ from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import Reason
 
 _PREAMBLE = re.compile(r'admission webhook "[^"]*" denied the request:|\S+ "[^"]*" is invalid:')
+_NO_RIGHT = re.compile(r'is forbidden: User ".*" cannot \w+ resource')
 _RULES_SKIPPED = re.compile(r", <nil>: Invalid value: \S+ some validation rules were not checked[^\]]*")
 
 
@@ -21,6 +22,11 @@ def reasons(message: str) -> list[str]:
     if text.startswith("[") and text.endswith("]"):
         return re.split(r", (?=(?:spec|metadata)[\w.\[\]]*: )", text[1:-1])
     return [line.removeprefix("- ") for line in text.split("\n") if line.strip()]
+
+
+def lacks_right(message: str) -> bool:
+    """Return True if a refusal is about the user. Quotas and admission answer with the same status and reason."""
+    return _NO_RIGHT.search(message) is not None
 
 
 def previewed(change: PlannedChange, warnings: Sequence[str], *, webhook: bool) -> PlannedChange:

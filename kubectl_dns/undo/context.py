@@ -1,15 +1,17 @@
 """Says which change an undo reverses, and warns if that may be the wrong one."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 
-from kubectl_dns.history.writes import shown_time
+from kubectl_dns.history.writes import Subject, shown_time
 from kubectl_dns.objects import claims, problems
+from kubectl_dns.plans.differences import content_of
 from kubectl_dns.terminal import output
+from kubectl_dns.undo import times
 from kubectl_dns.undo.decision import title
-from kubectl_dns.undo.manifests import content_of, looks_like
+from kubectl_dns.undo.manifests import looks_like
 from kubectl_dns.undo.notes import Note, Remark
-from kubectl_dns.undo.records import Reversal
+from kubectl_dns.undo.records import Record, Reversal
 from libdnsapi.api.states import summarise
 
 _UNITS = (("day", 86400), ("hour", 3600), ("minute", 60))
@@ -24,10 +26,23 @@ def changes(reversal: Reversal, now: datetime) -> Iterator[Note]:
         deleted = datetime.fromisoformat(record.leaving["metadata"]["deletionTimestamp"])
         yield Note(Remark.UNDOES, f"{_when(deleted, now)}: Deleted the RecordSet of {name}")
     elif not reversal.undone:
-        verb = "Edited" if record.holder else "Deleted"
-        yield Note(Remark.UNDOES, f"Time unknown: {verb} the RecordSet of {name}")
+        verb = "Applied" if record.is_unwritten else "Edited" if record.holder else "Deleted"
+        time = times.edited(record.holder) if record.holder else None
+        yield Note(Remark.UNDOES, f"{_when(time, now) if time else 'Time unknown'}: {verb} the RecordSet of {name}")
     if any(write.old is None and write.entry["cause"] == "Restored" for write in reversal.undone[:1]):
         yield Note(Remark.DRIFT_DELETION, name)
+
+
+def staying(
+    records: Sequence[Record], reversals: Sequence[Reversal], subject: Subject, since: datetime
+) -> Iterator[Note]:
+    """Yield the writes since a time that are not undone."""
+    starts = {one.record.key: one.start for one in reversals}
+    for record in records:
+        for write in record.writes[: starts.get(record.key)]:
+            if write.time >= since and subject.covers(write):
+                what = f"{write.entry['cause']} {title(Reversal(record, 0))}"
+                yield Note(Remark.EARLIER, f"{shown_time(write.time)}: {what}")
 
 
 def doubts(reversal: Reversal) -> Iterator[Note]:

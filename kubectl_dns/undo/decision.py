@@ -1,19 +1,21 @@
 """Decides how one record set gets its earlier content back: by a manifest, or by steps of a person."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kubectl_dns.history.writes import History, Write, key_of, shown_content
 from kubectl_dns.objects import claims, members, zone_facts
-from kubectl_dns.objects.claimed_record import DUE_AT
+from kubectl_dns.objects.claimed_record import DUE_AT, as_reference
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.undo import manifests
-from kubectl_dns.undo.notes import Note, Remark, Step
+from kubectl_dns.plans.differences import content_of
+from kubectl_dns.undo import manifests, times
+from kubectl_dns.undo.notes import Deletion, Note, Remark, Step
 from kubectl_dns.undo.records import Reversal
 from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
+from libdnsapi.api.states import State, summarise
 
-Results = Iterator[Note | Document]
-"""Notes, and at most one manifest. A manifest for a new object may have a name that is taken."""
+Results = Iterator[Note | Deletion | Document]
+"""Notes, deletions, and at most one manifest. A manifest for a new object may have a name that is taken."""
 _CAUSES = {"Restored": Remark.DRIFT, "Adopted": Remark.ADOPTED}
 
 
@@ -40,6 +42,10 @@ def title(reversal: Reversal) -> str:
 def decide(history: History, reversal: Reversal, terminating: frozenset[str]) -> Results:
     """Yield what brings one record set back. `terminating` are the namespaces that take no new objects."""
     record, undone = reversal.record, reversal.undone
+    if not reversal.is_certain:
+        yield Note(Step.UNCERTAIN, title(reversal))
+        if undone and (undone[0].old is None or undone[0].entry.get("drifted")):
+            return  # in doubt, advise neither a deletion nor a stranger's content
     if record.leaving and (not undone or undone[0].old is not None):
         if DUE_AT in record.leaving:
             yield from _delayed(history, reversal, record.leaving)
@@ -47,8 +53,31 @@ def decide(history: History, reversal: Reversal, terminating: frozenset[str]) ->
             yield from _unfinished(history, reversal, record.leaving, terminating)
     elif undone:
         yield from _reach(_Goal(history, reversal, undone[0], undone[0].old, undone[0].old_record_set))
+    elif record.holder and record.is_unwritten:
+        yield from _unwritten(reversal, record.holder)
     elif last := reversal.earlier:
         yield from _reach(_Goal(history, reversal, last, last.new, last.record_set))
+
+
+def _unwritten(reversal: Reversal, claim: Document) -> Results:
+    """Undo a change that waits, of a record set whose content the history does not have."""
+    if _source_of(claim):
+        yield Note(Step.SOURCE, f"{title(reversal)}: {'/'.join(claims.key_of(claim))}")
+    elif reversal.is_certain and times.was_never_live(claim) and not claim["spec"].get("adoption"):
+        yield Deletion(Step.UNPUBLISHED, claim)
+    else:
+        yield Note(Step.UNCERTAIN, title(reversal))
+
+
+def _before_deletion(history: History, reversal: Reversal, claim: Document) -> _Goal | None:
+    """Return the earlier state of a deleted RecordSet, unless that is its last spec."""
+    if first := next(iter(reversal.undone), None):
+        return _Goal(history, reversal, first, first.old, first.old_record_set)
+    last = reversal.earlier
+    if not (reversal.unedits and last and last.new) or claims.child_of(claim["spec"], ""):
+        return None
+    is_edited = not manifests.looks_like(last.key[1], last.new, content_of(claim))
+    return _Goal(history, reversal, last, last.new, as_reference(claims.key_of(claim))) if is_edited else None
 
 
 def _unfinished(history: History, reversal: Reversal, claim: Document, terminating: frozenset[str]) -> Results:
@@ -60,11 +89,11 @@ def _unfinished(history: History, reversal: Reversal, claim: Document, terminati
         yield Note(Step.SOURCE, line)
     elif claim["metadata"]["namespace"] in terminating:
         yield Note(Step.LEAVING, line)
-    elif first := next(iter(reversal.undone), None):
-        yield from _reach(_Goal(history, reversal, first, first.old, first.old_record_set))
+    elif goal := _before_deletion(history, reversal, claim):
+        yield from _reach(goal)
     else:
         yield Note(Remark.RESTORED, f"{title(reversal)}: {shown_content(claim['spec']['type'], claim['spec'])}")
-        yield manifests.edited(claim, manifests.content_of(claim))
+        yield manifests.edited(claim, content_of(claim))
 
 
 def _delayed(history: History, reversal: Reversal, claim: Document) -> Results:
@@ -75,11 +104,11 @@ def _delayed(history: History, reversal: Reversal, claim: Document) -> Results:
         return
     shown = shown_content(claim["spec"]["type"], claim["spec"])
     yield Note(Remark.DUE, f"{title(reversal)}: {shown}, {claims.record(claim, {}).why_unclaimed}")
-    if first := next(iter(reversal.undone), None):
-        yield from _reach(_Goal(history, reversal, first, first.old, first.old_record_set))
+    if goal := _before_deletion(history, reversal, claim):
+        yield from _reach(goal)
         return
     child = writes[-1].entry.get("childZone") if writes and writes[-1].old is None else None
-    content = manifests.following(manifests.content_of(claim), child, key[0], history.key)
+    content = manifests.following(content_of(claim), child, key[0], history.key)
     if "ns" in content:
         yield Note(Remark.FROM_ZONE if "fromZone" in content["ns"] else Remark.NAME_SERVERS, title(reversal))
     yield manifests.edited(claim, content)
@@ -89,7 +118,10 @@ def _reach(goal: _Goal) -> Results:
     record, holder = goal.reversal.record, goal.reversal.record.holder
     if _is_reached(goal):
         return
-    if obstacle := _obstacle(goal):
+    if goal.content and _is_split(goal.content) and goal.owner:
+        yield goal.note(Step.JOINED)
+        yield from _reach(replace(goal, content={name: one for name, one in goal.content.items() if name != "text"}))
+    elif obstacle := _obstacle(goal):
         yield goal.note(obstacle)
     elif goal.content is None:
         yield from _removal(holder) if holder else [goal.note(Step.STRAY)]
@@ -100,12 +132,17 @@ def _reach(goal: _Goal) -> Results:
         yield from _removal(holder) if holder else ()
 
 
+def _is_split(content: Document) -> bool:
+    """Return True for a TXT record with several strings, whose text a RecordSet can at least say joined."""
+    return "txt" in content and '" "' in content.get("text", "") and all(map(str.isascii, content["txt"]["values"]))
+
+
 def _is_reached(goal: _Goal) -> bool:
     record, holder = goal.reversal.record, goal.reversal.record.holder
     if goal.content is None:
         return holder is None and not record.is_unmanaged
     is_written = record.writes[-1].new == goal.content and not record.is_ahead
-    return holder is not None and (is_written or manifests.content_of(holder) == goal.content)
+    return holder is not None and (is_written or content_of(holder) == goal.content)
 
 
 def _obstacle(goal: _Goal) -> Step | None:
@@ -130,11 +167,13 @@ def _is_for_another_provider(goal: _Goal) -> bool:
 
 def _edit(goal: _Goal, holder: Document, content: Document) -> Results:
     content = manifests.following(content, _child_zone(goal), holder["metadata"]["namespace"], goal.history.key)
-    if content == manifests.content_of(holder):
+    if content == content_of(holder):
         return
     plain = manifests.edited(holder, content)
     complete = manifests.for_apply(holder, plain)
     yield from _remarks(goal, content)
+    if not goal.reversal.record.is_ahead and (said := summarise(holder)).state is State.CONFLICT:
+        yield Note(Step.CARE, f"{title(goal.reversal)}: {said.message}")
     if (earlier := goal.owner["namespace"]) != holder["metadata"]["namespace"]:
         yield Note(Remark.MOVED, f"{title(goal.reversal)}: from {earlier} to {'/'.join(claims.key_of(holder))}")
     if managers := manifests.server_side_managers(holder):
@@ -150,7 +189,7 @@ def _creation(goal: _Goal, content: Document, *, adopts: bool) -> Results:
     last = goal.reversal.record.writes[-1]
     wanted = manifests.following(content, _child_zone(goal), goal.owner["namespace"], goal.history.key)
     if waiting := goal.reversal.record.waiting(goal.owner["namespace"], wanted, adopts=adopts):
-        yield Note(Remark.WAITING, f"{title(goal.reversal)}: {'/'.join(claims.key_of(waiting))}")
+        yield Note(Remark.WAITING, f"{title(goal.reversal)}: {'/'.join(claims.key_of(waiting))}", waiting)
         return
     yield from _remarks(goal, wanted)
     if adopts and last.new is not None:
@@ -163,6 +202,9 @@ def _remarks(goal: _Goal, content: Document) -> Iterator[Note]:
     yield goal.note(Remark.RESTORED)
     if goal.reversal.undone and (remark := _CAUSES.get(goal.write.entry["cause"])):
         yield Note(remark, title(goal.reversal))
+    is_found = goal.write.entry["cause"] in _CAUSES or goal.reversal.earlier is None
+    if "txt" in content and goal.reversal.undone and is_found and "text" not in (goal.write.old or ()):
+        yield Note(Remark.STRINGS, title(goal.reversal))
     if "ns" in content:
         yield Note(Remark.FROM_ZONE if "fromZone" in content["ns"] else Remark.NAME_SERVERS, title(goal.reversal))
 
@@ -174,10 +216,10 @@ def _child_zone(goal: _Goal) -> Document | None:
     return next(filter(None, found), None)
 
 
-def _removal(claim: Document) -> Iterator[Note]:
+def _removal(claim: Document) -> Results:
     if claims.deletion_policy(claim) == "Retain":
         yield Note(Step.RETAINED, "/".join(claims.key_of(claim)))
-    yield Note(Step.DELETE, manifests.delete_command(claim))
+    yield Deletion(Step.DELETE, claim)
 
 
 def _is_another_teams(goal: _Goal, holder: Document) -> bool:

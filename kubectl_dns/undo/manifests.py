@@ -2,7 +2,7 @@
 
 import json
 import shlex
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterable, Mapping
 from itertools import count
 from typing import Any
 
@@ -11,32 +11,30 @@ from kubectl_dns.history.writes import Write, key_of
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.plans import differences
+from kubectl_dns.plans.differences import NO_CONTENT, content_of
 from libdnsapi.api.names import API_VERSION, DELETION_POLICY_ANNOTATION, GROUP
 
 RESOURCE = f"recordsets.{GROUP}"
-NO_CONTENT = ("zoneRef", "provider", "type", "name", "setIdentifier", "adoption")
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 ADOPTION = {"enabled": True, "whenMissing": "Create"}
 _STEM_LENGTH = 230
 
 
-def content_of(claim: Document) -> Document:
-    """Return TTL, body and options of a RecordSet."""
-    return {name: value for name, value in claim["spec"].items() if name not in NO_CONTENT}
-
-
-def looks_like(type_: str, one: Document, other: Document) -> bool:
+def looks_like(type_: str, one: Document | None, other: Document | None) -> bool:
     """Return True if two contents differ at most as a provider's spelling differs from a person's."""
+    if one == other or one is None or other is None:
+        return one == other
+    values = differences.values(*(_plain(each) | {"type": type_} for each in (one, other)))
+    is_same = one.get("ttl") == other.get("ttl") and _plain(one)["options"] == _plain(other)["options"]
+    return is_same and not (values.added or values.removed)
 
-    def plain(content: Document) -> object:
-        values = claims.values({**content, "type": type_})
-        spelt = values if type_ == "TXT" else [value.lower().replace(". ", " ").rstrip(".") for value in values]
-        options = {name: value for name, value in (content.get("options") or {}).items() if value is not False}
-        if isinstance(alias := options.get("alias"), dict) and "resourceID" in alias:
-            options["alias"] = str(alias["resourceID"]).lower()
-        return content.get("ttl"), sorted(spelt), options
 
-    return plain(one) == plain(other)
+def _plain(content: Document) -> Document:
+    options = {name: value for name, value in (content.get("options") or {}).items() if value is not False}
+    if isinstance(alias := options.get("alias"), dict):
+        options["alias"] = {name: str(value).lower().rstrip(".") for name, value in alias.items() if value}
+    return content | {"options": options}
 
 
 def edited(claim: Document, content: Document) -> Document:
@@ -109,10 +107,10 @@ def patch_command(claim: Document, content: Document) -> str:
     return shlex.join(["kubectl", "patch", RESOURCE, name, *flags])
 
 
-def delete_command(claim: Document) -> str:
-    """Return the command that deletes a RecordSet."""
-    namespace, name = claims.key_of(claim)
-    return shlex.join(["kubectl", "delete", RESOURCE, name, "--namespace", namespace])
+def delete_command(namespace: str, names: Iterable[str], *, waits: bool) -> str:
+    """Return the command that deletes RecordSets."""
+    flags = ["--namespace", namespace, *(() if waits else ["--wait=false"])]
+    return shlex.join(["kubectl", "delete", RESOURCE, *names, *flags])
 
 
 def _with_nulls(wanted: Mapping[str, Any], live: Mapping[str, Any], applied: object) -> Document:

@@ -3,12 +3,19 @@
 from dataclasses import dataclass
 from enum import Enum
 
+from kubectl_dns.objects.claims import Document
+
 
 class Remark(Enum):
     """Something to know about manifests that are complete."""
 
     UNDOES = "This undoes, oldest first:"
     RESTORED = "These get a manifest:"
+    PLANNED = "`kubectl dns plan` says about the result:"
+    UNTRIED = "You may not make these changes yourself, so they were checked without quotas and admission policies:"
+    PAUSED = "The Zone is paused. When everything else is done, run:"
+    EARLIER = "These writes stay. They repaired drift, or were asked for before that time:"
+    STRINGS = "If a value of these had several strings, a history from release 0.3.0 has them joined:"
     NOT_LIVE = (
         "Warning: these RecordSets are not live now. The cause may be something that dnsapi did not write, and an undo "
         "does not repair that. Run `kubectl dns explain NAME` first:"
@@ -61,6 +68,13 @@ class Step(Enum):
     """Something that manifests cannot undo, with what to do."""
 
     GAP = "The history has a gap, so this undo may be incomplete. Compare with Git or a backup:"
+    UNCERTAIN = (
+        "The history cannot tell what was wanted for these, because a change waited or was made at the provider. A "
+        "manifest has only the last known content. Compare with Git:"
+    )
+    REFUSED = "These changes would be refused. Correct that before you apply or delete anything:"
+    CARE = "These changes would be accepted, but may not have the result that you want:"
+    UNCHECKED = "These changes could not be checked. Ask the Zone's owner to run `kubectl dns plan` with the manifests:"
     NO_ZONE = "The Zone no longer exists. Create it before you apply the manifests:"
     NO_NAMESPACE = "These namespaces are gone or terminating. Create them again with their labels, then apply:"
     UNSEEN = "You may not list the RecordSets of these namespaces. Ask somebody who may to undo their records:"
@@ -73,9 +87,13 @@ class Step(Enum):
         "manifests:"
     )
     LEAVING = "These RecordSets are still being deleted. Run this command again when they are gone:"
+    RETAINED = "Remove the annotation dns.appthrust.io/deletion-policy from these first, or their records stay:"
+    UNPUBLISHED = (
+        "These RecordSets are new, and not published yet. Delete them, also from Git, unless they replace a RecordSet "
+        "that is older than the history:"
+    )
     SUCCESSOR = "These RecordSets want the same name. Delete them after you apply the manifests:"
     DELETE = "These records did not exist before. Apply the manifests first, then delete these, also from Git:"
-    RETAINED = "Remove the annotation dns.appthrust.io/deletion-policy from these first, or their records stay:"
     DELAYED = "The Zone is protected, so a record that you delete and do not replace stays for a while. To end that:"
     STRAY = "These records did not exist before, and have no RecordSet any more. Delete them at the provider:"
     OVERWRITE = (
@@ -85,6 +103,7 @@ class Step(Enum):
     PATCH = "kubectl apply may leave the fields that were added to these. If they remain after the manifests, run:"
     SOURCE = "A source made these, and would overwrite a manifest. Restore the route, Service, Ingress or DNSEndpoint:"
     CHILD = "These follow a child Zone with ns.fromZone. Restore that Zone, or check and enter the old name servers:"
+    JOINED = "These had several strings in one value. A RecordSet joins them, which changes their meaning for DNS-SD:"
     INEXACT = "No RecordSet can say exactly what these had. Pause the Zone and set them at the provider:"
     OTHER_PROVIDER = "These were written for another domain, provider or version. Write their manifests by hand:"
     MARKER = "These markers of ExternalDNS were removed. To go back to ExternalDNS, create them at the provider:"
@@ -96,3 +115,13 @@ class Note:
 
     kind: Remark | Step
     line: str
+    needed: Document | None = None
+    """An existing RecordSet that brings the earlier content back."""
+
+
+@dataclass(frozen=True, slots=True)
+class Deletion:
+    """A RecordSet that has to go, and the step that says why."""
+
+    kind: Step
+    claim: Document

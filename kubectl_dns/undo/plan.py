@@ -1,6 +1,5 @@
 """Puts the undo of a Zone together: manifests with free object names, and notes."""
 
-import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -9,10 +8,10 @@ from itertools import groupby
 from kubectl_dns.history.writes import History, Subject, key_of, shown_gap
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.undo import context, manifests, selection, spelling
+from kubectl_dns.undo import context, deletions, manifests, selection, spelling, times, wishes
 from kubectl_dns.undo.decision import decide, title
-from kubectl_dns.undo.notes import Note, Remark, Step
-from kubectl_dns.undo.records import Record, Reversal, excludes, records_of
+from kubectl_dns.undo.notes import Deletion, Note, Remark, Step
+from kubectl_dns.undo.records import Record, Reversal, records_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +33,8 @@ class Surroundings:
     unseen: frozenset[str] = frozenset()
     waiting: Mapping[ZoneKey, Sequence[Document]] = field(default_factory=dict)
     """The records that wait for their deletion, for each Zone whose ledger was read."""
+    missing: frozenset[ZoneKey] = frozenset()
+    """The Zones that are known not to exist."""
 
 
 @dataclass(slots=True)
@@ -43,6 +44,7 @@ class UndoPlan:
     manifests: list[Document] = field(default_factory=list)
     notes: list[Note] = field(default_factory=list)
     is_relevant: bool = False
+    deletions: list[Deletion] = field(default_factory=list)
 
     @property
     def is_complete(self) -> bool:
@@ -64,20 +66,21 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
             continue
         results = list(decide(history, reversal, around.gone))
         found.notes += context.changes(reversal, question.now) if results else ()
-        found.notes += _delay(history, reversal, results)
         found.notes += context.doubts(reversal) if question.since is None else ()
-        for result in results:
-            if isinstance(result, Note):
-                found.notes.append(result)
-            else:
-                _add(found, result, reversal, taken)
-                found.notes += _successors(reversal.record, by_name[reversal.record.key[0]])
+        _collect(found, results, reversal, taken)
+        if any(isinstance(one, dict) for one in results):
+            found.deletions += deletions.successors(reversal.record, by_name[reversal.record.key[0]])
+    if question.since and not question.deletions:
+        found.deletions += deletions.latecomers(by_name, reversals, question.since)
+        found.notes += context.staying(records, reversals, question.subject, question.since)
+    found.deletions = deletions.distinct(found.deletions, found.notes)
+    found.notes += deletions.commands(history, found.deletions)
     found.manifests, guesses = spelling.like_the_others(history.key, found.manifests, around.record_sets)
     found.notes += [*guesses, *_prerequisites(history, found.manifests, around)]
     if start := question.since or _start(reversals):
         found.notes += [Note(Step.GAP, shown_gap(gap)) for gap in history.gaps(start)]
     if question.since:
-        found.notes += _unmanaged(records, reversals, question.subject, around)
+        found.notes += _unmanaged(history, records, reversals, question, around)
         found.notes += () if question.deletions else _unseen_deletions(history, around)
     return found
 
@@ -87,20 +90,21 @@ def _unseen_deletions(history: History, around: Surroundings) -> Iterator[Note]:
         yield Note(Step.NO_LEDGER, "/".join(history.key))
 
 
-def _delay(history: History, reversal: Reversal, results: Sequence[Note | Document]) -> Iterator[Note]:
-    """Yield the command that ends the delay of a deletion that the undo asks for."""
-    is_deleted = any(isinstance(one, Note) and one.kind is Step.DELETE for one in results)
-    if is_deleted and history.zone and zone_facts.is_protected(history.zone):
-        yield Note(Step.DELAYED, f"kubectl dns confirm {'/'.join(history.key)} {shlex.quote(reversal.record.key[0])}")
-
-
 def _selected(history: History, records: Sequence[Record], question: Question) -> list[Reversal]:
+    created = times.of(history.zone["metadata"], "creationTimestamp") if history.zone else None
     if question.since is None:
-        return selection.last_change(records, question.subject)
-    if not question.deletions:
-        return list(selection.since(records, question.subject, question.since))
-    found = selection.deletions(records, question.subject, question.since)
-    return [one for one in found if not _went_with_an_earlier_zone(history, one)]
+        found = selection.last_change(records, question.subject, question.now)
+        if all(one.undone and one.undone[0].entry["cause"] == "Restored" for one in found):
+            return found  # to undo a repair is to ask for the overwritten content, such as an emergency fix
+    elif question.deletions:
+        found = selection.deletions(records, question.subject, question.since)
+        found = [one for one in found if not _went_with_an_earlier_zone(history, one)]
+    else:
+        found = selection.since(records, question.subject, question.since)
+        pause = ((history.zone or {}).get("status") or {}).get("paused") or {}
+        if times.is_before(times.of(pause, "since"), question.since):
+            found = [wishes.within_a_pause(one, question.since) for one in found]
+    return [wishes.without_drift(one, created) for one in found]
 
 
 def _went_with_an_earlier_zone(history: History, reversal: Reversal) -> bool:
@@ -109,6 +113,18 @@ def _went_with_an_earlier_zone(history: History, reversal: Reversal) -> bool:
     if not created or reversal.undone or not reversal.record.is_unmanaged:
         return False
     return reversal.record.writes[-1].time < datetime.fromisoformat(str(created))
+
+
+def _collect(
+    found: UndoPlan, results: Sequence[Note | Deletion | Document], reversal: Reversal, taken: set[ZoneKey]
+) -> None:
+    for result in results:
+        if isinstance(result, Note):
+            found.notes.append(result)
+        elif isinstance(result, Deletion):
+            found.deletions.append(result)
+        else:
+            _add(found, result, reversal, taken)
 
 
 def _add(found: UndoPlan, manifest: Document, reversal: Reversal, taken: set[ZoneKey]) -> None:
@@ -122,17 +138,10 @@ def _add(found: UndoPlan, manifest: Document, reversal: Reversal, taken: set[Zon
     found.manifests.append(manifest)
 
 
-def _successors(record: Record, neighbours: Sequence[Record]) -> Iterator[Note]:
-    """Yield the RecordSets for which a deleted one waits. They would keep its replacement from the name."""
-    if leaving := record.leaving:
-        for claim in (claim for one in neighbours if excludes(one.key, record.key) for claim in one.claims):
-            metadata = claim["metadata"]
-            if metadata["namespace"] == leaving["metadata"]["namespace"] and not metadata.get("deletionTimestamp"):
-                yield Note(Step.SUCCESSOR, manifests.delete_command(claim))
-
-
 def _prerequisites(history: History, made: Sequence[Document], around: Surroundings) -> Iterator[Note]:
-    if made and (history.zone is None or history.zone["metadata"].get("deletionTimestamp")):
+    if history.zone and zone_facts.is_paused(history.zone) and made:
+        yield Note(Remark.PAUSED, f"kubectl dns resume {'/'.join(history.key)}")
+    if made and (history.zone["metadata"].get("deletionTimestamp") if history.zone else history.key in around.missing):
         yield Note(Step.NO_ZONE, "/".join(history.key))
     for namespace in sorted(around.gone & {one["metadata"]["namespace"] for one in made}):
         yield Note(Step.NO_NAMESPACE, namespace)
@@ -144,11 +153,19 @@ def _start(reversals: Sequence[Reversal]) -> datetime | None:
 
 
 def _unmanaged(
-    records: Sequence[Record], reversals: Sequence[Reversal], subject: Subject, around: Surroundings
+    history: History, records: Sequence[Record], reversals: Sequence[Reversal], question: Question, around: Surroundings
 ) -> Iterator[Note]:
-    """Yield the records that lost their RecordSet. That writes nothing, so its time is unknown."""
+    """Yield the records that lost their RecordSet. That writes nothing, so its time is unknown.
+
+    Such a record need not exist: there is no write either if somebody had deleted it at the provider before.
+    """
     chosen = {one.record.key for one in reversals}
     for record in (one for one in records if one.is_unmanaged and one.key not in chosen):
         last = record.writes[-1]
-        if subject.covers(last) and key_of(last.record_set)[0] not in around.unseen:
+        if question.subject.covers(last) and key_of(last.record_set)[0] not in around.unseen:
             yield Note(Remark.UNMANAGED, title(Reversal(record, 0)))
+            is_explained = last.record_set.get("deletionPolicy") or _went_with_an_earlier_zone(
+                history, Reversal(record, len(record.writes))
+            )
+            if not (question.deletions or is_explained):
+                yield Note(Step.UNCERTAIN, title(Reversal(record, 0)))

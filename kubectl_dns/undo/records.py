@@ -7,7 +7,10 @@ from dataclasses import dataclass, field
 from kubectl_dns.history.writes import History, RecordKey, Write, key_of
 from kubectl_dns.objects import claims, members
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.undo.manifests import content_of, looks_like
+from kubectl_dns.plans.differences import content_of
+from kubectl_dns.undo import times
+from kubectl_dns.undo.manifests import looks_like
+from libdnsapi.api.states import State, summarise
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,15 +45,21 @@ class Record:
         holder, last = self.holder, self.writes[-1] if self.writes else None
         if holder is None or last is None or last.new is None or claims.child_of(holder["spec"], ""):
             return False
-        is_edited = holder["metadata"].get("generation") != last.record_set.get("generation")
+        is_edited = times.edits_after(last, holder) != 0 or times.was_never_live(holder)
         return is_edited and not looks_like(self.key[1], content_of(holder), last.new)
+
+    @property
+    def is_unwritten(self) -> bool:
+        """True if its RecordSet is not live, and the history knows no record of it."""
+        holder, is_known = self.holder, bool(self.writes and self.writes[-1].new)
+        return holder is not None and not is_known and summarise(holder).state is not State.LIVE
 
     def waiting(self, namespace: str, content: Document, *, adopts: bool) -> Document | None:
         """Return a RecordSet of a namespace that already asks for this content, such as one from an earlier undo."""
         own = (one for one in self.claims if one["metadata"]["namespace"] == namespace)
         staying = (one for one in own if not one["metadata"].get("deletionTimestamp"))
         able = (one for one in staying if not adopts or (one["spec"].get("adoption") or {}).get("enabled"))
-        return next((one for one in able if content_of(one) == content), None)
+        return next((one for one in able if looks_like(self.key[1], content_of(one), content)), None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,11 +68,22 @@ class Reversal:
 
     record: Record
     start: int
+    is_certain: bool = True
+    """False if people may have wanted content that the history does not have."""
+    unedits: bool = False
+    """True if a deleted RecordSet comes back with its published content, not with its last."""
 
     @property
     def undone(self) -> Sequence[Write]:
         """The writes to undo."""
         return self.record.writes[self.start :]
+
+    @property
+    def is_creation(self) -> bool:
+        """True if the history knows no record before it."""
+        if self.undone:
+            return self.undone[0].old is None and not (self.earlier and self.earlier.new)
+        return self.record.is_unwritten
 
     @property
     def earlier(self) -> Write | None:

@@ -3,19 +3,32 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import UTC, datetime
+from itertools import groupby
 
-from kubectl_dns.history.writes import Subject, Write, key_of
+from kubectl_dns.history.writes import RecordKey, Subject, Write, key_of
 from kubectl_dns.objects import claims
+from kubectl_dns.plans.differences import content_of
+from kubectl_dns.undo import acts, times, wishes
+from kubectl_dns.undo.acts import Change
 from kubectl_dns.undo.records import Record, Reversal, excludes
 
+_UNSENT = datetime.max.replace(tzinfo=UTC)
+"""All changes that still wait count as the last batch."""
 
-def since(records: Iterable[Record], subject: Subject, moment: datetime) -> Iterator[Reversal]:
-    """Yield the way back to a time."""
-    for record in records:
-        found = Reversal(record, sum(write.time < moment for write in record.writes))
-        if any(map(subject.covers, found.undone)) or _is_deleted(record, subject, moment):
-            yield found
+
+def since(records: Sequence[Record], subject: Subject, moment: datetime) -> list[Reversal]:
+    """Return the way back to what people wanted at a time. A RecordSet goes back with its group and its successors."""
+    found: list[Reversal] = []
+    for _, same in groupby(records, key=lambda one: one.key[0]):
+        at_name = list(same)
+        written = (write for one in at_name for write in one.writes if write.time >= moment)
+        keys = {one.key for one in at_name if _is_own(one, subject)} | {
+            one.key for one in written if subject.covers(one)
+        }
+        if keys:
+            found += (one for one in wishes.of_name(at_name, moment) if _is_bound(one.record.key, keys))
+    return found
 
 
 def deletions(records: Sequence[Record], subject: Subject, moment: datetime) -> Iterator[Reversal]:
@@ -39,28 +52,57 @@ def deletions(records: Sequence[Record], subject: Subject, moment: datetime) -> 
             yield Reversal(record, len(record.writes))
 
 
-def last_change(records: Sequence[Record], subject: Subject) -> list[Reversal]:
-    """Return the way back from the subject's last change. That may be a change which the history does not have."""
-    own = [one for one in records if any(map(subject.covers, one.writes)) or _is_deleted(one, subject, None)]
-    if unwritten := [one for one in own if one.leaving or one.is_ahead]:
-        return [Reversal(one, len(one.writes)) for one in unwritten]
-    if not own:
+def last_change(records: Sequence[Record], subject: Subject, now: datetime) -> list[Reversal]:
+    """Return the way back from the subject's last act. That may include changes which the history does not have."""
+    own = [one for one in records if any(map(subject.covers, one.writes)) or _is_own(one, subject)]
+    batches = [(write.time, one.key[0]) for one in own for write in one.writes if subject.covers(write)]
+    written = max(batches)[0] if batches else None
+    batches += [(_UNSENT, one.key[0]) for one in own if _unsent(one, written, now)]
+    if not batches:
         return []
-    last = max((write for one in own for write in one.writes if subject.covers(write)), key=lambda write: write.time)
-    batch = {
-        one.key: (Reversal(one, number), write)
-        for one in records
-        if one.key[0] == last.key[0]
-        for number, write in enumerate(one.writes)
-        if write.time == last.time
-    }
-    found = [one for one, write in batch.values() if subject.covers(write) or excludes(write.key, last.key)]
+    sent, name = max(batches)
+    at_name = [one for one in records if one.key[0] == name]
+    changes = [change for one in at_name for change in (*_written(one), *_unsent(one, written, now))]
+    first = {one.key: one.reversal for one in reversed(acts.around(changes, sent))}
+    keys = [one.key for one in own if one.key in first]
+    found = [first[key] for key in sorted(first) if _is_bound(key, keys)]
     return [replace(one, start=len(one.record.writes)) if one.record.is_unmanaged else one for one in found]
 
 
-def _is_deleted(record: Record, subject: Subject, moment: datetime | None) -> bool:
+def _written(record: Record) -> Iterator[Change]:
+    holder = record.holder
+    for number, write in enumerate(record.writes):
+        asked, owner = times.of_write(write, holder) or write.time, key_of(write.record_set)
+        is_repair = write.entry["cause"] == "Restored"
+        yield Change(Reversal(record, number), write.old, write.new, owner, asked, write.time, is_repair)
+
+
+def _unsent(record: Record, written: datetime | None, now: datetime) -> list[Change]:
+    """Return the change of a record set that still waits. `written` is the time of the subject's last write."""
+    reversal, old = Reversal(record, len(record.writes)), record.writes[-1].new if record.writes else None
+    if claim := record.leaving:
+        deleted = times.of(claim["metadata"], "deletionTimestamp") or now
+        return [Change(reversal, old or content_of(claim), None, claims.key_of(claim), deleted, _UNSENT)]
+    if (claim := record.holder) is None:
+        return []
+    asked = times.asked(claim) or times.pending(claim) or now
+    if record.is_ahead or (record.is_unwritten and written and not times.is_before(asked, written - acts.APPLY)):
+        return [Change(reversal, old, content_of(claim), claims.key_of(claim), asked, _UNSENT)]
+    return []
+
+
+def _is_bound(key: RecordKey, others: Iterable[RecordKey]) -> bool:
+    """Return True if a record set must go back with others of its name."""
+    return any(key[1] == other[1] or excludes(key, other) for other in others)
+
+
+def _is_own(record: Record, subject: Subject) -> bool:
+    claim = record.holder or record.leaving
+    return claim is not None and subject.has(record.key[0], claims.key_of(claim))
+
+
+def _is_deleted(record: Record, subject: Subject, moment: datetime) -> bool:
     claim = record.leaving
     if claim is None or not subject.has(record.key[0], claims.key_of(claim)):
         return False
-    deleted = datetime.fromisoformat(claim["metadata"]["deletionTimestamp"])
-    return moment is None or deleted >= moment.replace(microsecond=0)
+    return not times.is_before(times.of(claim["metadata"], "deletionTimestamp"), moment)

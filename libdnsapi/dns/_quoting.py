@@ -36,6 +36,12 @@ def from_zone(text: str) -> str:
     return _ESCAPE.sub(_unescaped, "".join(_STRING.findall(text)))
 
 
+def has_own_strings(text: str) -> bool:
+    """Return True if quoted strings are split elsewhere than `zone_strings` splits them. This matters for DNS-SD."""
+    strings = _STRING.findall(text) if _STRINGS.fullmatch(text) else []
+    return any(len(_ESCAPE.sub("x", string).encode()) != STRING_OCTETS for string in strings[:-1])
+
+
 def from_endpoint(text: str) -> str:
     """Join the quoted strings of a DNSEndpoint's target into one text. Return any other target unchanged.
 

@@ -42,6 +42,8 @@ def _publishes(fields: JsonObject, record_set: RecordSet, domain: str, dialect: 
         "setIdentifier": key.set_identifier or None,
     }
     try:
-        return dialect.matches(dialect.desired(RecordSetItem.model_validate(item), domain), record_set)
+        desired = dialect.desired(RecordSetItem.model_validate(item), domain)
+        respelt = set(record_set.values) - set(desired.values) if _rdata.is_text(key.type) else ()
+        return dialect.matches(desired, record_set) and not any(map(_quoting.has_own_strings, respelt))
     except (ValueError, UnwritableError):
         return False

@@ -6,7 +6,9 @@ from urllib.parse import unquote
 
 import pytest
 
+from kubectl_dns.client.admission import ABSENT
 from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.plans import dry_run
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.dns._history_pages import history_selector
 from libdnsapi.api.dns._zonehistory import ZoneHistorySpec
@@ -55,15 +57,18 @@ class RecordedCluster(MemoryCluster):
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
         super().__init__(monkeypatch, *(one for one in objects if one["kind"] in {"Zone", "RecordSet", "ZoneUnit"}))
+        monkeypatch.setattr(dry_run, "Cluster", lambda _: self)
         self.pages = [one for one in objects if one["kind"] == "ZoneHistory"]
         self.events = [one for one in objects if one["kind"] == "Event"]
         self.namespaces: dict[str, Document] = {"dns": {}, "team-a": {}, "team-b": {}}
+        self.has_webhook = True
+        """The webhook accepts everything. Without one, the command applies the rules itself."""
         self.forbidden: tuple[str, ...] = ()
 
     def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        assert method == "GET"
+        assert method == "GET" or "dryRun=All" in path
         if any(text in path for text in self.forbidden):
-            raise RequestError("forbidden", 403)
+            raise RequestError('it is forbidden: User "me" cannot use resource', 403)
         if "/zonehistories" in path:
             own = [one for one in self.pages if unquote(path).endswith(history_selector(one["metadata"]["name"]))]
             return ClusterAnswer({"items": own, "metadata": {}})
@@ -71,4 +76,6 @@ class RecordedCluster(MemoryCluster):
             return ClusterAnswer({"items": self.events})
         if (name := path.removeprefix("/api/v1/namespaces/")) in self.namespaces:
             return ClusterAnswer({"metadata": self.namespaces[name]})
+        if method == "POST" and body["spec"]["provider"] == ABSENT and self.has_webhook:
+            return ClusterAnswer(body, ("Its Zone does not exist.",))
         return super().request(method, path, body, content_type)

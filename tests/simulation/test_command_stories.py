@@ -33,7 +33,7 @@ class SimulatedCluster(MemoryCluster):
         monkeypatch.setattr(dry_run, "Cluster", lambda _: self)
 
     def get(self, resource: str, name: str, namespace: str = "", group: str = "") -> Document:
-        return {"metadata": {}} if group == "v1" else super().get(resource, name, namespace)
+        return {"metadata": {"labels": {"dns": "yes"}}} if group == "v1" else super().get(resource, name, namespace)
 
     def _write(self, method: str, key: tuple[str, str, str], body: Document) -> None:
         send = self._world.api.replace if method == "PUT" else self._world.api.merge_patch

@@ -127,3 +127,19 @@ def test_a_deleted_ledger_stays_until_the_crashed_controller_has_marked_its_gap(
         s.time.wait(5)
         s.owner.keep()
     assert s.world.judge.history.gaps
+
+
+@pytest.mark.parametrize("provider", ["route53", "cloudflare"])
+def test_an_entry_tells_of_the_wait_and_the_drift_before_it(provider: str) -> None:
+    with published(provider) as s:
+        s.owner.pause()
+        s.time.wait(10)
+        s.tenants.edit(WWW, series=2)
+        s.stranger.write("edit", "www", "A")
+        s.owner.ask_for_comparison()
+        s.time.wait(60)
+        s.owner.resume()
+        s.time.wait(60)
+    _, edit, deletion = s.world.judge.history.entries
+    assert (edit["drifted"], edit["recordSet"]["pendingSince"][11:18]) == (True, "00:01:4")
+    assert ("drifted" in deletion, "deletedAt" in deletion["recordSet"]) == (False, True)

@@ -64,6 +64,10 @@ class HistoryRecordSet(FullRef):
     """Its annotation deletion-policy. Absent: Delete."""
     source: str | None = None
     """If a source made it: the pipeline, as in its annotation sources.dns.appthrust.io/pipeline."""
+    deleted_at: datetime | None = None
+    """When it was deleted. A pause, a hold or the Zone's protection delays the write."""
+    pending_since: datetime | None = None
+    """Since when its record differed from it, if the write had to wait, as in a pause."""
 
 
 class HistoryEntry(WireModel):
@@ -92,6 +96,8 @@ class HistoryEntry(WireModel):
     """The deleted RecordSet that had `old`, if that is not `recordSet`."""
     child_zone: FullRef | None = None
     """Of type NS: the Zone of this name that had these name servers. The RecordSet may have named it in ns.fromZone."""
+    drifted: bool | None = None
+    """True: an edit or deletion found that somebody had changed the record at the provider. `old` is their content."""
     unconfirmed: bool | None = None
     """True: the provider gave no clear answer, so the write may have failed. If it is sent again, an entry follows."""
 

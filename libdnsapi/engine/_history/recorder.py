@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import structlog
 
+from libdnsapi.api.dns._zonehistory import WriteCause
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._history.journal import Found, Journal, Ledger, Note, Write, overflow
 from libdnsapi.engine._history.limits import BUFFER_BYTES, HistorySettings
@@ -22,6 +23,8 @@ from libdnsapi.engine._zone.plan.sending.written import Call, SetChange, cause_o
 from libdnsapi.runtime.clock import micro_time
 
 _INSTANT = timedelta(microseconds=1)
+_PROMPT = timedelta(seconds=5)
+"""A shorter wait is not worth its bytes in the history."""
 
 log = structlog.get_logger(__name__)
 
@@ -94,15 +97,17 @@ class HistoryRecorder:
         self, call: Call, change: SetChange, snapshot: ZoneSnapshot, drifted: Container[ObjectKey]
     ) -> JsonObject:
         """Return a HistoryEntry without `old` and `new`."""
+        cause = cause_of(change, snapshot, drifted)
         fields: JsonObject = {
             "time": micro_time(call.time),
             "name": change.key.name,
             "type": str(change.key.type),
             "setIdentifier": change.key.set_identifier,
-            "cause": cause_of(change, snapshot, drifted).value,
+            "cause": cause.value,
             "recordSet": self._record_set(change.writer or change.leaver, snapshot),
             "replaced": self._record_set(change.leaver if change.writer else None, snapshot),
             "childZone": self._child_zone(change) if change.key.type == "NS" else None,
+            "drifted": cause in {WriteCause.EDITED, WriteCause.DELETED} and _has_drifted(change, snapshot),
             "unconfirmed": not call.confirmed or _was_ignored(change, snapshot),
         }
         return _present(fields)
@@ -110,11 +115,15 @@ class HistoryRecorder:
     def _record_set(self, affected: Affected | None, snapshot: ZoneSnapshot) -> JsonObject | None:
         if affected is None:
             return None
-        claim = self._stores.record_sets.digest(affected.key)
+        claim, item = self._stores.record_sets.digest(affected.key), snapshot.items[affected.key]
+        deleted = item.waiting_since or (claim.life[1] if claim is not None and claim.life else None)
+        pending = item.facts.pending_since
         fields: JsonObject = {
             "namespace": affected.namespace,
             "name": affected.name,
-            "generation": snapshot.items[affected.key].generation,
+            "generation": item.generation,
+            "deletedAt": micro_time(deleted) if deleted else None,
+            "pendingSince": micro_time(pending) if pending and snapshot.now - pending > _PROMPT else None,
             "deletionPolicy": "Retain" if claim is not None and claim.retains else None,
             "source": claim.source if claim is not None else None,
         }
@@ -145,6 +154,17 @@ class HistoryRecorder:
             old=old,
             new=new,
         )
+
+
+def _has_drifted(change: SetChange, snapshot: ZoneSnapshot) -> bool:
+    """Return True if the old content is not what we published. The mark tells that only if no write is pending."""
+    affected = change.leaver or change.writer
+    if affected is None or change.old is None:
+        return False
+    item = snapshot.items[affected.key]
+    if not item.facts.mark or any(item.hash in each.contents for each in snapshot.state.pending_record_set_changes):
+        return False
+    return item.facts.mark.digest not in {"", snapshot.dialect.digest(change.old)}
 
 
 def _was_ignored(change: SetChange, snapshot: ZoneSnapshot) -> bool:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kubectl_dns.commands import plan
+from kubectl_dns.plans import evaluation
 from kubectl_dns.start import main
 from tests.kubectl_dns.imports.test_import import BIND
 
@@ -50,7 +50,7 @@ def test_without_a_command_there_is_help(monkeypatch: pytest.MonkeyPatch, capfd:
 def test_a_fault_of_the_program_is_no_answer_and_shows_its_place_on_request(
     monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(plan, "_offline", lambda *_: 1 // 0)
+    monkeypatch.setattr(evaluation, "offline", lambda *_: 1 // 0)
     monkeypatch.setattr("kubectl_dns.plans.manifests.read", lambda *_, **__: type("Read", (), {"objects": [1]}))
     command = ("plan", "--offline", "-f", "x")
     status = called(monkeypatch, *command)

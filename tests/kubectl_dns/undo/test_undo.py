@@ -16,6 +16,7 @@ from kubectl_dns.undo.records import Record, Reversal
 from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from tests.apiserver.manifests import changed
+from tests.core_controller.zoneunit.objects import allow
 from tests.kubectl_dns.calls import PIECES, Ended, called
 from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.histories import NOW, OLD_ZONE, PROVIDER, RecordedCluster, a, at, live, page, ref, write
@@ -35,13 +36,17 @@ SECOND = ref(generation=2)
 EDIT, DELETION = write(11, a(1), a(2)), write(11, a(1), None)
 TO_CNAME = [DELETION, write(11, None, CNAME, type="CNAME", recordSet=ref("alias"))]
 CONFLICT = [LIVE[0], LIVE[1] | {"status": "False", "reason": "ProviderConflict"}]
+LOST = [LIVE[0] | {"status": "False", "reason": "RecordSetConflict", "message": "It belongs to team-a/www."}]
+SPLIT = {"ttl": 300, "txt": {"values": ["a=1b=2"]}}
+TEXT = {"ttl": 300, "txt": {"values": ["new"]}}
+CREATION = write(1, None, a(1))
 BY_FLUX = [{"manager": "flux", "operation": "Apply", "fieldsV1": {"f:spec": {}}}]
 OF_SOURCE = {PIPELINE_ANNOTATION: "ClusterDNSProvider/p"}
 
 
 @dataclass
 class Case:
-    """`contents` are those of the manifests, by object name in team-a. `notes` omits UNDOES and RESTORED."""
+    """`contents` are those of the manifests, by object name in team-a. `notes` omits UNDOES, RESTORED and PLANNED."""
 
     writes: list[Document]
     objects: list[Document]
@@ -51,7 +56,67 @@ class Case:
     zone: Document | None = field(default_factory=lambda: OLD_ZONE)
 
 
+def edited(minute: int, content: Document, generation: int = 2, *, waits_since: int = 0) -> Document:
+    waits = {"status": "False", "reason": "ProviderChangeDeferred", "lastTransitionTime": at(waits_since)}
+    return live(
+        content,
+        metadata__generation=generation,
+        metadata__managedFields=[{"time": at(minute), "fieldsV1": {"f:spec": {}}}],
+        status__conditions=[LIVE[0], LIVE[1] | waits] if waits_since else LIVE,
+    )
+
+
+def weighed(minute: int, name: str, old: int, new: int) -> Document:
+    return write(minute, a(1, weight=old), a(1, weight=new), setIdentifier=name, recordSet=ref(name))
+
+
+SHIFTED = [live(a(1, weight=weight), name, spec__setIdentifier=name) for name, weight in (("blue", 0), ("green", 9))]
+UNSHIFTED = {"blue": a(1, weight=9), "green": a(1, weight=0)}
 CASES = {
+    "a shift in two batches, by object name": Case(
+        [weighed(11, "blue", 9, 0), weighed(12, "green", 0, 9)], SHIFTED, UNSHIFTED, typed="rset/blue"
+    ),
+    "the end of a long time with only standbys": Case(
+        [weighed(1, "blue", 9, 0), weighed(30, "green", 0, 9)], SHIFTED, {"green": a(1, weight=0)}, {Step.CARE}
+    ),
+    "an edit a minute after that of another type": Case(
+        [write(10, SPLIT, TEXT, type="TXT", recordSet=ref("t")), EDIT],
+        [live(a(2)), live(TEXT, "t", "TXT")],
+        {"www": a(1)},
+    ),
+    "an edit that waits": Case([CREATION], [edited(11, a(2), waits_since=11)], {"www": a(1)}, typed=WINDOW),
+    "an edit that waited before the window": Case([CREATION], [edited(9, a(2), waits_since=9)], {}, typed=WINDOW),
+    "edits that wait before and in the window": Case(
+        [CREATION], [edited(11, a(3), 3, waits_since=9)], {"www": a(1)}, {Step.UNCERTAIN}, WINDOW
+    ),
+    "an edit that waits, without any history": Case(
+        [], [edited(11, a(2), waits_since=11)], {}, {Step.UNCERTAIN}, WINDOW
+    ),
+    "an earlier edit that was written in the window": Case(
+        [CREATION, write(11, a(1), a(2), recordSet=SECOND)], [edited(9, a(2))], {}, {Remark.EARLIER}, WINDOW
+    ),
+    "an earlier deletion that was written in the window": Case(
+        [write(11, a(1), None, recordSet=ref(deletedAt=at(6)))], [], {}, {Remark.EARLIER}, WINDOW
+    ),
+    "repairs in the window": Case(
+        [write(11, None, a(1), cause="Restored"), write(12, a(9), a(1), cause="Restored")],
+        [live(a(1))],
+        {},
+        {Remark.EARLIER},
+        WINDOW,
+    ),
+    "an edit that overwrote drift": Case(
+        [CREATION, write(11, a(9), a(2), recordSet=SECOND)], [live(a(2))], {"www": a(1)}
+    ),
+    "an edit that overwrote drift, without an earlier write": Case(
+        [write(11, a(9), a(2), drifted=True)], [live(a(2))], {}, {Step.UNCERTAIN}
+    ),
+    "an adoption of several strings": Case(
+        [write(11, SPLIT | {"text": '"a=1" "b=2"'}, TEXT, type="TXT", cause="Adopted")],
+        [live(TEXT, "www", "TXT")],
+        {"www": SPLIT},
+        {Remark.ADOPTED, Step.JOINED},
+    ),
     "an edit": Case([write(1, None, a(1)), EDIT], [live(a(2))], {"www": a(1)}),
     "only the last of several edits": Case([EDIT, write(12, a(2), a(3))], [live(a(3))], {"www": a(2)}),
     "all edits in the window": Case(
@@ -97,7 +162,9 @@ CASES = {
         WINDOW,
     ),
     "a retained record": Case([EDIT], [], {"www": a(2) | {"adoption": ADOPTION}}, {Remark.ADOPTS}),
-    "a record that was retained at an unknown time": Case([write(1, None, a(1))], [], {}, {Remark.UNMANAGED}, WINDOW),
+    "a record that was retained at an unknown time": Case(
+        [write(1, None, a(1))], [], {}, {Remark.UNMANAGED, Step.UNCERTAIN}, WINDOW
+    ),
     "an edit of a record that was then retained": Case(
         [EDIT], [], {"www": a(1) | {"adoption": ADOPTION}}, {Step.OVERWRITE}, WINDOW
     ),
@@ -149,7 +216,7 @@ CASES = {
     "an edit by Flux": Case([EDIT], [live(a(2), metadata__managedFields=BY_FLUX)], {"www": a(1)}, {Remark.MANAGED}),
     "a change of type that is half undone": Case(
         [DELETION, write(12, None, CNAME, type="CNAME")],
-        [live(CNAME, "www", "CNAME"), live(a(1), "www-a", status__conditions=[])],
+        [live(CNAME, "www", "CNAME"), live(a(1), "www-a", status__conditions=LOST)],
         {},
         {Remark.WAITING, Step.DELETE},
         WINDOW,
@@ -237,6 +304,7 @@ def notes(ended: Ended) -> set[Remark | Step]:
     return {kind for kind in (*Remark, *Step) if kind.value in ended.err.splitlines()} - {
         Remark.UNDOES,
         Remark.RESTORED,
+        Remark.PLANNED,
     }
 
 
@@ -401,3 +469,31 @@ def test_without_manifests_it_says_why(
 
     assert (ended.status, ended.out) == (status, "")
     assert said in ended.err
+
+
+OPEN = changed(OLD_ZONE, spec__allowedRecordSets=[allow(".*", "A", "CNAME")])
+OTHERS = live(CNAME, "alias", "CNAME", metadata__namespace="team-b")
+
+
+@pytest.mark.parametrize(
+    ("objects", "forbidden", "expected"),
+    [
+        ([OPEN], (), set()),
+        ([OLD_ZONE], (), {Step.REFUSED}),
+        ([OPEN, OTHERS], (), {Step.REFUSED}),
+        ([OPEN], ("dryRun",), {Remark.UNTRIED}),
+        ([OLD_ZONE], ("dryRun",), {Remark.UNTRIED, Step.REFUSED}),
+        ([OPEN], ("dryRun", "/zones"), {Remark.UNTRIED, Step.UNCHECKED}),
+        ([OPEN], ("recordsets/www",), {Step.UNCHECKED}),
+    ],
+)
+def test_the_result_is_judged_as_far_as_the_rights_allow(
+    monkeypatch: pytest.MonkeyPatch, objects: list[Document], forbidden: tuple[str, ...], expected: set[Remark | Step]
+) -> None:
+    cluster = RecordedCluster(monkeypatch, page(DELETION), *objects)
+    cluster.has_webhook, cluster.forbidden, cluster.namespaces["team-a"] = False, forbidden, {"labels": {"dns": "yes"}}
+
+    ended = undo(DELETIONS)
+
+    assert (notes(ended), yaml.safe_load(ended.out)["spec"]["a"]) == (expected, a(1)["a"])
+    assert ended.status == any(isinstance(one, Step) for one in expected)

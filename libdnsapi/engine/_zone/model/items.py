@@ -99,6 +99,8 @@ class ItemFacts:
     data: JsonObject | None = None
     """The record set's public data."""
     warnings: tuple[StatusWarning, ...] = ()
+    pending_since: datetime | None = field(default=None, compare=False, kw_only=True)
+    """Since when a condition is not True. Only the history uses it."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -136,6 +136,7 @@ def _merged(one: Item, two: Item) -> Item:
 def item_facts(status: RecordSetItemStatus) -> ItemFacts:
     """Return the content of an item's status."""
     state = (status.provider.state if status.provider else None) or {}
+    pending = (each.last_transition_time for each in status.conditions if each.status != "True")
     return ItemFacts(
         observed_generation=status.observed_generation or 0,
         accepted=fact(status.conditions, ConditionType.ACCEPTED),
@@ -145,6 +146,7 @@ def item_facts(status: RecordSetItemStatus) -> ItemFacts:
         deletion_completed=bool(status.deletion_completed),
         data=status.provider.data if status.provider else None,
         warnings=status.warnings or (),
+        pending_since=min(pending, default=None),
     )
 
 

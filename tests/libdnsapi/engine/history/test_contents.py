@@ -63,6 +63,7 @@ def test_options_come_back(dialect: Dialect, member: str | None, fields: JsonObj
         (RFC2136, "A", 0, ("192.0.2.1",), None, {"ttl", "a"}),
         (RFC2136, "TXT", 300, ('"\\255"',), None, {"ttl", "txt"}),
         (RFC2136, "A", 300, ("192.0.2.1",), "an option that the dialect does not give back", {"ttl", "a"}),
+        *((one, "TXT", 300, ('"a=1" "b=2"',), None, {"ttl", "txt"}) for one in (RFC2136, ROUTE53)),
         (ROUTE53, "MX", 300, ("unreadable",), None, {"ttl"}),
         (CLOUDFLARE, "A", None, ("192.0.2.1", "192.0.2.2"), Mixed(((60, PLAIN), (1, Attributes(True)))), {"ttl", "a"}),
     ],

@@ -1,0 +1,77 @@
+"""Judges manifests and deletions, first one by one and then together. `plan` and `undo` share it."""
+
+from collections.abc import Sequence
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.plans import (
+    children,
+    delegations,
+    dry_run,
+    groups,
+    manifests,
+    owners,
+    protection,
+    rules,
+    targets,
+    texts,
+)
+from kubectl_dns.plans.changes import PlannedChange
+from kubectl_dns.plans.manifests import Key, Manifests
+from kubectl_dns.plans.offline import compared, rechecked
+from kubectl_dns.plans.pairs import PairRules
+from kubectl_dns.plans.providers import ProviderContracts
+from kubectl_dns.plans.surroundings import Surroundings
+
+Planned = tuple[Sequence[PlannedChange], list[str], texts.Domains]
+"""The changes, the notes about whole Zones, and the domains."""
+
+
+def offline(new: Manifests, old: Manifests) -> Planned:
+    """Judge manifests without a cluster."""
+    providers, around = ProviderContracts(), Surroundings(new, old)
+    allowed = rules.judged(compared(new, old, providers), around)
+    domains = _domains(old) | _domains(new)
+    return *_together(allowed, PairRules(providers, _zones(new)), domains, around), domains
+
+
+def online(
+    cluster: Cluster, new: Manifests, old: Manifests, gone: Sequence[Key], *, ask: bool = False, by_others: bool = False
+) -> Planned:
+    """Judge changes against a cluster, and with `ask` against DNS. With `by_others`, the user need not make them."""
+    zones = claims.readable(cluster, "zones", [""])
+    around, webhook = Surroundings(new, old, cluster), dry_run.has_webhook(cluster, new)
+    providers = ProviderContracts(around.provider)
+    tried = dry_run.online(cluster, new, gone, webhook=webhook)
+    tried = [one.untried() if by_others and one.is_forbidden else one for one in tried]
+    tried = rules.judged(rechecked(tried, new, providers, around, webhook=webhook), around)
+    pairs = PairRules(providers, {claims.key_of(one): one for one in zones} | _zones(new))
+    stored = [one.stored for one in tried if one.stored and one.place]
+    domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
+    tried, notes = _together(tried, pairs, domains, around)
+    if ask:
+        from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
+
+        servers = {claims.key_of(one): zone_facts.name_servers(one) for one in zones}
+        tried = existing_records.noted(tried, domains, servers, around)
+    return tried, notes, domains
+
+
+def _together(
+    found: Sequence[PlannedChange], pairs: PairRules, domains: texts.Domains, around: Surroundings
+) -> tuple[list[PlannedChange], list[str]]:
+    """Evaluate how the changes affect each other."""
+    owned = owners.judged(children.judged(found, domains, around), pairs, around)
+    noted = targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
+    return protection.noted(noted, pairs, around)
+
+
+def _zones(found: Manifests) -> dict[ZoneKey, Document]:
+    return {key[1:]: one for key, one in found.objects.items() if key[0] == "Zone"}
+
+
+def _domains(found: Manifests) -> dict[ZoneKey, str]:
+    """Return the domains of Zones among manifests."""
+    named = {key: manifests.spec_of(one).get("domainName") for key, one in _zones(found).items()}
+    return {key: domain for key, domain in named.items() if isinstance(domain, str)}

@@ -1,0 +1,98 @@
+"""After `kubectl dns undo` and its steps, the provider has what people wanted, or the command has said otherwise."""
+
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+
+import pytest
+
+from tests.kubectl_dns.calls import Ended
+from tests.simulation.simulation import Simulation
+from tests.simulation.undo_stories import SETTLED, People
+
+STORIES = 24
+DOUBTS = ("The history cannot tell", "These changes ", "These deletions are held")
+"""The headings below which a name counts as a named difference."""
+
+
+@contextmanager
+def begun(seed: int = 0, provider: str = "route53", *, protected: bool = False) -> Iterator[People]:
+    s = Simulation(provider, protected=protected, most_deletions=100)
+    with closing(s.time):
+        people = People(s, seed)
+        people.create("www", "group" if provider == "route53" else "TXT")
+        people.create("api", "A")
+        people.create("shop", "CNAME")
+        s.time.wait(200)
+        yield people
+
+
+def doubted(ended: Ended) -> set[str]:
+    heading, names = "", set()
+    for line in ended.err.splitlines():
+        if not line.startswith(" "):
+            heading = line
+        elif heading.startswith(DOUBTS):
+            names.add(line.split()[0])
+    return names
+
+
+def play(seed: int) -> str:
+    """Play one story, and return how it has ended."""
+    provider = ("route53", "route53", "route53", "cloudflare", "rfc2136")[seed % 5]
+    with begun(seed, provider, protected=seed % 3 == 0) as people:
+        for _ in range(people.random.randrange(4)):
+            people.act()
+        moment, wanted = people.now, dict(people.wanted)
+        people.s.time.wait(2)
+        for _ in range(people.random.randint(2, 6)):
+            people.act()
+        ended = people.undo(f"--zone example.com --since {moment}")
+        people.follow(ended)
+
+        found = people.published
+        wrong = {key: (wanted.get(key), found.get(key)) for key in wanted | found if wanted.get(key) != found.get(key)}
+        story = "\n".join([f"seed {seed}, back to {moment}: {wrong}", *people.told, ended.err])
+        assert {key.name for key in wrong} <= (doubted(ended) if ended.status else set()), story
+        return "doubts" if doubted(ended) else "steps" if ended.status else "manifests" if ended.out else "nothing"
+
+
+def test_undo_since_returns_to_what_was_wanted_or_names_the_difference() -> None:
+    ends = Counter(map(play, range(STORIES)))
+
+    assert ends["manifests"] > STORIES / 2, ends
+    assert ends["doubts"] < STORIES / 5, ends
+
+
+@pytest.mark.parametrize("seed", [38, 95])
+def test_a_change_that_has_left_no_write_is_named(seed: int) -> None:
+    assert play(seed) == "doubts"
+
+
+@pytest.mark.parametrize(("seed", "seconds"), [(0, 4), (1, 40)])
+def test_both_halves_of_a_shift_are_undone(seed: int, seconds: int) -> None:
+    with begun(seed) as people:
+        before = people.published
+        people.shift("www", seconds)
+        people.s.time.wait(SETTLED)
+
+        people.follow(ended := people.undo("www.example.com"))
+
+        assert (ended.status, people.published) == (0, before)
+
+
+@pytest.mark.parametrize(
+    ("name", "form", "protected"),
+    [("api", "CNAME", False), ("api", "A", False), ("api", "group", False), ("api", "group", True)],
+)
+def test_a_replacement_is_undone_with_its_deletion(name: str, form: str, protected: bool) -> None:
+    with begun(protected=protected) as people:
+        before = people.published
+        people.delete(name)
+        people.s.time.wait(40)
+        people.create(name, form)
+        people.s.time.wait(SETTLED)
+
+        people.follow(people.undo(f"{name}.example.com"))
+
+        assert people.published == before
