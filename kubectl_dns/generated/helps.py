@@ -328,11 +328,12 @@ Usage: kubectl dns undo [OPTIONS] [NAME]
   a time. Nothing is changed.
 
   NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or
-  NAMESPACE/OBJECT. For a whole Zone, give --zone and --since. A deletion that
-  still waits in a protected Zone counts as a change.
+  NAMESPACE/OBJECT. For a whole Zone, give --zone and --since. A change that
+  still waits, as in a paused or protected Zone, counts too. The result is
+  checked as `plan` does it.
 
   Exit status: 0 the manifests undo everything, 1 standard error lists further
-  steps, or a gap in the history, 2 unknown.
+  steps, refusals or doubts, 2 unknown.
 
 Options:
   --zone [NAMESPACE/]ZONE      The Zone. Required without NAME.

@@ -152,6 +152,16 @@ spec:
                         source:
                           type: string
                           description: 'If a source made it: the pipeline, as in its annotation sources.dns.appthrust.io/pipeline.'
+                        deletedAt:
+                          format: date-time
+                          type: string
+                          description: When it was deleted. A pause, a hold or the Zone's protection delays the
+                            write.
+                        pendingSince:
+                          format: date-time
+                          type: string
+                          description: Since when its record differed from it, if the write had to wait, as in a
+                            pause.
                       required:
                       - namespace
                       - name
@@ -181,6 +191,16 @@ spec:
                         source:
                           type: string
                           description: 'If a source made it: the pipeline, as in its annotation sources.dns.appthrust.io/pipeline.'
+                        deletedAt:
+                          format: date-time
+                          type: string
+                          description: When it was deleted. A pause, a hold or the Zone's protection delays the
+                            write.
+                        pendingSince:
+                          format: date-time
+                          type: string
+                          description: Since when its record differed from it, if the write had to wait, as in a
+                            pause.
                       required:
                       - namespace
                       - name
@@ -203,6 +223,10 @@ spec:
                       - namespace
                       - name
                       type: object
+                    drifted:
+                      type: boolean
+                      description: 'True: an edit or deletion found that somebody had changed the record at the
+                        provider. `old` is their content.'
                     unconfirmed:
                       type: boolean
                       description: 'True: the provider gave no clear answer, so the write may have failed. If it
