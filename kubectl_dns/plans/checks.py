@@ -9,6 +9,7 @@ from kubectl_dns.plans.providers import ProviderContracts
 from kubectl_dns.plans.spelling import closest
 from libdnsapi.api._deletion_delay import duration_of
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api._references import OTHER_ZONE, ZONE_FIELDS
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.references import LocalRef
@@ -53,14 +54,16 @@ def problems(kind: str, document: Document, before: Document | None, providers: 
 def _edited(kind: str, spec: Document, before: Document | None, namespace: str) -> Iterator[str]:
     for name in IMMUTABLE[kind]:
         if before is not None and (name in before or name in _OPTIONAL) and before.get(name) != spec.get(name):
-            yield f"spec.{name}: is immutable{_advice(name, before.get(name), spec.get(name), namespace)}"
+            yield f"spec.{name}: is immutable{_advice(kind, name, before.get(name), spec.get(name), namespace)}"
 
 
-def _advice(name: str, old: object, new: object, namespace: str) -> str:
+def _advice(kind: str, name: str, old: object, new: object, namespace: str) -> str:
     own = {"namespace": namespace}
     if isinstance(old, dict) and isinstance(new, dict) and own | old == own | new:
         written = ", ".join(f"{field}: {old[field]}" for field in ("namespace", "name") if field in old)
         return f", also in how it is written; keep this object and write {name}: {{{written}}}"
+    if kind == "RecordSet" and name in ZONE_FIELDS:
+        return f"; {OTHER_ZONE}"
     was = f" (it is {old})" if isinstance(old, str) else ""
     return f"{was}; give the manifest another metadata.name to replace the object"
 

@@ -11,6 +11,7 @@ from kubectl_dns.imports.files import decoded, hints
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans.spelling import meant_kind
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api._references import OTHER_ZONE
 
 RESOURCES = {"RecordSet": "recordsets", "Zone": "zones", "ZoneClass": "zoneclasses"}
 ENDINGS = {".yaml", ".yml", ".json"}
@@ -61,7 +62,9 @@ def read(paths: Sequence[str], namespace: str, *, recursive: bool = False) -> Ma
             problem = "metadata.name: is required; write metadata: {name: NAME}"
             unnamed.append(Unnamed(key, spec_of(one), file, problem))
         elif key in objects:
-            problem = f"metadata.name: {files[key]} already has {kind} {key[1]}/{key[2]}; give each its own name"
+            is_twin = spec_of(one).get("zoneRef") != spec_of(objects[key]).get("zoneRef")
+            advice = OTHER_ZONE if is_twin else "give each its own name"
+            problem = f"metadata.name: {files[key]} already has {kind} {key[1]}/{key[2]}; {advice}"
             unnamed.append(Unnamed(key, spec_of(one), file, problem))
         else:
             objects[key], files[key] = {**one, "metadata": {**metadata, "namespace": own}}, file

@@ -83,6 +83,8 @@ def test_a_typo_is_refused_with_file_field_and_right_form(wrong: Document, said:
     ("new", "old", "said"),
     [
         ([RECORD_SET, RECORD_SET], [], "new.yaml already has RecordSet team-a/www; give each its own name"),
+        ([RECORD_SET, changed(RECORD_SET, spec__zoneRef__name="inside")], [], "--name-suffix"),
+        ([changed(RECORD_SET, spec__zoneRef__name="inside")], [RECORD_SET], "--name-suffix"),
         ([record_set("TXT", values=["x"])], [RECORD_SET], "spec.type: is immutable (it is A)"),
         ([changed(ZONE, spec__domainName="example.org")], [ZONE], "spec.domainName: is immutable"),
         (
