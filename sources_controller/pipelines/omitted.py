@@ -16,6 +16,7 @@ _BY_REASON = {
     "InvalidTarget": Difference.INVALID_VALUES,
     "NodesWithoutAddress": Difference.UNREADY_NODES,
     "RouteStatusOutdated": Difference.OUTDATED_ROUTES,
+    "RoutingPolicyNotSupported": Difference.SET_IDENTIFIER,
     "TargetIsItself": Difference.UNUSABLE_TARGETS,
 }
 

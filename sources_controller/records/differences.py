@@ -52,7 +52,7 @@ def _of_annotations(endpoint: SourceEndpoint) -> Iterator[Difference]:
 
 
 def _of_aliases(endpoint: SourceEndpoint, content: Content) -> Iterator[Difference]:
-    if endpoint.type in ALIAS_TYPES and endpoint.options.alias:
+    if endpoint.type is content.type and endpoint.options.alias:
         yield Difference.ALIAS_TO_ADDRESS
     if endpoint.type is not RecordType.CNAME:
         return
@@ -62,3 +62,5 @@ def _of_aliases(endpoint: SourceEndpoint, content: Content) -> Iterator[Differen
         yield Difference.ALIAS_IPV6
         if (zone := alias_zone(endpoint.values[0], None)) is not None and not zone.health_can_be_evaluated:
             yield Difference.CLOUDFRONT_HEALTH
+    elif ".execute-api." in endpoint.values[0]:
+        yield Difference.API_DEFAULT_NAMES

@@ -97,6 +97,8 @@ CASES: list[tuple[str, Objects, str, Result]] = [
         "a A",
         LEFT,
     ),
+    ("alias-to-address", svc(alias="true", target="lb.example.net"), "a CNAME", NEW),
+    ("api-default-names", svc(target="a1.execute-api.us-east-1.amazonaws.com"), "a A", LEFT),
     ("several-targets", svc(target="b.example.net,a.example.net"), "a CNAME", CHANGED),
 ]
 

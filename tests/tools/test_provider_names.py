@@ -58,6 +58,7 @@ REASONS = {
         "webhook/validators/pipelineconfig.py",
     ),
     "The sources serve the annotations of ExternalDNS for Route 53's aliases and Cloudflare's proxy.": (
+        "libdnsapi/api/externaldns/_differences.py",
         "sources_controller/kinds/dnsendpoint/evaluation.py",
         "sources_controller/objects/annotations.py",
         "sources_controller/objects/endpoints.py",
@@ -65,6 +66,7 @@ REASONS = {
         "sources_controller/pipelines/routing_policies.py",
         "sources_controller/pipelines/visibility.py",
         "sources_controller/records/contents.py",
+        "sources_controller/records/differences.py",
     ),
     "Released charts always let the sources get Route 53's identities.": (
         "charts/dnsapi/charts/sources/templates/rbac.yaml",

@@ -47,6 +47,8 @@ class Difference(StrEnum):
     OUTDATED_ROUTES = "outdated-routes"
     TCP_AT_TLS = "tcp-at-tls"
     SHORT_BOOLEANS = "short-booleans"
+    API_DEFAULT_NAMES = "api-default-names"
+    SET_IDENTIFIER = "set-identifier"
 
 
 class Effect(Flag):
@@ -129,7 +131,7 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
     ),
     Difference.APEX: Explanation(
         "publishes the apex of a zone like any other name",
-        "skips it, or writes no marker because that would be outside the zone",
+        "skips it if it manages NS, and writes no marker that would be outside the zone",
         "Take an unmarked record over with `adoption: Matching` after the migration",
         Effect.ADDS | Effect.UNMARKED,
     ),
@@ -144,17 +146,16 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         'publishes a CNAME for the annotation `alias: "false"`', "ignores that value", "Remove the annotation", _ANY
     ),
     Difference.ALIAS_TO_ADDRESS: Explanation(
-        "ignores `alias` if the target is an address",
+        "ignores `alias` if the target is an address, or a name whose hosted zone is unknown",
         "publishes nothing",
         "Remove the name from the object",
         Effect.ADDS,
-        ("A", "AAAA"),
     ),
     Difference.CLOUDFRONT_HEALTH: Explanation(
         "never evaluates the health of a CloudFront target, because AWS forbids that",
         "asks for it by default",
         "Nothing is needed",
-        Effect.CHANGES,
+        Effect.ADDS | Effect.CHANGES,
         ("A", "AAAA"),
     ),
     Difference.HOST_IP_FAMILIES: Explanation(
@@ -308,5 +309,17 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
     Difference.TCP_AT_TLS: Explanation("publishes no TCPRoute at a TLS listener", "publishes it", _SET_LEVEL, _ANY),
     Difference.SHORT_BOOLEANS: Explanation(
         "ignores the values `0`, `1`, `f` and `t` of `cloudflare-proxied`", "reads them", _SET_LEVEL, Effect.CHANGES
+    ),
+    Difference.API_DEFAULT_NAMES: Explanation(
+        "publishes a CNAME to an API Gateway's default name, and aliases only to its custom domains (`d-…`)",
+        "creates aliases to both",
+        "Set the annotation `alias-hosted-zone-id`",
+        _ANY,
+    ),
+    Difference.SET_IDENTIFIER: Explanation(
+        "publishes an object with a set identifier only as a member of a group",
+        "ignores the identifier at providers without routing policies",
+        "Remove the identifier, or switch on `aws-routing-policies`",
+        Effect.OMITS,
     ),
 }
