@@ -43,6 +43,7 @@ class Target:
         """Return the values that the running pods of a component have for a flag."""
         pods = (one for one in self.pods if one["metadata"]["labels"].get(COMPONENT) == component)
         words = (word for pod in pods for one in objects(pod, "spec.containers") for word in texts(one, "args"))
+        words = (f"{word}=true" if word == f"--{flag}" else word for word in words)
         lists = (word.partition("=")[2] for word in words if word.startswith(f"--{flag}="))
         return list(dict.fromkeys(value for one in lists for value in one.split(",")))
 

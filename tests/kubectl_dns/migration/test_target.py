@@ -75,6 +75,8 @@ OTHER = target.Target(pipelines=[{"metadata": {"name": "other"}, "spec": {"sourc
         (("--fqdn-template={{.Name}}.a.example",), running("--fqdn-template={{.Name}}.a.example"), False),
         (("--fqdn-template={{.Name}}.a.example",), OTHER, True),
         ((), OTHER, False),
+        ((), running("--combine-fqdn-annotation"), True),
+        ((), running("--no-combine-fqdn-annotation"), False),
     ],
 )
 def test_a_template_that_would_also_hold_for_others_is_a_warning(
