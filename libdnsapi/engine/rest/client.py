@@ -136,6 +136,10 @@ class RestClient:
                 if not is_429 and self.is_throttled(answer.status, content):
                     self.budget.heed(answer.headers, refused=True)
                 return answer.status, content
+        except aiohttp.ClientConnectorCertificateError:
+            message = f"{self.provider} could not be reached: its TLS certificate is not trusted"
+            advice = "if a proxy inspects TLS, add its CA to the controller's trust store"
+            raise ServiceError(Failure.UNAVAILABLE, message, advice=advice) from None
         except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError):
             raise ServiceError(Failure.UNAVAILABLE, f"{self.provider} could not be reached") from None
         except (aiohttp.ClientError, TimeoutError, OSError, ValueError):

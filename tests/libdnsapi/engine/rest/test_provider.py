@@ -1,13 +1,16 @@
 """The REST parts with a provider unlike Cloudflare: no batches, one call for each record, values as in zone files."""
 
 import json
+import ssl
 from collections import defaultdict
 from collections.abc import AsyncIterator
+from dataclasses import replace
 from functools import partial
 from itertools import count
 
 import aiohttp
 import pytest
+import trustme
 from aiohttp import test_utils, web
 from prometheus_client import CollectorRegistry
 
@@ -124,6 +127,16 @@ async def test_an_unreadable_answer_counts_as_lost_and_is_not_shown(
     with pytest.raises(ServiceError) as raised:
         await provider.service.api.call(ApiRequest("Any", method, "/proxy"), read)
     assert (raised.value.failure, raised.value.message) == (failure, message)
+
+
+async def test_an_untrusted_certificate_is_named(provider: ProviderSetup) -> None:
+    tls, server = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), test_utils.TestServer(shop())
+    trustme.CA().issue_cert("127.0.0.1").configure_cert(tls)
+    await server.start_server(ssl=tls)
+    async with server:
+        client = replace(provider.service.api, url=str(server.make_url("")))
+        with pytest.raises(ServiceError, match="its TLS certificate is not trusted"):
+            await client.call(ApiRequest("Any", "GET", "/proxy"), read)
 
 
 async def test_a_read_leaves_the_reservation_to_the_write(provider: ProviderSetup) -> None:
