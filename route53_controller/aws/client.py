@@ -120,7 +120,7 @@ class AwsClient:
         while True:
 
             async def send(sdk: "SdkClient", start: Mapping[str, str] = start) -> shapes.ZonePage:
-                return shapes.zone_page(await sdk.list_hosted_zones_by_name(**start))
+                return shapes.named_zone_page(await sdk.list_hosted_zones_by_name(**start))
 
             page = await self._send(call, send)
             found += [zone for zone in page.zones if zone.name == name]

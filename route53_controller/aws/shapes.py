@@ -1,6 +1,6 @@
 """Converts between botocore's dictionaries and the frozen values of `api`.
 
-Reading raises KeyError, TypeError or ValueError if an answer is incomplete. The client treats that as an unknown
+Reading raises KeyError with the name of a field that is missing or invalid. The client treats that as an unknown
 result. Source: Amazon Route 53 API Reference, Data Types.
 """
 
@@ -36,6 +36,8 @@ if TYPE_CHECKING:
         ResourceRecordSetTypeDef,
     )
 
+ZONES_PER_PAGE = 100
+
 
 def hosted_zone(shape: "HostedZoneTypeDef", name_servers: Sequence[str] = ()) -> HostedZone:
     """Read a hosted zone. Its name servers are in the delegation set next to it."""
@@ -54,18 +56,29 @@ def hosted_zone(shape: "HostedZoneTypeDef", name_servers: Sequence[str] = ()) ->
 
 def change_info(shape: "ChangeInfoTypeDef") -> ChangeInfo:
     """Read whether a change has been propagated."""
+    if shape["Status"] not in tuple(ChangeStatus):
+        raise KeyError("Status")
     return ChangeInfo(wire.id_from_wire(shape["Id"]), ChangeStatus(shape["Status"]), shape.get("SubmittedAt"))
 
 
 def record_page(shape: "ListResourceRecordSetsResponseTypeDef") -> RecordPage:
     """Read one page of record sets and where the next one starts."""
     record_sets = tuple(record_set(item) for item in shape["ResourceRecordSets"])
-    if not shape["IsTruncated"]:
+    if not _is_truncated(shape, "NextRecordName", "NextRecordType"):
         return RecordPage(record_sets, None)
     following = RecordKey(
         wire.name_from_wire(shape["NextRecordName"]), shape["NextRecordType"], shape.get("NextRecordIdentifier", "")
     )
     return RecordPage(record_sets, following)
+
+
+def _is_truncated(shape: Mapping[str, object], *markers: str) -> bool:
+    """Return whether a page follows. The flag and the markers must agree, or a part could pass for the whole list."""
+    is_truncated = bool(shape["IsTruncated"])
+    for marker in markers:
+        if bool(shape.get(marker)) != is_truncated:
+            raise KeyError(marker if is_truncated else "IsTruncated")
+    return is_truncated
 
 
 def record_set(shape: "ResourceRecordSetOutputTypeDef") -> RecordSet:
@@ -146,15 +159,19 @@ class ZonePage:
     next_id: str = ""
 
 
-def zone_page(shape: "ListHostedZonesByNameResponseTypeDef | ListHostedZonesResponseTypeDef") -> ZonePage:
-    """Read one page of ListHostedZones or ListHostedZonesByName."""
+def zone_page(shape: "ListHostedZonesResponseTypeDef") -> ZonePage:
+    """Read one page of ListHostedZones."""
     zones = tuple(hosted_zone(zone) for zone in shape["HostedZones"])
-    if not shape["IsTruncated"]:
+    return ZonePage(zones, next_id=wire.id_from_wire(shape["NextMarker"]) if _is_truncated(shape, "NextMarker") else "")
+
+
+def named_zone_page(shape: "ListHostedZonesByNameResponseTypeDef") -> ZonePage:
+    """Read one page of ListHostedZonesByName. A page with room left needs no IsTruncated, which moto omits."""
+    zones = tuple(hosted_zone(zone) for zone in shape["HostedZones"])
+    has_room = len(zones) < int(shape.get("MaxItems") or ZONES_PER_PAGE)
+    if not _is_truncated({"IsTruncated": False, **shape} if has_room else shape, "NextDNSName", "NextHostedZoneId"):
         return ZonePage(zones)
-    following: Mapping[str, object] = {**shape}
-    next_name = str(following.get("NextDNSName") or "")
-    next_id = str(following.get("NextHostedZoneId") or following.get("NextMarker") or "")
-    return ZonePage(zones, wire.name_from_wire(next_name) if next_name else "", wire.id_from_wire(next_id))
+    return ZonePage(zones, wire.name_from_wire(shape["NextDNSName"]), wire.id_from_wire(shape["NextHostedZoneId"]))
 
 
 def page_request(zone_id: str, start: RecordKey | None, max_items: int) -> "ListResourceRecordSetsRequestTypeDef":

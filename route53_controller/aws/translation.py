@@ -1,16 +1,21 @@
 """Translates botocore's exceptions to ServiceError. No raw SDK error leaves this package."""
 
+import re
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from socket import gaierror
 
 import aiohttp
+import structlog
 from botocore import exceptions as sdk
-from botocore.parsers import ResponseParserError
 
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws.codes import error_from_response
 
+log = structlog.get_logger(__name__)
+
+_FIELD = re.compile(r"(?=.*[a-z])[A-Z][A-Za-z]{1,23}")
+"""The form of the API's field names. No key or account id has it."""
 _NO_CREDENTIALS = (
     sdk.NoCredentialsError,
     sdk.PartialCredentialsError,
@@ -55,7 +60,7 @@ def _translation(error: Exception, operation: str, own_names: Collection[str]) -
             return _from_sdk(error, operation)
         case TimeoutError():
             return ServiceError(Failure.UNKNOWN_OUTCOME, f"{operation} got no answer in time")
-        case OSError() | ResponseParserError() | aiohttp.ClientError():
+        case OSError() | aiohttp.ClientError():
             return ServiceError(Failure.UNKNOWN_OUTCOME, f"the answer to {operation} was incomplete")
         case RuntimeError() if not isinstance(error, NotImplementedError):
             # The SDK raises this if credentials have already expired right after it renewed them.
@@ -63,7 +68,16 @@ def _translation(error: Exception, operation: str, own_names: Collection[str]) -
                 Failure.CREDENTIALS_UNAVAILABLE, "the AWS credentials were already expired when they were received"
             )
         case _:
-            return ServiceError(Failure.UNKNOWN_OUTCOME, f"{operation} got an invalid response")
+            return _unexpected(error, operation)
+
+
+def _unexpected(error: Exception, operation: str) -> ServiceError:
+    """Log an answer that cannot be read, and return its error. Both name the field if it is known, never a value."""
+    key = str(error.args[0]) if isinstance(error, KeyError) and error.args else ""
+    field = key if _FIELD.fullmatch(key) else ""
+    log.warning("unexpected answer from AWS", call=operation, field=field, error=type(error).__name__)
+    problem = f"has no valid field {field}" if field else "was incomplete or invalid"
+    return ServiceError(Failure.UNKNOWN_OUTCOME, f"the answer to {operation} {problem}")
 
 
 def _from_sdk(error: Exception, operation: str) -> ServiceError:
