@@ -9,6 +9,7 @@ from collections.abc import Collection, Container, Iterable, Mapping
 from http import HTTPStatus
 
 from libdnsapi.engine.errors import Failure, ServiceError
+from route53_controller.aws.denials import FORBIDDEN_CODES, denial
 from route53_controller.aws.errors import RefusedBatchError
 
 MESSAGE_LIMIT = 512
@@ -24,8 +25,6 @@ THROTTLED_CODES = (
     "SlowDown",
     "429",
 )
-FORBIDDEN_CODES = ("AccessDenied", "AccessDeniedException", "NotAuthorized", "UnauthorizedOperation")
-"""Codes for a known caller that lacks the permission."""
 DENIED_CODES = (
     *FORBIDDEN_CODES,
     "AuthFailure",
@@ -59,6 +58,7 @@ UNAVAILABLE_CODES = (
     "503",
     "504",
 )
+_ANY_QUOTA = "a Route 53 quota is used up"
 _TABLE: tuple[tuple[Failure, str, tuple[str, ...]], ...] = (
     (Failure.THROTTLED, "AWS limits the request rate", THROTTLED_CODES),
     (
@@ -97,11 +97,9 @@ _TABLE: tuple[tuple[Failure, str, tuple[str, ...]], ...] = (
     ),
     (Failure.BATCH_REFUSED, "", ("InvalidChangeBatch",)),
     (Failure.BATCH_REFUSED, "a health check does not exist in this account", (NO_SUCH_HEALTH_CHECK,)),
-    (
-        Failure.LIMIT_EXCEEDED,
-        "a Route 53 quota is used up",
-        ("TooManyHostedZones", "LimitsExceeded", "LimitExceeded", "DelegationSetNotAvailable"),
-    ),
+    (Failure.LIMIT_EXCEEDED, _ANY_QUOTA, ("LimitsExceeded", "LimitExceeded")),
+    (Failure.LIMIT_EXCEEDED, "the account's quota of hosted zones is used up", ("TooManyHostedZones",)),
+    (Failure.LIMIT_EXCEEDED, "Route 53 allows no more hosted zones of this name", ("DelegationSetNotAvailable",)),
     (
         Failure.UNAVAILABLE,
         "AWS had an internal error",
@@ -119,23 +117,18 @@ _ADVICE = {
     "InvalidVPCId": _CHECK_VPC,
     "NotAuthorizedException": _CHECK_VPC,
     "LastVPCAssociation": "add another VPC to the ZoneClass",
+    "DelegationSetNotAvailable": "if you own the domain, contact AWS Support",
+    "InvalidDomainName": "create the Zone with a domain that you own",
 }
+_CAUSES = (
+    ("HostedZoneNotEmpty", "Key Signing Key", "the hosted zone still has DNSSEC key signing keys"),
+    ("InvalidIdentityToken", "No OpenIDConnect provider", "the AWS account has no OIDC provider for this cluster"),
+    ("InvalidIdentityToken", "audience", "the OIDC provider in AWS does not accept the token's audience"),
+    ("InvalidIdentityToken", "thumbprint", "the OIDC provider in AWS has a wrong certificate thumbprint"),
+    ("InvalidIdentityToken", "verification key", "AWS cannot fetch the keys of the cluster's OIDC issuer"),
+)
+"""Codes with several causes: the code, words in AWS's text, and our message."""
 
-_DENIED_MESSAGES = {
-    "ExpiredToken": "the credentials have expired",
-    "ExpiredTokenException": "the credentials have expired",
-    "InvalidAccessKeyId": "the access key is not known to AWS",
-    "InvalidClientTokenId": "the access key is not known to AWS",
-    "UnrecognizedClientException": "the access key is not known to AWS",
-    "SignatureDoesNotMatch": "the request's signature was refused: wrong secret key, or wrong clock",
-    "InvalidSignatureException": "the request's signature was refused: wrong secret key, or wrong clock",
-    "RequestExpired": "the request's time was refused: check the clock of the node",
-    "RequestTimeTooSkewed": "the request's time was refused: check the clock of the node",
-    "OptInRequired": "the account is not signed up for this service",
-}
-_GRANT = "grant it in the IAM policy of the identity's role or user"
-_NOT_ABOUT_IAM = frozenset({"RequestExpired", "RequestTimeTooSkewed", "OptInRequired"})
-_ACTION = re.compile(r"\b(?:route53|sts|iam|ec2):[A-Z][A-Za-z]+")
 
 _WORD = re.compile(r"(?<![^\s'\"\[(])[^\s'\"\[(),\]]+(?=[\s'\",\])]|$)")
 """Matches a text that may be a whole DNS name."""
@@ -198,10 +191,11 @@ def error_from_response(
     if code == "InvalidChangeBatch" or (not code and "Messages" in response):
         return _invalid_change_batch(listed or split_messages(text, own_names))
     failure, message = _CODES.get(code, (_unknown_failure(response), ""))
-    if failure is Failure.ZONE_NOT_EMPTY and "Key Signing Key" in text:
-        message = "the hosted zone still has DNSSEC key signing keys"
+    message = next((cause for known, words, cause in _CAUSES if known == code and words in text), message)
+    if message == _ANY_QUOTA and text:
+        message = sanitised(f"{message}: {text}", own_names)
     if failure is Failure.ACCESS_DENIED:
-        return _denied(code, text, operation)
+        return denial(code, text, operation)
     message = message or sanitised(text, own_names) or f"{operation} was refused"
     return ServiceError(failure, message, code, advice=_ADVICE.get(code))
 
@@ -259,19 +253,6 @@ def _unknown_failure(response: Mapping[str, object]) -> Failure:
     if isinstance(status, int) and status >= HTTPStatus.INTERNAL_SERVER_ERROR:
         return Failure.UNAVAILABLE
     return Failure.INVALID_REQUEST
-
-
-def _denied(code: str, text: str, operation: str) -> ServiceError:
-    message, forbidden = _denied_message(code, text, operation), code in FORBIDDEN_CODES
-    advice = _GRANT if forbidden else "" if code in _NOT_ABOUT_IAM else "check the identity's IAM credentials"
-    return ServiceError(Failure.ACCESS_DENIED, message, code, forbidden=forbidden, advice=advice)
-
-
-def _denied_message(code: str, text: str, operation: str) -> str:
-    if code in _DENIED_MESSAGES:
-        return _DENIED_MESSAGES[code]
-    action = _ACTION.search(text)
-    return f"AWS denied {action.group() if action else operation}"
 
 
 def _without_secrets(text: str) -> str:

@@ -17,6 +17,9 @@ from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.identity.adapter import CheckedCredentials
 from route53_controller.aws.api import HostedZone
 
+_LONGEST_NAME = 255
+"""What the status can hold. Only a name with escapes is longer, and no Zone can have one."""
+
 
 class IdentityClient(Protocol):
     """The AWS calls that the check needs."""
@@ -50,8 +53,9 @@ async def checked(identity: Route53Identity, client: IdentityClient) -> CheckedC
     try:
         listed = await _discovered(client, discovery)
     except ServiceError as error:
-        listed = identity.status
+        last = identity.status.model_copy(update={"account_id": account})
         message = f"{message}; hosted zones could not be listed: {error.message}"
+        return CheckedCredentials(ready(message), last, listing_error=error)
     return CheckedCredentials(ready(message), listed.model_copy(update={"account_id": account}))
 
 
@@ -60,7 +64,8 @@ async def _discovered(client: IdentityClient, discovery: HostedZoneDiscovery) ->
     private: list[HostedZone] = []
 
     def is_wanted(zone: HostedZone) -> bool:
-        is_included, has_type = discovery.includes(zone.name), discovery.includes_type(private=zone.private)
+        is_included = len(zone.name) <= _LONGEST_NAME and discovery.includes(zone.name)
+        has_type = discovery.includes_type(private=zone.private)
         if is_included and zone.private and not has_type:
             private.append(zone)
         return is_included and has_type

@@ -302,6 +302,7 @@ async def test_a_failed_discovery_keeps_the_last_list_until_it_is_turned_off() -
     assert [zone["name"] for zone in world.status()["hostedZones"]] == ["example.com"]
     ready = world.status()["conditions"][1]
     assert (ready["reason"], "route53:ListHostedZones" in ready["message"]) == ("Ready", True)
+    assert ("ZonesListed", "False") in [(each["type"], each["status"]) for each in world.status()["conditions"]]
 
     world.put(identity(status=world.status(), generation=2))
     await world.reconcile()
