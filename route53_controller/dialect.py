@@ -6,6 +6,7 @@ from pydantic import ValidationError
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.route53._rules import NEVER_FAILS_OVER
 from libdnsapi.api.route53.payloads import ClassVpc, RecordSetAdoption, ZoneAdoption, ZoneClassParameters
 from libdnsapi.engine.adapter import (
     Adoption,
@@ -21,7 +22,7 @@ from libdnsapi.engine.adapter import (
 from libdnsapi.engine.dialect import ZoneFileDialect, parsed
 from route53_controller.aws import wire
 from route53_controller.aws.api import alias_of
-from route53_controller.aws.wire.routing import only_standbys
+from route53_controller.aws.wire.routing import is_primary_without_check, only_standbys
 
 
 class Route53Dialect(ZoneFileDialect):
@@ -86,6 +87,12 @@ class Route53Dialect(ZoneFileDialect):
     def only_standbys(self, members: Sequence[RecordSet]) -> str:
         """Return a warning if all weights are 0, or if a Secondary has no Primary."""
         return only_standbys(members)
+
+    def advice(self, record_set: RecordSet) -> Iterable[str]:
+        """Return a warning for a Primary alias that always counts as healthy."""
+        alias = alias_of(record_set)
+        is_unchecked = alias is not None and not alias.evaluate_target_health and is_primary_without_check(record_set)
+        return (NEVER_FAILS_OVER,) if is_unchecked else ()
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:
         """Read the parameters of a ZoneClass."""

@@ -12,6 +12,7 @@ from libdnsapi.engine.errors import Cause, Refusal
 from route53_controller.aws import wire
 from route53_controller.aws.api import alias_of
 from route53_controller.aws.codes import masked
+from route53_controller.aws.wire.routing import is_primary_without_check
 from route53_controller.member_refusals import PUNCTUATION, named_member
 
 _NAMED = re.compile(r"name='(?P<name>[^']+)'(?:,\s*type='(?P<type>[A-Z]+)')?")
@@ -31,7 +32,9 @@ _READINGS: tuple[Callable[[str], Iterable[str]], ...] = (
 )
 _SPECIFIC = (_NAMED, _WITH_NAME, _SET, _ALIAS, _QUOTED, _DUPLICATE)
 _STALE = ("but it already exists", "but it was not found", "do not match the current values")
+_NEEDS_CHECK = "A non-alias primary ResourceRecordSet must have an associated health check"
 _MALFORMED = (
+    _NEEDS_CHECK,
     "FATAL problem",
     "Invalid Resource Record",
     "InvalidCharacterString",
@@ -106,6 +109,8 @@ class _Sent:
 
     def accused(self, message: str) -> Iterable[RecordKey]:
         """Return the record sets that a sentence is about: those of the type that it names, or all of the name."""
+        if message.startswith(_NEEDS_CHECK):
+            return [found.key for found in self._created if found.values and is_primary_without_check(found)]
         named = self._named(message)
         if named is None:
             return ()

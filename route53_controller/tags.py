@@ -9,17 +9,18 @@ from collections.abc import Mapping
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.names import RESERVED_TAG_KEYS
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.route53._rules import tag_limit_problem
 from libdnsapi.api.verdicts import refused
 from libdnsapi.engine.adapter import ZonePolicy
 
-MAX_KEY = 128
-MAX_VALUE = 256
 MAX_TAGS = 50
-_AWS_PREFIX = "aws:"
 
 
 def tags_refusal(policy: ZonePolicy) -> Verdict | None:
-    """Return why a class's tags are not allowed, or None."""
+    """Return why a class's tags are not allowed, or None.
+
+    Only admission checks the characters. A stored class with a wrong one must keep serving its Zones.
+    """
     reserved = _reserved_tag_problem(policy.tags)
     if reserved:
         return refused(Reason.DENIED_BY_POLICY, reserved)
@@ -42,15 +43,5 @@ def _tag_limit_problem(tags: Mapping[str, str]) -> str:
         return (
             f"spec.parameters.tags: {len(tags)} tags; at most {most} are allowed, because the controller adds its own"
         )
-    problems = (_tag_problem(key, value) for key, value in sorted(tags.items()))
+    problems = (tag_limit_problem(key, value) for key, value in sorted(tags.items()))
     return next((f"spec.parameters.tags: {problem}" for problem in problems if problem), "")
-
-
-def _tag_problem(key: str, value: str) -> str:
-    if not key or len(key) > MAX_KEY:
-        return f"the key {key[:20]!r} must have 1 to {MAX_KEY} characters"
-    if key.lower().startswith(_AWS_PREFIX):
-        return f"the key {key!r} begins with {_AWS_PREFIX}, which AWS reserves"
-    if len(value) > MAX_VALUE:
-        return f"the value of {key!r} must have at most {MAX_VALUE} characters"
-    return ""

@@ -28,16 +28,17 @@ def is_name($underscores):
   (if $underscores then "_?" else "" end + "[a-z0-9](?:[a-z0-9-]*[a-z0-9])?") as $one | test("^\($one)(?:\\.\($one))*$");
 def owner_fits: relative as $name | (.Type == "TXT" or .Type == "CNAME") as $underscores
   | $name == "@" or $name == "*" or ($name | ltrimstr("*.") | is_name($underscores));
-def targets: if .AliasTarget then [.AliasTarget.DNSName | no_dot]
+def alias_target: .AliasTarget.DNSName | no_dot | sub("^\\\\052"; "*");
+def targets: if .AliasTarget then [alias_target | ltrimstr("*.")]
   elif .Type == "CNAME" or .Type == "NS" then values | map(no_dot)
   elif .Type == "MX" then mails | map(.exchange | select(. != "."))
   else [] end;
-def targets_fit: (.Type == "CNAME") as $underscores | targets | all(is_name($underscores));
+def targets_fit: (.Type == "CNAME" or .AliasTarget != null) as $underscores | targets | all(is_name($underscores));
 
 def body:
   if .AliasTarget then
     {options: {alias: {
-      dnsName: (.AliasTarget.DNSName | no_dot + "."),
+      dnsName: (alias_target + "."),
       hostedZoneID: (.AliasTarget.HostedZoneId | ltrimstr("/hostedzone/")),
       evaluateTargetHealth: .AliasTarget.EvaluateTargetHealth}}}
   else
@@ -68,22 +69,21 @@ def reason:
   elif .CidrRoutingConfig then "IP-based (CIDR) routing is not supported"
   elif .SetIdentifier and (policy | length != 1) then "its routing policy is not supported"
   elif .HealthCheckId and .SetIdentifier == null then "it has a health check"
-  elif .Failover and .AliasTarget.EvaluateTargetHealth == false then "it is a failover alias that does not evaluate its target's health"
-  elif (.AliasTarget and (.Type != "A" and .Type != "AAAA")) then "it is an alias of another type than A and AAAA"
   elif (relative | contains("_")) and (.Type != "TXT" and .Type != "CNAME") then "only TXT and CNAME may have underscores"
   elif owner_fits | not then "its name has signs that no name may have here"
   elif .Type == "NS" and (relative | startswith("*")) then "a wildcard cannot be delegated here"
   elif targets_fit | not then "its target has signs that no target may have here"
   elif targets | any(test("^[0-9]+(\\.[0-9]+){3}$")) then "its target is an address"
+  elif .AliasTarget then null
   elif .Type == "TXT" and (texts | any(test("[^ -~]"))) then "its text is not printable ASCII alone"
   elif .Type == "TXT" and (texts | any(. == "")) then "it has an empty text"
   elif .Type == "TXT" and (texts | length != (unique | length)) then "two of its texts are the same"
   elif .Type == "MX" and (mails | length > 1 and any(.exchange == ".")) then "it says beside others that there is no mail"
   elif .Type == "CAA" and (authorisations | any(.value == "")) then "it has an empty value"
   elif .Type == "CAA" and (authorisations | any(.value | test("[^ -~]"))) then "its value is not printable ASCII alone"
-  elif .Type == "AAAA" and .AliasTarget == null and (values | any(ascii_downcase | test("^(::|(0+:){5})ffff:"))) then
+  elif .Type == "AAAA" and (values | any(ascii_downcase | test("^(::|(0+:){5})ffff:"))) then
     "it has an IPv4 address among its IPv6 addresses"
-  elif .AliasTarget == null and .TTL == 0 then "its TTL is 0"
+  elif .TTL == 0 then "its TTL is 0"
   else null end;
 
 # Two record sets may come to one name here (@ and apex); the second is numbered.

@@ -29,7 +29,8 @@ spec:
     namespaces:
       from: Same
 ---
-# The zone, and who may publish what in it.
+# The zone, and who may publish what in it. On a real cluster: your own domain, because AWS refuses example.com
+# and all names below it.
 apiVersion: dns.appthrust.io/v1alpha1
 kind: Zone
 metadata:

@@ -8,6 +8,7 @@ from pydantic import ValidationError
 from libdnsapi.api.dns.bodies import RecordContent
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.meta import WireModel
+from libdnsapi.contract._provider_rules import new_payload_problems
 from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.records._aliases import REQUIRE_ALIAS_BODY
@@ -58,6 +59,8 @@ def checked(spec: Mapping[str, Any]) -> RecordSetSpec:
 
 def new_value_problem(spec: Mapping[str, Any], before: Mapping[str, Any] | None = None) -> str:
     """Return why admission refuses a value of a valid spec, or "". Values that `before` has are not new."""
+    if problem := next(new_payload_problems(spec, before or {}), None):
+        return str(problem)
     if spec.get("caa") is None:
         return ""
     try:

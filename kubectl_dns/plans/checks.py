@@ -45,10 +45,9 @@ def problems(kind: str, document: Document, before: Document | None, providers: 
         return found
     contract = providers.contract(spec["provider"]["name"])
     version = contract.version(spec["provider"]["version"]) if contract else None
-    own = (
-        _record_set(spec, namespace, before, version) if kind == "RecordSet" else _zone(spec) if kind == "Zone" else ()
-    )
-    return list(own) or _payload(Target(kind), document, version)
+    own = _record_set(spec, namespace, version) if kind == "RecordSet" else _zone(spec) if kind == "Zone" else ()
+    found = list(own) or _payload(Target(kind), document, version)
+    return found or list(filter(None, [new_value_problem(spec, before)]))
 
 
 def _edited(kind: str, spec: Document, before: Document | None, namespace: str) -> Iterator[str]:
@@ -84,15 +83,13 @@ def _provider(reference: Document, providers: ProviderContracts) -> Iterator[str
         yield f"spec.provider.version: Provider {name} has no such version; write {' or '.join(contract.versions)}"
 
 
-def _record_set(
-    spec: Document, namespace: str, before: Document | None, version: VersionContract | None
-) -> Iterator[str]:
+def _record_set(spec: Document, namespace: str, version: VersionContract | None) -> Iterator[str]:
     claim = RecordSet(metadata=ObjectMeta(namespace=namespace), spec=RecordSetSpec.model_validate(spec))
     found = list(own_problems(claim, version))
     if not found and version is None and "options" not in spec:  # only options can replace a TTL or a body
         ignored = frozenset({RecordSetValidation.FORBID_CNAME_APEX})
         found = list(all_at("spec", content_problems(claim.spec.name, claim.spec.type, claim.spec, ignored)))
-    yield from map(str, found) if found else filter(None, [new_value_problem(spec, before)])
+    yield from map(str, found)
 
 
 def _zone(spec: Document) -> Iterator[str]:

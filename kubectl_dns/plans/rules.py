@@ -12,6 +12,7 @@ from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, ZoneSpec
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.contract._provider_rules import payload_advice
 from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
 from libdnsapi.dns.advice import content_advice, name_advice
 from libdnsapi.dns.names import fqdn_problem, is_subdomain, record_name_problem
@@ -65,7 +66,7 @@ def _record_set(change: PlannedChange, spec: Document, references: References, a
         return change.refused(found.problem)
     content = RecordSetSpec.model_validate(spec)
     if change.action is not PlannedAction.NONE:
-        change = change.noted(*content_advice(content), *filter(None, [found.note]))
+        change = change.noted(*content_advice(content), *payload_advice(spec), *filter(None, [found.note]))
     if found.spec is None:
         return _unseen(change, around)
     return _in_zone(change, content, ZoneSpec.model_validate(found.spec), around)

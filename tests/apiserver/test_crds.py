@@ -333,6 +333,12 @@ def test_an_invalid_object_is_refused_with_the_field_and_the_rule(
     assert_cause(refusal.value, field, message)
 
 
+@pytest.mark.parametrize("type_", ["MX", "CAA", "HTTPS"])
+def test_options_can_replace_a_body(kube: Kube, type_: str) -> None:
+    alias = changed(RECORD_SET, spec__type=type_, spec__a=ABSENT, spec__options={"alias": {}})
+    kube.apply(changed(alias, metadata__name=f"alias-{type_.lower()}"))
+
+
 @pytest.mark.spec("CORE-ZU-002")
 def test_a_unit_is_named_as_its_zone(kube: Kube) -> None:
     with pytest.raises(KubeError) as refusal:

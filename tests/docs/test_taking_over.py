@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple, cast
 
 import pytest
 
+from kubectl_dns.inputs.validation import ALIAS_VALIDATIONS
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
@@ -64,6 +65,7 @@ KEPT = [
     plain("labs.example.com.", "NS", "ns1.example.net.", "ns2.example.net."),
     {"Name": "www.example.com.", "Type": "A", "AliasTarget": ALIAS},
     {"Name": "www2.example.com.", "Type": "A", "AliasTarget": {**ALIAS, "HostedZoneId": "/hostedzone/ZAAA"}},
+    {"Name": "m.example.com.", "Type": "MX", "AliasTarget": {**ALIAS, "DNSName": "\\052._pool.example.com."}},
 ]
 LEFT = [
     (plain("sip.example.com.", "SRV", "1 2 3 sip.example.net."), "its type is none of the seven"),
@@ -93,7 +95,6 @@ LEFT = [
     (plain("v.example.com.", "AAAA", "::ffff:192.0.2.1"), "it has an IPv4 address among its IPv6 addresses"),
     (plain("t.example.com.", "TXT", '"\\303\\244"'), "its text is not printable ASCII alone"),
     (plain("z.example.com.", "A", "192.0.2.1", ttl=0), "its TTL is 0"),
-    ({"Name": "m.example.com.", "Type": "MX", "AliasTarget": ALIAS}, "it is an alias of another type than A and AAAA"),
 ]
 
 
@@ -125,7 +126,7 @@ def test_a_record_set_is_claimed_as_it_stands(listed: JsonObject) -> None:
     (claim,) = taken_over(listed).items
     spec, alias = claim.spec, "alias" in (claim.spec.options or {})
     observed = shapes.record_set(cast("ResourceRecordSetOutputTypeDef", listed))
-    disabled = frozenset({"require-ttl", "require-a-addresses"}) if alias else frozenset()
+    disabled = ALIAS_VALIDATIONS if alias else frozenset()
 
     assert spec.adoption == {"enabled": True}
     assert matches(desired_record_set(item(claim), DOMAIN), observed)

@@ -104,6 +104,8 @@ def _group_complaint(records: Records, new: RecordSet) -> str:
             return f"{what} as weighted sets must contain the same TTL."
         if kind in _ONE_FOR_EACH and theirs.value == routing.value:
             return f"{what} because a {kind} RRSet with the same name, type and {_ONE_FOR_EACH[kind]} already exists."
+    if new.extra is None and routing.value == "Primary" and not routing.health_check:
+        return "A non-alias primary ResourceRecordSet must have an associated health check. No changes made."
     return f"{what} because the limit of {MAX_MEMBERS} RRSets is reached." if len(group) >= MAX_MEMBERS else ""
 
 

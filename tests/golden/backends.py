@@ -27,9 +27,11 @@ from e2e.stack.stack import Stack, endpoints
 from tests.golden.cluster import claim
 
 TOKEN = "emulated-api-token"  # noqa: S105 — of the emulator
+_BALANCER = {"dnsName": "main-1.us-east-1.elb.amazonaws.com.", "hostedZoneID": "Z35SXDOTRQ7X7K"}
+_PRIMARY = {"failover": "Primary", "alias": {**_BALANCER, "evaluateTargetHealth": True}}
 GROUPS = {
     "weighted": ({"weight": 90}, {"weight": 0}),
-    "failover": ({"failover": "Primary"}, {"failover": "Secondary"}),
+    "failover": (_PRIMARY, {"failover": "Secondary"}),
     "located": ({"geolocation": {"country": "US", "subdivision": "CA"}}, {"geolocation": {"country": "*"}}),
     "nearest": ({"latencyRegion": "eu-central-1"},),
     "several": ({"multiValueAnswer": True},),
@@ -125,7 +127,7 @@ class Route53(Backend):
             at=name,
             setIdentifier=f"Set {number}",
             options=policy,
-            a={"addresses": [f"192.0.2.{number}"]},
+            **({"ttl": 0} if "alias" in policy else {"a": {"addresses": [f"192.0.2.{number}"]}}),
         )
         for name, policies in GROUPS.items()
         for number, policy in enumerate(policies, 1)

@@ -11,7 +11,7 @@ CHECK = "0f1e2d3c-0000-4000-8000-123456789abc"
 POLICIES: list[JsonObject] = [
     {"weight": 0},
     {"weight": 255},
-    {"failover": "Primary"},
+    {"failover": "Primary", "healthCheckID": CHECK},
     {"failover": "Secondary"},
     {"latencyRegion": "eu-central-1"},
     {"geolocation": {"continent": "NA"}},

@@ -45,7 +45,7 @@ def test_a_group_changes_its_ttl_and_then_its_policy_and_swaps_roles() -> None:
             assert status(s, BLUE).startswith("ProviderConflict")
             s.tenants.route(GREEN, ttl=60, **green)
             s.time.wait(60)
-        assert members(s) == {"blue": (60, "Secondary"), "green": (60, "Primary")}
+        assert members(s) == {"blue": (60, "Secondary"), "green": (60, "Primary", "main")}
 
 
 _ROLES = ("Primary", "Secondary"), ("Secondary", "Primary")

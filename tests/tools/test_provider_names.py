@@ -71,6 +71,9 @@ REASONS = {
     "Released charts always let the sources get Route 53's identities.": (
         "charts/dnsapi/charts/sources/templates/rbac.yaml",
     ),
+    "Some rules of Route 53 only warn, or spare stored objects. A Provider's rules can do neither.": (
+        "libdnsapi/contract/_provider_rules.py",
+    ),
     "The webhook warns about proxied records at Cloudflare. A Provider's rules can only refuse.": (
         "webhook/validators/recordset.py",
     ),

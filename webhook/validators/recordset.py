@@ -46,7 +46,8 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *_length_problems(review, record_set, snapshot),
         *payload.payload_problems(declared.version, Target.RECORD_SET, review.object, snapshot.deadline),
     )
-    return AdmissionAnswer(problems, (*declared.warnings, *content_advice(spec), *_proxy_advice(spec)))
+    answer = AdmissionAnswer(problems, (*declared.warnings, *content_advice(spec), *_proxy_advice(spec)))
+    return payload.with_provider_rules(answer, review)
 
 
 def _in_zone(

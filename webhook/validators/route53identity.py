@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from libdnsapi.api.reasons import ROUTE53_IDENTITY_REASONS
+from libdnsapi.api.route53._rules import region_advice
 from libdnsapi.api.route53.identity import (
     ACCOUNT_ID_WORDS,
     REGION_WORDS,
@@ -37,7 +38,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *_credentials_problems(identity.spec.credentials),
         *discovery_problems(identity.spec.zone_discovery),
     )
-    return AdmissionAnswer(problems)
+    return AdmissionAnswer(problems, tuple(region_advice("spec.region", identity.spec.region)))
 
 
 def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:

@@ -41,7 +41,8 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *_allowed_zones_problems(zone_class.spec.allowed_zones),
         *payload.payload_problems(declared.version, Target.ZONE_CLASS, review.object, snapshot.deadline),
     )
-    return AdmissionAnswer(problems, (*declared.warnings, *_warnings(zone_class.spec.allowed_zones.namespaces)))
+    answer = AdmissionAnswer(problems, (*declared.warnings, *_warnings(zone_class.spec.allowed_zones.namespaces)))
+    return payload.with_provider_rules(answer, review)
 
 
 def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:

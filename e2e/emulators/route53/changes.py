@@ -11,12 +11,13 @@ from typing import Final
 from e2e.emulators.route53 import changes_syntax
 from e2e.emulators.route53.errors import AwsError, InvalidChangeBatchError
 from e2e.emulators.route53.groups import group_problems
-from e2e.emulators.route53.model import Change, RecordSet
+from e2e.emulators.route53.model import Change, RecordSet, RoutingPolicy
 from e2e.emulators.route53.spelling import respelled
 from e2e.emulators.route53.table import Node, RecordTable
 
 MAX_ELEMENTS: Final = 1000
 MAX_CHARACTERS: Final = 32_000
+CLOUDFRONT: Final = "Z2FDTNDATAQYW2"
 
 
 @dataclass(frozen=True)
@@ -121,6 +122,7 @@ def _apply(batch: Batch, draft: Draft, change: Change) -> list[str]:
         lambda: _exists(draft, change),
         lambda: _coexistence(draft, record, batch.zone_name),
         lambda: group_problems(draft.at(record.name), record),
+        lambda: _health(record),
         lambda: _alias(batch, draft, record),
     )
     for rule in rules:
@@ -165,6 +167,19 @@ def _coexistence(draft: Draft, record: RecordSet, zone: str) -> list[str]:
             f"RRSet of type {record.type} with DNS name {record.name} is not permitted because a conflicting RRSet "
             f"of type CNAME with the same DNS name already exists in zone {zone}"
         ]
+    return []
+
+
+def _health(record: RecordSet) -> list[str]:
+    """Refuse a Primary without a health check (external-dns 2362), and the evaluation of CloudFront's health.
+
+    The second rule is from the API reference, "AliasTarget"; its text is assumed.
+    """
+    alias = record.alias
+    if alias is None and record.routing == RoutingPolicy("Failover", "PRIMARY") and not record.health_check_id:
+        return ["A non-alias primary ResourceRecordSet must have an associated health check. No changes made."]
+    if alias is not None and alias.hosted_zone_id == CLOUDFRONT and alias.evaluate_target_health:
+        return ["EvaluateTargetHealth cannot be true when the alias target is a CloudFront distribution."]
     return []
 
 

@@ -122,7 +122,7 @@ class State:
         found = self.zones.get(zone_id.removeprefix("/hostedzone/"))
         if found is None:
             raise no_such_hosted_zone(zone_id)
-        if found.account_id != account_id:
+        if found.account_id != account_id:  # aws-sdk-php 2141
             raise AwsError("AccessDenied", "User is not authorized to access this resource", 403)
         return found
 

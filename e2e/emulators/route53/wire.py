@@ -8,6 +8,7 @@ from typing import Final
 from e2e.emulators.route53.errors import AwsError, InvalidChangeBatchError, SyntaxProblemError, invalid_input
 from e2e.emulators.route53.model import RECORD_TYPES, Action, AliasTarget, Change, RecordSet, RoutingPolicy
 from e2e.emulators.route53.names import canonical
+from e2e.emulators.route53.regions import check_region
 from e2e.emulators.route53.xml import Reader, boolean, element, optional, wrap
 
 MAX_TTL: Final = 2**31 - 1
@@ -148,4 +149,6 @@ def _routing(record: Reader, where: str) -> RoutingPolicy | None:
         raise invalid_input(f"Invalid request: SetIdentifier has more than {MAX_IDENTIFIER} characters in {where}")
     if kind == "Weight" and child.content() not in _WEIGHTS:
         raise invalid_input(f"Invalid request: Weight must be a number from 0 to 255 in {where}")
+    if kind == "Region":
+        check_region(child.content(), "ResourceRecordSetRegion")
     return RoutingPolicy(kind, child.fields() or child.content())

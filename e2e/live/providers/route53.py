@@ -91,10 +91,16 @@ PROBES = (
         _OTHER,
         lambda zone: _cause(zone, *(_member(zone, f"n{number}") for number in range(101))),
     ),
+    Probe(
+        "The refusal of an unknown region",
+        "InvalidInput: Other",
+        lambda zone: _cause(zone, zone.written(a("www", setIdentifier="one", options={"latencyRegion": "eu-east-99"}))),
+    ),
     Probe("The refusal of an HTTPS priority above 32767", _MALFORMED, _value("HTTPS", "32768 .")),
     Probe("The refusal of an HTTPS parameter written as keyNNNNN", _MALFORMED, _value("HTTPS", '1 . key65000="a"')),
 )
 UNPROBED = {
+    "The refusal to evaluate the health of CloudFront": "it needs a distribution",
     "The texts and repeated calls for VPCs": "it would change the networks of a zone",
     "A deletion does not check the health check": "it would create and delete a health check",
     "The text for a weight above 255": "dnsapi cannot write one",

@@ -46,6 +46,11 @@ def routing_of(record_set: RecordSet) -> Routing | None:
     return record_set.routing if isinstance(record_set.routing, Routing) else None
 
 
+def is_primary_without_check(record_set: RecordSet) -> bool:
+    """Return True for a Primary that names no health check."""
+    return record_set.routing == Routing(Policy.FAILOVER, "Primary")
+
+
 def location(continent: str | None, country: str | None, subdivision: str | None) -> str:
     """Return the value of a geolocation policy."""
     return "/".join(part or "" for part in (continent, country, subdivision))

@@ -131,13 +131,15 @@ async def test_zones_by_name_start_at_a_name_and_say_what_is_next(route53: "Rout
 
 async def test_tags_are_added_replaced_and_removed(route53: "Route53Client", zone: str) -> None:
     target = {"ResourceType": "hostedzone", "ResourceId": zone}
-    await route53.change_tags_for_resource(**target, AddTags=[{"Key": "a", "Value": "1"}, {"Key": "b", "Value": "<&>"}])
+    await route53.change_tags_for_resource(
+        **target, AddTags=[{"Key": "a", "Value": "1"}, {"Key": "b", "Value": "ü +@"}]
+    )
     await route53.change_tags_for_resource(**target, AddTags=[{"Key": "a", "Value": "2"}], RemoveTagKeys=["none"])
     one = await route53.list_tags_for_resource(**target)
-    assert {tag["Key"]: tag["Value"] for tag in one["ResourceTagSet"]["Tags"]} == {"a": "2", "b": "<&>"}
+    assert {tag["Key"]: tag["Value"] for tag in one["ResourceTagSet"]["Tags"]} == {"a": "2", "b": "ü +@"}
     await route53.change_tags_for_resource(**target, RemoveTagKeys=["a"])
     many = await route53.list_tags_for_resources(ResourceType="hostedzone", ResourceIds=[zone])
-    assert many["ResourceTagSets"][0]["Tags"] == [{"Key": "b", "Value": "<&>"}]
+    assert many["ResourceTagSets"][0]["Tags"] == [{"Key": "b", "Value": "ü +@"}]
 
 
 @pytest.mark.parametrize(

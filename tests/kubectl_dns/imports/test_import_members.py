@@ -58,10 +58,10 @@ def reasons(done: Imported) -> list[str]:
             {"aws/weight": "0", "aws/health-check-id": "0f1e"},
         ),
         (
-            {"failover": "Primary"},
-            {"Failover": "PRIMARY"},
-            {"failover_routing_policy": [{"type": "PRIMARY"}]},
-            {"aws/failover": "PRIMARY"},
+            {"failover": "Primary", "healthCheckID": "0f1e"},
+            {"Failover": "PRIMARY", "HealthCheckId": "0f1e"},
+            {"failover_routing_policy": [{"type": "PRIMARY"}], "health_check_id": "0f1e"},
+            {"aws/failover": "PRIMARY", "aws/health-check-id": "0f1e"},
         ),
         (
             {"latencyRegion": "eu-west-1"},

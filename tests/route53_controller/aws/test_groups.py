@@ -40,7 +40,8 @@ async def zone(route53: Route53) -> Zone:
 
 
 async def test_route_53_refuses_exactly_the_pairs_that_clash(zone: Zone) -> None:
-    kinds = [*POLICIES[1:7], POLICIES[-1], {"weight": 1, "ttl": 61}, {"weight": 1, **ALIAS}, {}]
+    primary = {"failover": "Primary", **ALIAS}
+    kinds = [POLICIES[1], primary, *POLICIES[3:7], POLICIES[-1], {"weight": 1, "ttl": 61}, {"weight": 1, **ALIAS}, {}]
     pairs = [pair for pair in combinations_with_replacement(kinds, 2) if any(pair)]
     for number, (first, second) in enumerate(pairs):
         one = member("a" if first else None, name=f"n{number}", **first)

@@ -64,3 +64,8 @@ def body(type_: str, ttl: int, found: list[str]) -> JsonObject:
     if type_ in {"DS", "SRV"}:
         return {"ttl": ttl, "rdata": {"values": found}}
     return {"ttl": ttl, type_.lower(): {"target": found[0]} if type_ == "CNAME" else {_FIELDS[type_]: found}}
+
+
+def with_health_check(routing: JsonObject) -> JsonObject:
+    """Give a Primary the health check that Route 53 demands, unless the step names one."""
+    return {"healthCheckID": "main", **routing} if routing.get("failover") == "Primary" else routing

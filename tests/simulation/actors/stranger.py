@@ -33,7 +33,7 @@ class Stranger:
     ) -> None:
         """Write a member of a group. Without options, it keeps its routing or gets a weight."""
         key, value = contents.key(name, type_, member), contents.values(type_, series, 1)[0]
-        self._write(action, key, value, routing=tuple(sorted(routing.items())))
+        self._write(action, key, value, routing=tuple(sorted(contents.with_health_check(routing).items())))
         self._world.wait(0)
 
     def edit_ttl(self, name: str, type_: str, ttl: int) -> None:

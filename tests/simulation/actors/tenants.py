@@ -29,12 +29,13 @@ class Tenants:
         """Create a member of a group. The end of its name is the set identifier, as in team-a/www-a-blue."""
         namespace, name, type_, member, twin = re.fullmatch(r"(.+)/(\w+)-(\w+)-(\w+)(-b|)", claim).groups()
         body = contents.body(type_.upper(), ttl, contents.values(type_.upper(), series, 1))
-        self._create(namespace, name, type_.upper(), {**body, "setIdentifier": member, "options": routing}, twin)
+        options = contents.with_health_check(routing)
+        self._create(namespace, name, type_.upper(), {**body, "setIdentifier": member, "options": options}, twin)
 
     def route(self, claim: str, *, ttl: int = 0, **routing: JsonValue) -> None:
         """Give a member another TTL, or other options."""
         if (spec := self._spec(claim)) and "options" in spec:
-            options = dict.fromkeys(spec["options"]) | routing if routing else {}
+            options = dict.fromkeys(spec["options"]) | contents.with_health_check(routing) if routing else {}
             self._world.patch(RECORD_SETS, _key(claim), {"spec": {"ttl": ttl or spec["ttl"], "options": options}})
 
     def adopt(self, namespace: str, name: str, type_: str, *, member: str = "", twin: str = "") -> None:

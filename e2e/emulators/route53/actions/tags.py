@@ -1,5 +1,6 @@
 """ChangeTagsForResource, ListTagsForResource, ListTagsForResources: for hosted zones."""
 
+import unicodedata
 from typing import Final
 
 from e2e.emulators.route53.call import Call, Operation, Reply
@@ -31,6 +32,12 @@ def change(call: Call) -> Reply:
 def _check(key: str, value: str) -> None:
     if not 1 <= len(key) <= 128 or len(value) > 256 or key.lower().startswith("aws:"):
         raise invalid_input(f"The tag with key '{key}' is not valid")
+    # The text is from octodns-route53 136. Letters are those of Unicode, as in AWS's general pattern for tags.
+    if any(each not in "_.:/=+-@" and unicodedata.category(each)[0] not in "LNZ" for each in key + value):
+        raise invalid_input(
+            "Invalid parameter : Tags can only contain letters, numbers, spaces, and the following special "
+            "characters: _ . : / = + - @"
+        )
 
 
 def _zone(call: Call, resource_id: str) -> HostedZone:

@@ -8,6 +8,7 @@ from typing import Final
 from e2e.emulators.route53.actions.rendering import change_info, vpc_element
 from e2e.emulators.route53.call import Call, Operation, Reply
 from e2e.emulators.route53.errors import AwsError, no_such_hosted_zone
+from e2e.emulators.route53.regions import check_region
 from e2e.emulators.route53.xml import Reader, document, element, optional, wrap
 from e2e.emulators.route53.zone import HostedZone, Vpc
 
@@ -95,6 +96,7 @@ def list_authorizations(call: Call) -> Reply:
 
 def _owner(call: Call, vpc: Vpc) -> str:
     """Return the VPC's account, or "" if the settings let everybody use it. Raises AwsError InvalidVPCId."""
+    check_region(vpc.region, "VPCRegion")
     settings = call.state.settings
     known = settings.vpcs.get(vpc.id)
     if known is None and not settings.strict_vpcs:

@@ -58,7 +58,10 @@ def _requested(call: Call, request: Reader) -> HostedZone:
 
 
 def domain_name(text: str) -> str:
-    """Return a zone's canonical name. Raises AwsError InvalidDomainName."""
+    """Return a zone's canonical name. Raises AwsError InvalidDomainName.
+
+    AWS also refuses example.com and the names below it. They work here, because all examples use them.
+    """
     try:
         name = canonical(text)
     except SyntaxProblemError:

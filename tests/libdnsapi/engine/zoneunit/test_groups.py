@@ -73,7 +73,10 @@ async def test_two_ttl_edits_become_one_batch_and_the_first_waits_without_a_call
 @pytest.mark.parametrize(
     ("before", "after"),
     [
-        (({"failover": "Primary"}, {"failover": "Secondary"}), ({"failover": "Secondary"}, {"failover": "Primary"})),
+        (
+            ({"failover": "Primary", "healthCheckID": "main"}, {"failover": "Secondary"}),
+            ({"failover": "Secondary"}, {"failover": "Primary", "healthCheckID": "main"}),
+        ),
         (({"weight": 1}, {"weight": 2}), ({"latencyRegion": "eu-west-1"}, {"latencyRegion": "us-east-1"})),
     ],
     ids=["roles", "policy"],

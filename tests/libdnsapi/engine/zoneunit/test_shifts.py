@@ -20,7 +20,7 @@ from tests.libdnsapi.engine.zoneunit.test_groups import (
 from tests.libdnsapi.engine.zoneunit.world import DOMAIN, World, leaving
 
 ALL, NONE = {"weight": 100}, {"weight": 0}
-PRIMARY, SECONDARY = {"failover": "Primary"}, {"failover": "Secondary"}
+PRIMARY, SECONDARY = {"failover": "Primary", "healthCheckID": "main"}, {"failover": "Secondary"}
 NAMED = "Tried to create resource record set [name='www.example.com.', type='A', set-identifier='green'] but no"
 REFUSALS = pytest.mark.parametrize("text", [NAMED, "Something is wrong."], ids=["named", "unnamed"])
 ROLES = {
