@@ -209,14 +209,20 @@ e2e: $(VENV) ## the end-to-end suite on a fresh local stack of its own
 	@$(if $(E2E_ARGS),echo "rights: only a run of the whole suite tells",$(PY) -m e2e.rights .local/e2e)
 
 EXTERNAL_DNS ?= external-dns
-.PHONY: interop interop-bridge
-interop: interop-bridge ## the bridge, then a switch from a real ExternalDNS and back at Route 53, Cloudflare and BIND; EXTERNAL_DNS=PATH names its binary
+NEEDS_EXTERNAL_DNS = command -v "$(EXTERNAL_DNS)" >/dev/null || { echo "error: name the binary of ExternalDNS: make interop EXTERNAL_DNS=PATH" >&2; exit 1; }
+.PHONY: interop interop-bridge interop-sources
+interop: interop-bridge interop-sources ## the bridge, the sources, then a switch from a real ExternalDNS and back at Route 53, Cloudflare and BIND; EXTERNAL_DNS=PATH names its binary
 	$(call say,from ExternalDNS and back)
 	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(E2E_ARGS) e2e/interop/test_external_dns.py
 
+interop-sources: $(VENV) ## that ExternalDNS and the sources read the objects of e2e/interop/table
+	$(call say,the sources beside ExternalDNS)
+	@$(NEEDS_EXTERNAL_DNS)
+	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(TABLE_ARGS) e2e/interop/test_sources.py
+
 interop-bridge: $(VENV) ## the conformance suite through that ExternalDNS as a webhook server; it needs port 8888
 	$(call say,the bridge in front of ExternalDNS)
-	@command -v "$(EXTERNAL_DNS)" >/dev/null || { echo "error: name the binary of ExternalDNS: make interop EXTERNAL_DNS=PATH" >&2; exit 1; }
+	@$(NEEDS_EXTERNAL_DNS)
 	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m pytest -q --maxfail=5 $(BRIDGE_ARGS) e2e/interop/test_bridge_*.py
 
 .PHONY: gitops interop-gitops

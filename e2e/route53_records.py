@@ -53,9 +53,12 @@ class Route53Reader:
 
     def records(self, zone_id: str) -> dict[tuple[str, str], RecordSetAnswer]:
         """Return all record sets of a zone by (name, type)."""
+        return {(answer.name, answer.type): answer for answer in map(_answer, self.listed(zone_id))}
+
+    def listed(self, zone_id: str) -> list[dict[str, Any]]:
+        """Return all record sets of a zone with all their fields."""
         pages = self._client.get_paginator("list_resource_record_sets").paginate(HostedZoneId=zone_id)
-        answers = (_answer(one) for page in pages for one in page["ResourceRecordSets"])
-        return {(answer.name, answer.type): answer for answer in answers}
+        return [one for page in pages for one in page["ResourceRecordSets"]]
 
     def close(self) -> None:
         """Close the connections."""

@@ -13,8 +13,8 @@ from e2e.switch.zones import CloudflareZone, Route53Zone
 from e2e.toolchain.ports import free_ports
 
 
-def run_once(installation: Installation, kubeconfig: Path, *flags: str) -> str:
-    """Run one synchronization of the binary that EXTERNAL_DNS names, and return its log."""
+def run_once(installation: Installation, kubeconfig: Path, *flags: str, check: bool = True) -> str:
+    """Run one synchronization of the binary that EXTERNAL_DNS names, and return its log. `check` allows no error."""
     binary = which(os.environ.get("EXTERNAL_DNS", ""))
     assert binary is not None, "name the binary of ExternalDNS: make interop EXTERNAL_DNS=PATH"
     local = ["--once", f"--kubeconfig={kubeconfig}", f"--metrics-address={HOST}:{free_ports(1)[0]}"]
@@ -26,8 +26,9 @@ def run_once(installation: Installation, kubeconfig: Path, *flags: str) -> str:
         check=False,
         timeout=300,
     )
-    assert done.returncode == 0, done.stderr
-    assert "level=error" not in done.stderr, done.stderr
+    if check:
+        assert done.returncode == 0, done.stderr
+        assert "level=error" not in done.stderr, done.stderr
     return done.stderr
 
 

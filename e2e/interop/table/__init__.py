@@ -1,0 +1,1 @@
+"""Objects, and what ExternalDNS and the sources publish for them. README.md explains the rows."""
