@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, grants, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import (
     children,
@@ -49,6 +49,8 @@ def online(
     pairs = PairRules(providers, {claims.key_of(one): one for one in zones} | _zones(new))
     stored = [one.stored for one in tried if one.stored and one.place]
     domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
+    unnamed = (one.key[1] for one in tried if one.place and one.place[0] not in domains)
+    domains = grants.domains(cluster, unnamed) | domains
     tried, notes = _together(tried, pairs, domains, around)
     if ask:
         from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
