@@ -10,9 +10,9 @@ from kubectl_dns.terminal import output
 from kubectl_dns.undo import times
 from kubectl_dns.undo.decision import title
 from kubectl_dns.undo.manifests import looks_like
-from kubectl_dns.undo.notes import Note, Remark
+from kubectl_dns.undo.notes import Note, Remark, Step
 from kubectl_dns.undo.records import Record, Reversal
-from libdnsapi.api.states import summarise
+from libdnsapi.api.states import State, summarise
 
 _UNITS = (("day", 86400), ("hour", 3600), ("minute", 60))
 
@@ -43,6 +43,18 @@ def staying(
             if write.time >= since and subject.covers(write):
                 what = f"{write.entry['cause']} {title(Reversal(record, 0))}"
                 yield Note(Remark.EARLIER, f"{shown_time(write.time)}: {what}")
+
+
+def conflicts(
+    records: Sequence[Record], reversals: Sequence[Reversal], subject: Subject, since: datetime
+) -> Iterator[Note]:
+    """Yield the record sets that have lost their record to somebody else since a time, with nothing to undo."""
+    chosen = {one.record.key for one in reversals}
+    for record in (one for one in records if one.key not in chosen):
+        if (holder := record.holder) and subject.has(record.key[0], claims.key_of(holder)):
+            said = summarise(holder)
+            if said.state is State.CONFLICT and not times.is_before(times.pending(holder), since):
+                yield Note(Step.CONFLICT, f"{title(Reversal(record, 0))}: {said.message}")
 
 
 def doubts(reversal: Reversal) -> Iterator[Note]:

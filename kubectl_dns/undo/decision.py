@@ -173,7 +173,7 @@ def _edit(goal: _Goal, holder: Document, content: Document) -> Results:
     complete = manifests.for_apply(holder, plain)
     yield from _remarks(goal, content)
     if not goal.reversal.record.is_ahead and (said := summarise(holder)).state is State.CONFLICT:
-        yield Note(Step.CARE, f"{title(goal.reversal)}: {said.message}")
+        yield Note(Step.CONFLICT, f"{title(goal.reversal)}: {said.message}")
     if (earlier := goal.owner["namespace"]) != holder["metadata"]["namespace"]:
         yield Note(Remark.MOVED, f"{title(goal.reversal)}: from {earlier} to {'/'.join(claims.key_of(holder))}")
     if managers := manifests.server_side_managers(holder):

@@ -73,6 +73,7 @@ class Step(Enum):
         "manifest has only the last known content. Compare with Git:"
     )
     REFUSED = "These changes would be refused. Correct that before you apply or delete anything:"
+    CONFLICT = "These have a conflict that no manifest ends. Run `kubectl dns explain NAME`:"
     CARE = "These changes would be accepted, but may not have the result that you want:"
     UNCHECKED = "These changes could not be checked. Ask the Zone's owner to run `kubectl dns plan` with the manifests:"
     NO_ZONE = "The Zone no longer exists. Create it before you apply the manifests:"

@@ -73,6 +73,8 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
     if question.since and not question.deletions:
         found.deletions += deletions.latecomers(by_name, reversals, question.since)
         found.notes += context.staying(records, reversals, question.subject, question.since)
+        found.notes += context.conflicts(records, reversals, question.subject, question.since)
+        found.notes += list(_next_in_line(by_name, found, question.subject, question.since))
     found.deletions = deletions.distinct(found.deletions, found.notes)
     found.notes += deletions.commands(history, found.deletions)
     found.manifests, guesses = spelling.like_the_others(history.key, found.manifests, around.record_sets)
@@ -83,6 +85,18 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
         found.notes += _unmanaged(history, records, reversals, question, around)
         found.notes += () if question.deletions else _unseen_deletions(history, around)
     return found
+
+
+def _next_in_line(
+    by_name: Mapping[str, Sequence[Record]], found: UndoPlan, subject: Subject, since: datetime
+) -> Iterator[Note]:
+    """Yield the RecordSets that have changed while they wait for the name of a deleted one. They have no writes."""
+    known = {claims.key_of(one.claim) for one in found.deletions}
+    known |= {claims.key_of(one.needed) for one in found.notes if one.needed}
+    for record in (one for same in by_name.values() if any(each.leaving for each in same) for one in same):
+        for claim in (one for one in record.claims if not claims.has_name(one) and claims.key_of(one) not in known):
+            if subject.has(record.key[0], claims.key_of(claim)) and not times.is_before(times.edited(claim), since):
+                yield Note(Step.UNCERTAIN, title(Reversal(record, 0)))
 
 
 def _unseen_deletions(history: History, around: Surroundings) -> Iterator[Note]:
@@ -97,8 +111,8 @@ def _selected(history: History, records: Sequence[Record], question: Question) -
         if all(one.undone and one.undone[0].entry["cause"] == "Restored" for one in found):
             return found  # to undo a repair is to ask for the overwritten content, such as an emergency fix
     elif question.deletions:
-        found = selection.deletions(records, question.subject, question.since)
-        found = [one for one in found if not _went_with_an_earlier_zone(history, one)]
+        deleted = selection.deletions(records, question.subject, question.since)
+        found = [one for one in deleted if not _went_with_an_earlier_zone(history, one)]
     else:
         found = selection.since(records, question.subject, question.since)
         pause = ((history.zone or {}).get("status") or {}).get("paused") or {}

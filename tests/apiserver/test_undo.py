@@ -11,12 +11,19 @@ from libdnsapi.api.dns._history_pages import HISTORY_LABEL
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import API, changed
 from tests.apiserver.program import needs_kubectl
+from tests.core_controller.zoneunit.objects import allow
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.histories import OLD_ZONE, a, live, page, ref, write
 
-BEFORE = {"options": {"weight": 1, "alias": {"dnsName": "lb.example.net."}}}
-AFTER = a(2, weight=2, healthCheckID="added")
-PATCH = json.dumps({"spec": a(2, weight=2, healthCheckID="added", alias=None)})
+CHECK = "0f1e2d3c-0000-4000-8000-123456789abc"
+BEFORE = {
+    "options": {
+        "weight": 1,
+        "alias": {"dnsName": "lb.example.net.", "hostedZoneID": "Z35SXDOTRQ7X7K", "evaluateTargetHealth": False},
+    }
+}
+AFTER = a(2, weight=2, healthCheckID=CHECK)
+PATCH = json.dumps({"spec": a(2, weight=2, healthCheckID=CHECK, alias=None)})
 WAYS = ("apply", "patch", "server-side")
 
 
@@ -27,7 +34,7 @@ def kubectl(kube: Kube, *words: str, text: str = "") -> None:
 
 
 def manifest(name: str, content: Document) -> str:
-    made = live(content, name, spec__name=name)
+    made = live(content, name, spec__name=name, spec__setIdentifier="blue")
     return json.dumps(made | {"metadata": {"namespace": "team-a", "name": name}, "status": {}})
 
 
@@ -35,9 +42,13 @@ def manifest(name: str, content: Document) -> str:
 def recorded(kube: Kube) -> None:
     needs_kubectl()
     install(kube, namespaces=("dns", "team-a"))
-    entries = [write(1, BEFORE, AFTER, name=f"{way}.example.com", recordSet=ref(way, 2)) for way in WAYS]
+    entries = [
+        write(1, BEFORE, AFTER, name=f"{way}.example.com", setIdentifier="blue", recordSet=ref(way, 2)) for way in WAYS
+    ]
     history = changed(page(*entries), apiVersion=API, metadata__labels={HISTORY_LABEL: "public"})
-    kube.apply_all([{**OLD_ZONE, "metadata": {"namespace": "dns", "name": "public"}}, history])
+    rule = allow(".*", "A") | {"namespaces": {"selector": {"matchLabels": {"kubernetes.io/metadata.name": "team-a"}}}}
+    zone = changed(OLD_ZONE, spec__allowedRecordSets=[rule])
+    kube.apply_all([{**zone, "metadata": {"namespace": "dns", "name": "public"}}, history])
 
 
 def undone(kube: Kube, name: str, *options: str) -> int:

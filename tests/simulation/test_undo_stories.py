@@ -11,7 +11,7 @@ from tests.simulation.simulation import Simulation
 from tests.simulation.undo_stories import SETTLED, People
 
 STORIES = 24
-DOUBTS = ("The history cannot tell", "These changes ", "These deletions are held")
+DOUBTS = ("The history cannot tell", "These changes ", "These have a conflict")
 """The headings below which a name counts as a named difference."""
 
 
@@ -64,7 +64,7 @@ def test_undo_since_returns_to_what_was_wanted_or_names_the_difference() -> None
     assert ends["doubts"] < STORIES / 5, ends
 
 
-@pytest.mark.parametrize("seed", [38, 95])
+@pytest.mark.parametrize("seed", [38, 95, 261, 423])
 def test_a_change_that_has_left_no_write_is_named(seed: int) -> None:
     assert play(seed) == "doubts"
 
