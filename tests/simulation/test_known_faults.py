@@ -10,13 +10,6 @@ from tests.simulation.test_bridge_stories import WWW
 from tests.simulation.test_restore_stories import restore_a_record_set_that_core_had_not_seen
 
 
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="admission wants a check of the target's health")
-def test_a_failover_member_can_be_an_alias_to_cloudfront() -> None:
-    with SourcesSimulation("route53", pipeline="cluster") as s:
-        s.teams.apply("Ingress/team-a/web", member="main", role="primary")
-        s.teams.apply("Ingress/team-a/standby", member="standby", role="secondary", balancer="cdn")
-
-
 @pytest.mark.xfail(strict=True, raises=AssertionError, reason="a deletion does not wait for the other kinds' watches")
 def test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_behind() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:

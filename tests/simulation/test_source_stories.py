@@ -172,3 +172,10 @@ def test_a_users_copy_of_an_inherited_record_set_does_not_make_the_original_a_sp
         s.teams.copy_record_set()
         s.time.wait(60)
         s.machine.kill("sources")
+
+
+def test_a_failover_member_can_be_an_alias_to_cloudfront() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.pipeline.apply(compatibility={"level": 1})
+        s.teams.apply(WEB, member="main", role="primary")
+        s.teams.apply(STANDBY, member="standby", role="secondary", balancer="cdn")

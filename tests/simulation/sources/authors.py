@@ -119,7 +119,7 @@ class RoutingAuthor(SourcesAuthor):
 
     def _opening(self) -> Iterator[Step]:
         self._roles = self.one(("primary", "secondary"), ("heavy", "idle"), ("heavy", "idle"), ("default", "local"))
-        if "primary" in self._roles:  # a known fault: admission refuses failover aliases to CloudFront
+        if "primary" in self._roles:  # failover aliases to CloudFront need spec.compatibility
             self.BALANCERS = tuple(each for each in self.BALANCERS if each != "cdn")
         for host in ("www", "api"):
             for member, role in zip(("blue", "green"), self._roles, strict=True):
