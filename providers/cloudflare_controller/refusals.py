@@ -110,7 +110,8 @@ def _advice(codes: set[int], *, in_zone: bool) -> str:
         return "write a valid API token into the identity's Secret; a global API key does not work"
     if codes != {_NO_CAUSE}:
         return "check the token in Cloudflare's dashboard"
-    return "check the token's permissions, expiry and IP address filter" + ", and that the zone exists" * in_zone
+    advice = "check the token's permissions, expiry and IP address filter"
+    return f"{advice}, and that the zone exists" if in_zone else advice
 
 
 def batch_error(

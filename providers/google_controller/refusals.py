@@ -80,9 +80,10 @@ def call_error(
     if status == HTTPStatus.FORBIDDEN:
         message = with_cause(f"Cloud DNS denied {action}", problems, project)
         by_iam = all(each.reason in _NO_ROLE for each in problems)
-        advice = "check spec.projectID of the GoogleIdentity, and the IAM roles of its service account" * by_iam
+        advice = "check spec.projectID of the GoogleIdentity, and the IAM roles of its service account"
         # Any policy may deny a batch for one of its record sets.
-        return ServiceError(Failure.ACCESS_DENIED, message, code, forbidden=by_iam or change is not None, advice=advice)
+        forbidden = by_iam or change is not None
+        return ServiceError(Failure.ACCESS_DENIED, message, code, forbidden=forbidden, advice=advice if by_iam else "")
     return _request_error(action, status, problems, change, project) or ServiceError(
         Failure.INVALID_REQUEST, with_cause(f"Cloud DNS refused {action}", problems, project), code
     )
