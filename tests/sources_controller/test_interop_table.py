@@ -58,7 +58,7 @@ def report_aaaa_aliases(world: World, table: Table) -> None:
 
 def compared(world: World, table: Table) -> Iterator[results.Row]:
     """Yield the results that the provider's controller would give if its zone had the column of ExternalDNS."""
-    theirs = {records.Record(row.name, text): Result(row.preview) for row in table.rows for text in row.external_dns}
+    theirs = {records.Record(row.name, text): Result(row.result) for row in table.rows for text in row.external_dns}
     ours = {key_of(one): records.of_record_set(one["spec"], ZONE_ID) for one in world.record_sets()}
     existing, zone = {one.key for one in theirs}, ("dns", "zone")
     for owner, one in ours.items():

@@ -47,6 +47,11 @@ class Row:
     difference: str
     preview: str
 
+    @property
+    def result(self) -> str:
+        """The preview's result that needs no cause."""
+        return self.preview or "TakenOver"
+
     def documents(self, prefix: str) -> list[Document]:
         """Return its objects, with this prefix in their annotations."""
         text = json.dumps([one for kind, given in self.objects.items() for one in _made(kind, given, prefix)])
@@ -58,9 +63,9 @@ class Row:
     def is_explained(self, items: list[Document]) -> bool:
         """Whether the preview takes over all records of an equal row, or names the difference for those it does not."""
         if not self.difference:
-            return [one["result"] for one in items] == [self.preview] * len(self.dnsapi)
-        causes = [one.get("differences", ()) for one in items if one["result"] != self.preview]
-        return bool(causes) and all(self.difference in some for some in causes)
+            return [one["result"] for one in items] == [self.result] * len(self.dnsapi)
+        causes = [one.get("differences", ()) for one in items if one["result"] != self.result]
+        return bool(items if self.preview else causes) and all(self.difference in some for some in causes)
 
 
 @dataclass(frozen=True)
@@ -90,7 +95,7 @@ class Table:
         for item in items:
             by_row[row_of(item["name"])].append(item)
         wrong = [row for row in self.rows if not row.is_explained(by_row[row.name])]
-        return [f"{row.name}: expected {row.difference or row.preview}, found {by_row[row.name]}" for row in wrong]
+        return [f"{row.name}: expected {row.difference or row.result}, found {by_row[row.name]}" for row in wrong]
 
 
 def _made(kind: str, given: Document | list[Document], prefix: str) -> Iterator[Document]:
@@ -103,7 +108,7 @@ def _made(kind: str, given: Document | list[Document], prefix: str) -> Iterator[
 
 def _row(name: str, cells: Document) -> Row:
     columns = [cells.pop("both")] * 2 if "both" in cells else [cells.pop("external-dns"), cells.pop("dnsapi")]
-    difference, preview = cells.pop("difference", ""), cells.pop("preview", "TakenOver")
+    difference, preview = cells.pop("difference", ""), cells.pop("preview", "")
     return Row(name, cells, parse(columns[0]), parse(columns[1]), difference, preview)
 
 

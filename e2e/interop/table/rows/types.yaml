@@ -6,6 +6,7 @@ crd-txt-parts:
   external-dns: $ TXT "one" "two"
   dnsapi: $ TXT "onetwo"
   difference: txt-strings
+  preview: TakenOver  # the text is the same, so an existing record keeps its strings
 crd-mx:
   DNSEndpoint: {records: $ MX 10 a.example.net | 20 b.example.net}
   both: $ MX 10 a.example.net | 20 b.example.net
