@@ -49,9 +49,21 @@ These sources are read: {", ".join(f"`{name}`" for name in SOURCE_NAMES)}.
 | a HelmRelease of Flux | With `valuesFrom`. `${{NAME}}` comes from a Kustomization among the files, or from `--var`. |
 | an Application of Argo CD | With `valueFiles`, `values` or `valuesObject`, `parameters`, and several sources. |
 
-A chart in a mirror is recognised by its name or its values. Unless you pass them, two kinds of files are looked up:
-`valueFiles` in the Application's Git checkout, and those of a `configMapGenerator` beside the HelmRelease. The report
-names them. ApplicationSets and other charts, such as app-template, are not read: pass what they generate.
+A chart in a mirror is recognised by its name or its values. A chart in a folder, with its own templates, gives a
+**warning**. ApplicationSets and other charts, such as app-template, are not read: pass what they generate.
+
+These files are read even if you do not pass them:
+
+| file | what is used |
+| --- | --- |
+| `valueFiles` in the Application's Git checkout | the values |
+| `Chart.yaml` of the Application, or beside the values | the chart and version of the dependency on ExternalDNS |
+| `ocirepository.yaml` beside the HelmRelease | the chart and its version |
+| `kustomization.yaml` beside a manifest | `configMapGenerator`; if it lists the manifest, `namespace` and `images` |
+
+Kustomizations that you pass, also Flux's, set the namespace and image in their folders, unless they disagree. Patches,
+components, replacements and transformers are not applied, and give a **warning**. Overlays in other folders are not
+found: pass the output of `kubectl kustomize`.
 
 Objects that the files lack are read from the cluster. With a cluster, the command refuses to run until an upgrade of
 dnsapi has finished, and lets the API server check the pipeline. With `--offline` or without a cluster, it says what it

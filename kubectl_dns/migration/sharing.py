@@ -40,6 +40,19 @@ def share(draft: Draft, earlier: Sequence[Draft]) -> None:
         f"{ALLOW_ADOPTION_ANNOTATION}. If teams may create Zones, replace spec.zones.selector by refs"
     )
     draft.note(Fate.REMARK, "Zones", words)
+    peers = (one for one in earlier if one is first or one.spec.get("zones") == draft.spec["zones"])
+    if names := [one.name for one in peers if _may_select_the_same(one, draft)]:
+        words = "neither pipeline publishes them. Give each the annotation external-dns.kubernetes.io/cluster-provider"
+        draft.note(Fate.NARROWER, f"objects that {' or '.join(names)} selects too", f"{words} with one pipeline's name")
+
+
+def _may_select_the_same(one: Draft, other: Draft) -> bool:
+    def are_apart(key: str) -> bool:
+        first, second = (set(texts(each.spec, key)) for each in (one, other))
+        return bool(first and second) and first.isdisjoint(second)
+
+    kinds = set(texts(one.spec, "sources")) & set(texts(other.spec, "sources"))
+    return bool(kinds - {"ingress"} if are_apart("ingressClassNames") else kinds) and not are_apart("namespaces")
 
 
 def _overlap(one: Draft, other: Draft) -> bool:

@@ -58,7 +58,7 @@ def _verdict(name: str, given: Given, found: Mapping[str, Given]) -> tuple[Fate,
     if not _applies(row, found):
         return Fate.NOT_NEEDED, "no effect with this provider and these sources"
     if set(given.values) <= set(row.idle or (("false",) if row.takes is Takes.NOTHING else ())):
-        return Fate.NOT_NEEDED, "dnsapi does this by default"
+        return Fate.NOT_NEEDED, "dnsapi does this by default" if row.idle else "switched off or empty"
     if problem := _problem(name, given, row):
         return Fate.REFUSED, problem
     return row.fate, row.words

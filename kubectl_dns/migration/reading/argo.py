@@ -12,11 +12,11 @@ from kubectl_dns.imports.expansion import Expansion
 from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate, Note, Option
 from kubectl_dns.migration.reading.helm_values import from_values, unwrapped
-from kubectl_dns.migration.reading.origins import Origin
+from kubectl_dns.migration.reading.origins import CHART_FILE, Origin, dependencies_of
 from kubectl_dns.migration.reading.parameters import is_path, with_parameter
 from kubectl_dns.migration.reading.shapes import at, mapping, merged, objects, text, texts
 from kubectl_dns.migration.reading.surroundings import Surroundings, parsed
-from kubectl_dns.migration.reading.value_files import ValueFiles, checkout_of, inside
+from kubectl_dns.migration.reading.value_files import ValueFiles, beside, checkout_of, inside
 from kubectl_dns.migration.request import Request
 
 _BUILD_VARIABLE = re.compile(r"\$\$|\$\{(ARGOCD_\w+)\}|\$(ARGOCD_\w+)")
@@ -26,9 +26,9 @@ _RUNNING = "Translate the running Deployment"
 def sources(application: Document, file: Path) -> Iterator[Document]:
     """Yield the sources with a chart of ExternalDNS. Argo CD ignores `source` beside `sources`."""
     for one in objects(application, "spec.sources") or [mapping(application, "spec.source")]:
-        is_chart = not _folder(one) or "helm" in one or inside(checkout_of(file), f"{_folder(one)}/Chart.yaml")
+        is_chart = not _folder(one) or "helm" in one or _chart_file(one, file)
         values = _inline(one) if re.search("txtOwnerId|domainFilters", str(one)) else {}
-        if (one.get("chart") or one.get("path")) and is_chart and _origin(one).is_external_dns(unwrapped(values)):
+        if (one.get("chart") or one.get("path")) and is_chart and _origin(one, file).is_external_dns(unwrapped(values)):
             yield one
 
 
@@ -37,11 +37,16 @@ def _folder(source: Document) -> str:
     return "" if source.get("chart") or text(source, "repoURL").startswith("oci://") else text(source, "path")
 
 
-def _origin(source: Document) -> Origin:
-    revision = "" if _folder(source) else text(source, "targetRevision")
-    return Origin(
-        text(source, "chart") or text(source, "path"), text(source, "repoURL"), revision, bool(_folder(source))
-    )
+def _chart_file(source: Document, file: Path) -> Path | None:
+    return inside(checkout_of(file), f"{_folder(source)}/{CHART_FILE}")
+
+
+def _origin(source: Document, file: Path) -> Origin:
+    path, repository = text(source, "chart") or text(source, "path"), text(source, "repoURL")
+    if not _folder(source):
+        return Origin(path, repository, text(source, "targetRevision"))
+    dependencies = dependencies_of(beside(_chart_file(source, file), CHART_FILE))
+    return Origin(path, repository, has_defaults=True, is_folder=True, dependencies=dependencies)
 
 
 def from_application(
@@ -58,7 +63,7 @@ def from_application(
         unread = (key for key in ("helm.fileParameters", "plugin") if at(source, key))
         notes += [Note(Fate.WIDER, key, f"is not read, and may set any flag. {_RUNNING}") for key in unread]
         own = replace(request, namespace=text(source, "helm.namespace") or namespace)
-        found = from_values(values, _origin(source), text(source, "helm.releaseName") or name, around, own)
+        found = from_values(values, _origin(source, file), text(source, "helm.releaseName") or name, around, own)
         found.notes += notes
         found.is_partial = any(one.fate is Fate.REFUSED for one in notes)
         yield found

@@ -14,9 +14,11 @@ from kubectl_dns.migration.reading.helm_values import NAME, are_values, from_val
 from kubectl_dns.migration.reading.origins import Origin
 from kubectl_dns.migration.reading.parameters import is_path, with_parameter
 from kubectl_dns.migration.reading.shapes import at, mapping, merged, objects, text, texts
-from kubectl_dns.migration.reading.surroundings import Surroundings, parsed, read
-from kubectl_dns.migration.reading.value_files import ValueFiles, inside
+from kubectl_dns.migration.reading.surroundings import Surroundings, parsed
+from kubectl_dns.migration.reading.value_files import ValueFiles, beside, inside
 from kubectl_dns.migration.request import Request
+
+_REPOSITORY = "ocirepository.yaml"
 
 
 def is_external_dns(release: Document, around: Surroundings) -> bool:
@@ -38,7 +40,19 @@ def _origin(release: Document, around: Surroundings) -> Origin:
     chart = chart or mapping(source, "spec")  # a HelmChart has the same fields
     is_tagged = not (at(chart, "ref.semver") or at(chart, "ref.digest"))
     revision = text(chart, "version") or (text(chart, "ref.tag") if is_tagged else "")
-    return Origin(text(chart, "chart"), text(source, "spec.url") or text(chart, "sourceRef.name"), revision)
+    path, repository = text(chart, "chart"), text(source, "spec.url") or text(chart, "sourceRef.name")
+    if text(chart, "sourceRef.kind") in {"GitRepository", "Bucket"}:  # Flux ignores the version for these
+        return Origin(path, repository, is_folder=True)
+    return Origin(path, repository, revision)
+
+
+def _origin_beside(release: Document, file: Path, around: Surroundings, notes: list[Note]) -> Origin:
+    """Return the origin, also if the user has not passed the release's OCIRepository."""
+    if (given := _origin(release, around)).name:
+        return given
+    if (found := _origin(release, Surroundings([beside(file, _REPOSITORY)]))).name:
+        notes.append(Note(Fate.REMARK, "chartRef", f"is read from {file.with_name(_REPOSITORY)}"))
+    return found
 
 
 def from_release(
@@ -65,7 +79,7 @@ def from_release(
         notes.append(Note(Fate.WIDER, "postRenderers", "may change any flag. Translate the running Deployment"))
     release_name = text(release, "spec.releaseName") or (f"{target}-{name}" if target else name)
     request = replace(request, namespace=target or namespace)
-    found = from_values(values, _origin(release, around), release_name, around, request)
+    found = from_values(values, _origin_beside(release, file, around, notes), release_name, around, request)
     found.notes += notes
     found.is_partial = any(one.fate is Fate.REFUSED for one in notes)
     return found
@@ -121,9 +135,9 @@ def _whole(sources: Sequence[_Source], file: Path, files: ValueFiles, notes: lis
 
 def _generated(source: _Source, file: Path) -> Path | None:
     """Return the file from which the kustomization.yaml beside a release generates a ConfigMap."""
-    if source.kind != "ConfigMap" or not file.is_file() or not (beside := inside(file.parent, "kustomization.yaml")):
+    if source.kind != "ConfigMap":
         return None
-    generators = (one for _, document in read([str(beside)]) for one in objects(document, "configMapGenerator"))
+    generators = objects(beside(file, "kustomization.yaml"), "configMapGenerator")
     entries = (entry for one in generators if one.get("name") == source.name for entry in texts(one, "files"))
     paths = {key or Path(path).name: path for key, _, path in (entry.rpartition("=") for entry in entries)}
     return inside(file.parent, paths[source.key]) if source.key in paths else None

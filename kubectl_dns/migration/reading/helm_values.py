@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.migration.installation import OF_POD, Installation
+from kubectl_dns.migration.installation import OF_POD, Installation, version_of
 from kubectl_dns.migration.notes import Fate, Note, Option
 from kubectl_dns.migration.reading import bitnami, chart_versions, official
 from kubectl_dns.migration.reading.charts import BITNAMI_DEFAULTS, CHARTS
@@ -13,9 +13,11 @@ from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, 
 from kubectl_dns.migration.reading.surroundings import Surroundings
 from kubectl_dns.migration.reading.workloads import installation_of
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
+from kubectl_dns.migration.table.bridge import SERVED
 from kubectl_dns.terminal.errors import CommandError
 
 NAME = "external-dns"
+_RENDER = "Pass the output of helm template, or translate the running Deployment"
 _SCIENTIFIC = 1_000_000
 """Helm writes numbers of this size or more in scientific notation, such as 1e+06."""
 _QUOTED_TEMPLATE = re.compile(r'\{\{ *(?:`([^`]*)`|"([^"]*)") *\}\}')
@@ -43,28 +45,43 @@ def detected(values: Document) -> str:
     is_official, is_bitnami = bool(values.keys() & official - other), bool(values.keys() & other - official)
     if is_official != is_bitnami:
         return OFFICIAL if is_official else BITNAMI
+    if not is_official and text(values, "provider") in SERVED.keys() & values.keys():
+        return BITNAMI
     return "" if is_official or text(values, "provider") in BITNAMI_DEFAULTS else OFFICIAL
 
 
 def from_values(given: Document, origin: Origin, release: str, around: Surroundings, request: Request) -> Installation:
     """Return the installation of a release in the namespace of the request."""
-    values, notes = unwrapped(given), list[Note]()
-    if values is not given:
-        words = "may set any flag in its own values.yaml. Translate the running Deployment"
-        notes += [Note(Fate.WIDER, "the parent chart", words)] if not origin.has_defaults else []
-        origin = Origin()  # the parent chart's version says nothing about ExternalDNS
-    elif origin.has_defaults or origin.name not in {"", NAME}:
-        words = "is read as a copy of ExternalDNS's chart. If it was changed, translate the running Deployment"
-        notes.append(Note(Fate.REMARK, "the chart", words))
+    values = unwrapped(given)
+    notes = list(_chart_notes(origin) if values is given else _parent_notes(origin))
+    if values is not given:  # the parent chart's own version says nothing about ExternalDNS
+        origin = origin.dependencies[0] if len(set(origin.dependencies)) == 1 else Origin()
     if not (chart := request.chart or origin.chart or detected(values)):
         words = "fit both charts of ExternalDNS, which read them differently. Add --chart official or --chart bitnami"
         notes.append(Note(Fate.REFUSED, "these values", words, (Option("--chart", "<OFFICIAL_OR_BITNAMI>"),)))
     version = origin.version if chart == OFFICIAL else ()
     values = chart_versions.as_read(values, version, notes)
     found = _rendered(values, chart or OFFICIAL, release, around, request)
-    found.version = found.version or (() if at(values, "image.tag") else chart_versions.at_least(version))
+    tag = text(values, "image.tag")
+    found.version = found.version or (version_of(f":{tag}") if tag else chart_versions.at_least(version))
     found.notes += notes
     return found
+
+
+def _chart_notes(origin: Origin) -> Iterator[Note]:
+    if origin.is_folder and not origin.chart:
+        yield Note(Fate.WIDER, "the chart", f"has its own templates, which may set any flag. {_RENDER}")
+    elif origin.is_folder or origin.name not in {"", NAME}:
+        words = "is read as a copy of ExternalDNS's chart. If it was changed, translate the running Deployment"
+        yield Note(Fate.REMARK, "the chart", words)
+
+
+def _parent_notes(origin: Origin) -> Iterator[Note]:
+    if not origin.has_defaults:
+        words = "may set any flag in its own values.yaml. Translate the running Deployment"
+        yield Note(Fate.WIDER, "the parent chart", words)
+    if len(origin.dependencies) > 1:
+        yield Note(Fate.NARROWER, "the parent chart", f"has ExternalDNS several times, and only one is read. {_RENDER}")
 
 
 def _rendered(values: Document, chart: str, release: str, around: Surroundings, request: Request) -> Installation:
@@ -137,7 +154,7 @@ def _words(value: object, path: str) -> list[str]:
 def _notes(values: Document, chart: str) -> Iterator[Note]:
     own, (other,) = CHARTS[chart], (one for name, one in CHARTS.items() if name != chart)
     yield Note(Fate.REMARK, "values", f"read as those of {own.title}, with its defaults; --chart chooses another")
-    unread = [key for key in values if key not in own.keys and key not in {"fullnameOverride", "nameOverride"}]
+    unread = [key for key in values if key not in own.keys and key not in {"fullnameOverride", "nameOverride", "image"}]
     if foreign := [key for key in unread if key in other.keys]:
         words = f"only {other.title} reads this, so ExternalDNS never got it, and it is not translated"
         yield Note(Fate.UNSUPPORTED, f"values {', '.join(foreign)}", words)

@@ -5,8 +5,10 @@ from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.installation import Version
+from kubectl_dns.migration.reading.shapes import objects, text
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL
 
+CHART_FILE = "Chart.yaml"
 _NAME = re.compile(r"external[-_]?dns", re.IGNORECASE)
 _COMPANION = re.compile(r"\b(?:config|crds?|endpoints?|management|operator|provider|records|secrets?|webhook)\b")
 
@@ -20,6 +22,10 @@ class Origin:
     revision: str = ""
     has_defaults: bool = False
     """True if the chart's own values.yaml is read with the release."""
+    is_folder: bool = False
+    """True if the chart is not a package, so its users may have written or changed it."""
+    dependencies: tuple["Origin", ...] = ()
+    """The charts of ExternalDNS that it depends on."""
 
     @property
     def name(self) -> str:
@@ -45,3 +51,12 @@ class Origin:
         """The chart's version, unless the release allows several."""
         found = re.fullmatch(r"v?(\d{1,9})\.(\d{1,9})\.(\d{1,9})(?:[@+].*)?", self.revision)
         return tuple(map(int, found.groups())) if found else ()
+
+
+def dependencies_of(chart: Document) -> tuple[Origin, ...]:
+    """Return the charts of ExternalDNS that a Chart.yaml depends on."""
+    found = (
+        Origin(text(one, "name"), text(one, "repository"), text(one, "version"))
+        for one in objects(chart, "dependencies")
+    )
+    return tuple(one for one in found if one.is_external_dns({}))

@@ -7,12 +7,12 @@ from pathlib import Path
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate, Note
-from kubectl_dns.migration.reading import argo, flux, substitution
+from kubectl_dns.migration.reading import argo, flux, kustomizations, substitution
 from kubectl_dns.migration.reading.helm_values import NAME, are_values, from_values, unwrapped
-from kubectl_dns.migration.reading.origins import Origin
+from kubectl_dns.migration.reading.origins import CHART_FILE, Origin, dependencies_of
 from kubectl_dns.migration.reading.shapes import merged
 from kubectl_dns.migration.reading.surroundings import EXPECTED, Surroundings
-from kubectl_dns.migration.reading.value_files import ValueFiles
+from kubectl_dns.migration.reading.value_files import ValueFiles, beside
 from kubectl_dns.migration.reading.workloads import container_of, installation_of
 from kubectl_dns.migration.request import Request
 from kubectl_dns.terminal.errors import CommandError
@@ -44,23 +44,25 @@ def in_files(
 ) -> list[Installation]:
     """Return the installations in files. `paths` has the file of each document."""
     known = substitution.variables(Surroundings(documents, cluster), request)
-    around = Surroundings(substitution.substituted(documents, known), cluster)
-    placed = list(zip(paths or [Path()] * len(documents), around.documents, strict=True))
-    loose = [(path, one) for path, one in placed if "kind" not in one]
+    placed = list(zip(paths or [Path()] * len(documents), substitution.substituted(documents, known), strict=True))
+    overlays = kustomizations.find(placed)
+    placed = [(path, kustomizations.applied(one, path, overlays, request.namespace)) for path, one in placed]
+    around = Surroundings([one for _, one in placed], cluster)
+    loose = [(path, one) for path, one in placed if "kind" not in one and path.name != CHART_FILE]
     given: dict[Path, Document] = {}
     for path, one in loose:
         given[path] = merged(given.get(path, {}), one)
     files = ValueFiles(given, known)
-    found = list(_workloads(around.documents, around, request))
-    found += _releases(placed, files, around, request, {(one.namespace, one.name) for one in found})
+    read = [(path, one, each) for path, one in placed for each in _workloads([one], around, request)]
+    read += _releases(placed, files, around, request, {(each.namespace, each.name) for *_, each in read})
+    for path, one, each in read:
+        each.notes += kustomizations.warnings(one, path, overlays)
+    found = [each for *_, each in read]
     if any(are_values(one) for path, one in loose if path not in files.used):
         if files.releases:
             message = "the files have a HelmRelease or an Application, and values that it does not refer to"
             raise CommandError(message, "Pass one of them.")
-        values: Document = reduce(merged, (unwrapped(one) for _, one in loose), {})
-        found.append(from_values(values, Origin(), NAME, around, request))
-        words = "are merged as by Helm, and give one installation. Later ones win"
-        found[-1].notes += [Note(Fate.REMARK, "several files of values", words)] if len(loose) > 1 else []
+        found.append(_of_values(loose, around, request))
     if not found:
         hints = [hint for kind, hint in _HINTS.items() if around.of_kind(kind)]
         kinds = ", ".join(dict.fromkeys(str(one.get("kind") or "a document without kind")[:63] for one in documents))
@@ -70,23 +72,39 @@ def in_files(
     return _named(found, request.deployments)
 
 
+def _of_values(loose: Sequence[tuple[Path, Document]], around: Surroundings, request: Request) -> Installation:
+    """Return the installation of files of values. A Chart.yaml beside the first says which chart reads them."""
+    values: Document = reduce(merged, (unwrapped(one) for _, one in loose), {})
+    origin = Origin()
+    if chart := beside(loose[0][0], CHART_FILE):
+        defaults = loose[0][0].with_name("values.yaml")
+        has_defaults = defaults in dict(loose) or not defaults.exists()
+        origin = Origin(has_defaults=has_defaults, is_folder=True, dependencies=dependencies_of(chart))
+        values = {NAME: values} if any(unwrapped(one) is not one for _, one in loose) else values
+    found = from_values(values, origin, NAME, around, request)
+    words = "are merged as by Helm, and give one installation. Later ones win"
+    found.notes += [Note(Fate.REMARK, "several files of values", words)] if len(loose) > 1 else []
+    return found
+
+
 def _releases(
     placed: Sequence[tuple[Path, Document]],
     files: ValueFiles,
     around: Surroundings,
     request: Request,
     rendered: set[tuple[str, str]],
-) -> Iterator[Installation]:
-    """Yield the installations of Flux and Argo CD. An Application is skipped if the files have its workload."""
+) -> Iterator[tuple[Path, Document, Installation]]:
+    """Yield each release with its file and installation. An Application is skipped if the files have its workload."""
     releases = [(path, one) for path, one in placed if one.get("kind") == "HelmRelease"]
     releases = [(path, one) for path, one in releases if flux.is_external_dns(one, around)]
     applications = [(path, one) for path, one in placed if one.get("kind") == "Application"]
     applications = [(path, one) for path, one in applications if any(argo.sources(one, path))]
     files.releases = [path for path, _ in (*releases, *applications)]
-    yield from (flux.from_release(one, path, files, around, request) for path, one in releases)
+    yield from ((path, one, flux.from_release(one, path, files, around, request)) for path, one in releases)
     for path, application in applications:
         found = argo.from_application(application, path, files, around, request)
-        yield from (one for one in found if rendered.isdisjoint({("", one.name), (one.namespace, one.name)}))
+        new = (one for one in found if rendered.isdisjoint({("", one.name), (one.namespace, one.name)}))
+        yield from ((path, application, one) for one in new)
 
 
 def _workloads(documents: Sequence[Document], around: Surroundings, request: Request) -> Iterator[Installation]:

@@ -15,6 +15,7 @@ from kubectl_dns.migration.reading.shapes import as_text, mapping, objects, text
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 
 EXPECTED = "Pass a manifest with a Deployment, the values of its Helm chart, a HelmRelease or an Application."
+_RENDER = "For a folder with a kustomization.yaml, pass the output of kubectl kustomize."
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +78,8 @@ def read(paths: Sequence[str]) -> list[tuple[Path, Document]]:
 def _content(path: str) -> str:
     try:
         return decoded(sys.stdin.buffer.read() if path == "-" else Path(path).read_bytes())
+    except IsADirectoryError as error:
+        raise CommandError(f"{path}: {error.strerror}", EXPECTED, _RENDER) from error
     except OSError as error:
         raise CommandError(f"{path}: {error.strerror}") from error
 
@@ -94,7 +97,7 @@ def parsed(content: str, name: str, expansion: Expansion) -> list[Document]:
 def _flat(found: Sequence[object], name: str) -> Iterator[Document]:
     for one in found:
         if not isinstance(one, dict):
-            raise CommandError(f"{name} has a document that is not an object with keys", EXPECTED)
+            raise CommandError(f"{name} has a document that is not an object with keys", EXPECTED, _RENDER)
         if str(one.get("kind")).endswith("List"):
             kind = str(one["kind"]).removesuffix("List")  # the API server leaves it out of the items
             yield from _flat([{"kind": kind, **item} for item in objects(one, "items")], name)

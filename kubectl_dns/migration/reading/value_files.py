@@ -60,6 +60,15 @@ def inside(folder: Path | None, relative: str) -> Path | None:
         return None
 
 
+def beside(file: Path | None, name: str) -> Document:
+    """Return the document of a file in the same folder; an empty one if it is missing or cannot be parsed."""
+    path = inside(file.parent, name) if file and file.is_file() else None
+    try:
+        return next((one for _, one in surroundings.read([str(path)])), {}) if path else {}
+    except CommandError:
+        return {}
+
+
 def checkout_of(file: Path) -> Path | None:
     """Return the root of the Git checkout that has a file."""
     return next((one for one in file.parents if (one / ".git").exists()), None) if file.is_file() else None

@@ -215,3 +215,20 @@ txtPrefix: *id
 """
 
     assert translated(values).spec["takeOver"] == {"txtOwnerId": "first", "txtPrefix": "second"}
+
+
+def test_the_tag_in_bitnamis_values_is_the_version() -> None:
+    found = translated({"provider": "cloudflare", "image": {"tag": "0.13.4-debian-11-r2"}}, options="--chart bitnami")
+
+    assert found.spec["managedRecordTypes"] == ["A", "CNAME"]
+
+
+def test_settings_below_the_name_of_a_built_in_provider_are_bitnamis() -> None:
+    assert "Bitnami's chart builds the flags" in translated({"provider": "pdns", "pdns": {"apiPort": 81}}).report
+
+
+def test_the_report_claims_nothing_that_the_values_do_not_say() -> None:
+    found = translated(release({**OFFICIAL, "extraArgs": ["--dry-run=false"]}))
+
+    assert "values image" not in found.report
+    assert "--dry-run: switched off or empty" in found.report

@@ -168,3 +168,20 @@ def test_existing_zones_need_no_identity_but_the_permission_to_take_over() -> No
     assert done.spec["config"] == {"aws-prefer-cname": "true", "aws-routing-policies": "true", "aws-zone-type": "any"}
     assert "managed" not in done.values["sources"]
     assert "--namespace dns example-com dns.appthrust.io/allow-adoption=true" in done.report
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "is_warned"),
+    [
+        ("--source=gateway-httproute", "--source=gateway-httproute --gateway-name=outer", True),
+        ("--source=ingress", "--source=crd", False),
+        ("--source=crd --namespace=a", "--source=crd --namespace=b", False),
+        ("--source=ingress --ingress-class=a", "--source=ingress --ingress-class=b", False),
+    ],
+)
+def test_the_report_warns_of_objects_that_two_pipelines_select_for_one_zone(
+    first: str, second: str, *, is_warned: bool
+) -> None:
+    pair = (deployment(CLOUDFLARE[0], *flags.split(), name=name) for name, flags in (("a", first), ("b", second)))
+
+    assert ("cluster-provider" in translated(*pair).report) == is_warned
