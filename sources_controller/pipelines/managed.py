@@ -14,7 +14,13 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns._described import DESCRIBED, RUNTIME_TYPES, SECRETLESS_TYPES
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES, ClusterDNSProvider, PipelineSpec
-from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
+from libdnsapi.api.externaldns.names import (
+    FORMER_PIPELINES_ANNOTATION,
+    MANAGED_BY,
+    MANAGED_BY_LABEL,
+    PIPELINE_LABEL,
+    SKIPS_ZONES_ANNOTATION,
+)
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION, VERSION
 from libdnsapi.dns.names import is_subdomain
@@ -112,7 +118,8 @@ def managed_objects(
         classes = {Visibility.PRIVATE: (name, account.private_parameters or {})}
     elif Visibility.PRIVATE in pipeline.visibilities and account.private_parameters is not None:
         classes[Visibility.PRIVATE] = name + PRIVATE_CLASS_SUFFIX, account.private_parameters
-    made = [ManagedObject(account.identities.resource, ObjectKey(home, name), labels, account.identity(source.spec))]
+    identity = ManagedObject(account.identities.resource, ObjectKey(home, name), labels, account.identity(source.spec))
+    made = [replace(identity, first_annotations={SKIPS_ZONES_ANNOTATION: "true"})]
     made += [
         ManagedObject(ZONE_CLASSES, ObjectKey(home, own), labels, _zone_class(source.spec, name, parameters))
         for own, parameters in classes.values()

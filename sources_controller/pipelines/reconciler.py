@@ -2,6 +2,7 @@
 
 import contextlib
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from datetime import timedelta
 
 from libdnsapi.api.dns.recordset import RecordSet
@@ -20,6 +21,7 @@ from sources_controller.metrics import SourcesMetrics
 from sources_controller.pipelines.inheritance import label_of
 from sources_controller.pipelines.managed import (
     ManagedObject,
+    found_zones,
     inherited_objects,
     managed_objects,
     spec_problem,
@@ -27,10 +29,11 @@ from sources_controller.pipelines.managed import (
 )
 from sources_controller.pipelines.model import Pipeline, PipelineObject
 from sources_controller.pipelines.new_ids import corrections, stands_for
+from sources_controller.pipelines.odd_zones import stopped_zones
 from sources_controller.pipelines.omitted import Reported, omitted_names
 from sources_controller.pipelines.status import PipelineState, status_of
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
-from sources_controller.pipelines.zone_filter import private_zones, skipped_zones
+from sources_controller.pipelines.zone_filter import matching_zones, private_zones, skipped_zones
 from sources_controller.records.patches import replacing
 from sources_controller.records.reconciler import BY_PIPELINE, REFUSED_BY_PIPELINE
 
@@ -88,7 +91,8 @@ class PipelineReconciler:
         is_valid = pipeline.problem is None and key not in self._tables.owner_conflicts
         if source.spec.is_managed and is_valid and spec_problem(source) is None:
             objects, taken = self._needed(source, pipeline)
-            refusal = await self._manage(source, objects)
+            stopped, why = self._stopped(source, pipeline)
+            refusal = await self._manage(source, [one for one in objects if one.key.name not in stopped]) or why
         if (refusal is not None) != (key in self._tables.refused):
             self._tables.refused ^= {key}
             self._rebuild()
@@ -155,6 +159,15 @@ class PipelineReconciler:
         objects += [one for zone, found in own for one in corrections(zone, pipeline, found)]
         objects += managed_objects(source, pipeline, home, free, labelled)
         return objects, next((key for id_, key in elsewhere.items() if id_ not in owned), None)
+
+    def _stopped(self, source: PipelineObject, pipeline: Pipeline) -> tuple[set[str], str | None]:
+        """Return the names of the Zones that an odd zone stops, and the message."""
+        identity = self._tables.identity(source, pipeline)
+        # The table may lag behind the spec, and these must be the filters that `wanted_zones` uses.
+        fresh = replace(self._tables.without_zones(source), zones=pipeline.zones)
+        wanted = matching_zones(source, fresh, found_zones(source, identity))
+        stopped, why = stopped_zones(fresh, identity, skipped_zones(source, fresh, identity), wanted)
+        return {zone_name(pipeline, zone) for zone in stopped}, why
 
     async def _manage(self, source: PipelineObject, objects: list[ManagedObject]) -> str | None:
         """Create the objects that a managed pipeline needs. Return what the API server refused."""

@@ -3,7 +3,9 @@
 from collections.abc import Iterator, Sequence
 
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns._compatibility import OPT_IN
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
+from libdnsapi.dns.names import domain_name_problem
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.pipelines.visibility import ZONE_TYPE
@@ -44,9 +46,11 @@ def left_out(pipeline: Pipeline, private: Sequence[FoundZone]) -> Iterator[str]:
 
 
 def skipped(zones: Sequence[FoundZone]) -> Iterator[str]:
-    """Yield the discovered zones that cannot be Zones."""
-    if zones:
-        yield f"these zones are skipped, because a Zone cannot have their names: {_shown(zones)}"
+    """Yield the discovered zones that get no Zone because of their names."""
+    if invalid := [zone for zone in zones if domain_name_problem(zone.domain)]:
+        yield f"these zones are skipped, because a Zone cannot have their names: {_shown(invalid)}"
+    if classless := [zone for zone in zones if zone not in invalid]:
+        yield f"these classless reverse zones are skipped without {OPT_IN}: {_shown(classless)}"
 
 
 def _shown(zones: Sequence[FoundZone]) -> str:

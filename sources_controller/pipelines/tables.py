@@ -78,7 +78,11 @@ class PipelineTables:
 
     def pipeline(self, source: PipelineObject) -> Pipeline:
         """Return a pipeline from the table. One that is newer than the table has no Zones yet."""
-        return self.current.get(source.key) or pipeline_of(source, (), {}, self._home, self._running())
+        return self.current.get(source.key) or self.without_zones(source)
+
+    def without_zones(self, source: PipelineObject) -> Pipeline:
+        """Return a pipeline as its spec is now."""
+        return pipeline_of(source, (), {}, self._home, self._running())
 
     def identity(self, source: PipelineObject, pipeline: Pipeline) -> Identity | None:
         """Return the identity of a managed pipeline, if it exists."""
@@ -89,7 +93,7 @@ class PipelineTables:
 
     def wanted_zones(self, source: PipelineObject) -> WantedZones:
         """Return the zones that a pipeline would make Zones for."""
-        pipeline = pipeline_of(source, (), {}, self._home, self._running())
+        pipeline = self.without_zones(source)
         identity = self.identity(source, pipeline)
         if identity is None or pipeline.problem or spec_problem(source) or owner_problem(source):
             return WantedZones(source, pipeline.label, self._home, {}, {})

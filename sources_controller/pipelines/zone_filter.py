@@ -4,11 +4,11 @@ from collections.abc import Iterable
 
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.identity import Identity
-from libdnsapi.dns.names import domain_name_problem
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.managed import found_zones, is_wanted
 from sources_controller.pipelines.model import Pipeline, PipelineObject
+from sources_controller.pipelines.odd_zones import is_odd
 
 
 def admits_domain(source: PipelineObject, pipeline: Pipeline, domain: str) -> bool:
@@ -19,13 +19,13 @@ def admits_domain(source: PipelineObject, pipeline: Pipeline, domain: str) -> bo
 
 def matching_zones(source: PipelineObject, pipeline: Pipeline, found: Iterable[FoundZone]) -> list[FoundZone]:
     """Return the zones that pass all filters of a managed pipeline, and that can be Zones."""
-    return [zone for zone in _filtered(source, pipeline, found) if not domain_name_problem(zone.domain)]
+    return [zone for zone in _filtered(source, pipeline, found) if not is_odd(pipeline, zone)]
 
 
 def skipped_zones(source: PipelineObject, pipeline: Pipeline, identity: Identity | None) -> list[FoundZone]:
-    """Return the zones that pass all filters, but have a name that no Zone may have, such as the root."""
+    """Return the zones that pass all filters, but get no Zone because of their names."""
     found = _filtered(source, pipeline, found_zones(source, identity))
-    return [zone for zone in found if domain_name_problem(zone.domain)]
+    return [zone for zone in found if is_odd(pipeline, zone)]
 
 
 def _filtered(source: PipelineObject, pipeline: Pipeline, found: Iterable[FoundZone]) -> list[FoundZone]:
