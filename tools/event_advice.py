@@ -255,7 +255,7 @@ SOURCES: dict[str, Advice] = {
         "Set `spec.compatibility.level: 1` in the pipeline. That can add names and change answers.",
     ),
     "PodsNotRead": Advice(
-        f"The pods of a headless Service cannot be read. {_KEPT}", "Allow the sources to list and watch pods."
+        f"The pods of a headless Service cannot be read or found. {_KEPT}", "Allow the sources to list and watch pods."
     ),
     "PropertyNotSupported": Advice(
         "dnsapi does not support some properties of a DNSEndpoint.", "Remove them, or see the page on sources."

@@ -39,7 +39,7 @@ class Routing:
     a pipeline that the object names cannot take the name. `unselected` are pipelines that cover the name but select
     nothing of the endpoint. With `unlisted`, a pipeline does not publish this type, and its existing records of the
     type stay. `frozen` Zones may also be the right ones, but get nothing now. Their records stay. Without any
-    placement, the object's other records stay too.
+    placement, the object's other records stay too. `other_readers` are named pipelines that read the object otherwise.
     """
 
     placements: tuple[ZonePlacement, ...] = ()
@@ -49,6 +49,7 @@ class Routing:
     unselected: tuple[Pipeline, ...] = ()
     unlisted: bool = False
     frozen: tuple[TargetZone, ...] = ()
+    other_readers: tuple[ObjectKey, ...] = ()
 
 
 def route(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
@@ -151,7 +152,7 @@ def _unlisted(endpoint: SourceEndpoint, pipeline: str) -> Routing:
 
 def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
     if not endpoint.is_for(pipeline.reading):
-        return Routing()
+        return Routing(other_readers=(pipeline.key,) if endpoint.options.wish.is_explicit else ())
     name = endpoint.name
     choice = choose_zones(pipeline, name)
     shown = f"{pipeline.kind} {pipeline.key.name}"
@@ -191,4 +192,5 @@ def _joined(routes: list[Routing]) -> Routing:
         tuple(pipeline for one in routes for pipeline in one.unselected),
         any(one.unlisted for one in routes),
         tuple(zone for one in routes for zone in one.frozen),
+        tuple(key for one in routes for key in one.other_readers),
     )

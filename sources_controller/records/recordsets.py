@@ -144,6 +144,7 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
     """
     result = Desired()
     groups: dict[tuple[ObjectKey, ObjectKey], tuple[ZonePlacement, list[SourceEndpoint]]] = {}
+    other_readers: dict[SourceKey, frozenset[ObjectKey]] = {}
     for endpoint in endpoints:
         if endpoint.withheld is not None:
             result.withheld.append((endpoint, None))
@@ -153,6 +154,8 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
             continue
         found = route(endpoint, table)
         _note(result, endpoint, found)
+        if found.other_readers:
+            other_readers[endpoint.source] = other_readers.get(endpoint.source, frozenset()).union(found.other_readers)
         if found.held:
             result.held.add(endpoint.source)
             continue
@@ -160,6 +163,7 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
             group = groups.setdefault((placement.pipeline.key, placement.zone.key), (placement, []))
             group[1].append(placement.pipeline.selection.taken(endpoint) or endpoint)
             result.given.add((endpoint.source, placement.pipeline.key))
+    _keep_in_former_pipelines(result, other_readers)
     for placement, same in groups.values():
         relative = relative_name(host.hostname, placement.zone.domain)
         live = standing_in(placement.pipeline.key, placement.zone.key, existing)
@@ -171,6 +175,12 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         contents = _of_selected_types(result, placement.pipeline, same, merged.contents)
         result.record_sets += [_record_set(host, placement, content, same, existing, naming) for content in contents]
     return result
+
+
+def _keep_in_former_pipelines(result: Desired, named: dict[SourceKey, frozenset[ObjectKey]]) -> None:
+    """Keep an object's other records while the pipelines that it names get nothing from it by their own rules."""
+    for source in named.keys() - {source for source, _ in result.given}:
+        result.placed.setdefault(source, named[source])
 
 
 def _with_parents(

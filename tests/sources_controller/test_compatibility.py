@@ -220,3 +220,26 @@ async def test_a_tcp_route_at_a_tls_listener_is_published_only_with_the_field(wo
 
     await opt_in(world)
     assert world.records() == {"apps/a A": ["192.0.2.1"]}
+
+
+async def test_a_preview_follows_an_object_that_only_its_own_rules_allow(world: World) -> None:
+    await opt_in(world, preview=True, adoption="Matching")
+    world.put(SERVICES, service(named(target="a_b.example.net")))
+    await world.start()
+    world.put(SERVICES, service(named(hostname="b.example.com", target="c_d.example.net")))
+    await world.settle()
+    assert world.records() == {"apps/b CNAME": ["c_d.example.net"]}
+
+    await opt_in(world)
+    assert [one["spec"].get("adoption") for one in world.record_sets()] == [None]
+
+
+@pytest.mark.parametrize("unusual", [{"hostname": "a_b.example.com"}, {"target": "a_b.example.net"}])
+async def test_a_record_stays_while_its_next_pipeline_lacks_the_field(world: World, unusual: dict[str, str]) -> None:
+    world.cluster_provider("new", "example-com", compatibility=LEVEL)
+    world.put(SERVICES, service(named(cluster_provider="new", **unusual)))
+    await world.start()
+    world.put(SERVICES, service(named(cluster_provider="main", **unusual)))
+    await world.settle()
+
+    assert len(world.records()) == 1

@@ -65,7 +65,7 @@ async def test_a_pods_name_stays_for_the_grace_time_after_the_field_is_removed(w
     assert world.records() == PRIVATE
 
 
-async def test_the_address_of_an_unknown_pod_is_never_published(world: World) -> None:
+async def test_records_stay_as_they_are_while_the_cache_lacks_all_ready_pods(world: World) -> None:
     headless(world)
     await opt_in(world)
     await world.start()
@@ -74,7 +74,8 @@ async def test_the_address_of_an_unknown_pod_is_never_published(world: World) ->
     assert world.records() == PUBLIC
 
     await world.settle(301)
-    assert world.records() == {}
+    assert world.records() == PUBLIC
+    assert ("Service/svc", "PodsNotRead") in world.events()
 
 
 async def test_unreadable_pods_hold_only_their_services(world: World) -> None:
@@ -138,3 +139,17 @@ async def test_the_right_to_list_pods_does_not_open_them_to_target_from(world: W
     grant()
     await world.settle(80)
     assert world.records() == {"apps/a CNAME": ["other.example.net"]}
+
+
+async def test_a_record_stays_while_its_next_pipeline_cannot_read_pods(world: World) -> None:
+    world.cluster_provider("new", "example-com", compatibility=LEVEL)
+    headless(world, cluster_provider="main")
+    grant = forbid(world, PODS, *READS)
+    await world.start()
+    headless(world, cluster_provider="new")
+    await world.settle()
+    assert world.records() == PRIVATE
+
+    grant()
+    await world.settle(80)
+    assert (world.records(), len(world.record_sets())) == (PUBLIC, 2)

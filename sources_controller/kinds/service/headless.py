@@ -12,7 +12,9 @@ HOST_IP = "hostip"
 _ACCESS = {HOST_IP: PRIVATE, "nodeexternalip": PUBLIC}
 """The values of the annotation `endpoints-type`, each with the node addresses that it selects."""
 PODS_NOT_READ = SourceHold(
-    "PodsNotRead", "pods cannot be read; published records are kept. The sources must list and watch pods", patient=True
+    "PodsNotRead",
+    "its ready pods cannot be read or found; published records are kept. The sources must list and watch pods",
+    patient=True,
 )
 PODS_IGNORED = SourceFinding(
     NEEDS_COMPATIBILITY,
@@ -42,13 +44,14 @@ def member_targets(view: ServiceView, names: tuple[str, ...]) -> dict[str, Targe
 def _with_pods(view: ServiceView) -> list[tuple[SliceEndpoint, Pod | None]] | None:
     """Return the ready members with their pods, or None if those are needed and not read.
 
-    A member waits for its pod, because the pod's own address may not be meant for the public.
+    A member waits for its pod, because the pod's own address may not be meant for the public. If all pods are
+    unknown, the cache may be stale, which must not delete the name.
     """
     if not view.claimant.reading.is_compatible or not view.has_pods:
         return [(member, None) for member in view.ready()]
     if view.pods is None:
         return None
-    return [(one, view.pods.get(one.pod)) for one in view.ready() if not one.pod or one.pod in view.pods]
+    return [(one, view.pods.get(one.pod)) for one in view.ready() if not one.pod or one.pod in view.pods] or None
 
 
 def _declared(pod: Pod | None) -> Targets | SourceHold | None:
