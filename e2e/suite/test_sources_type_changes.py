@@ -19,6 +19,7 @@ pytestmark = pytest.mark.usefixtures("sources")
 BALANCER = "k8s-shop-0123456789-111.us-east-1.elb.amazonaws.com"
 MISSING_CHECK = "0f1e2d3c-0000-4000-8000-123456789abc"
 CDN = "cdn.example.net"
+CLOUDFRONT = "d111111abcdef8.cloudfront.net"
 ALIAS = (None, (f"ALIAS {BALANCER}",))
 MARKER = ('"heritage=external-dns"',)
 
@@ -119,6 +120,25 @@ def test_a_primary_stays_while_its_new_identifier_is_refused_and_the_edit_can_be
     _await_reasons(cluster, team, main="Programmed", spare="Programmed")
 
     assert not [batch for batch in cluster.emulator.log(since) if batch.hosted_zone_id == zone_id]
+
+
+def test_failover_from_cloudfront_to_a_load_balancer_is_admitted_and_published(
+    cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str
+) -> None:
+    """AWS forbids to evaluate the health of a CloudFront target."""
+    spec = {"config": {"aws-routing-policies": "true"}, "compatibility": {"level": 1}}
+    cluster.kube.merge_patch(EXTERNAL_DNS, "DNSProvider", team, "main", {"spec": spec})
+    main = _ingress(team, f"a.{domain}", set_identifier="main", aws_failover="PRIMARY", target=CLOUDFRONT)
+    spare = _ingress(team, f"a.{domain}", set_identifier="spare", aws_failover="SECONDARY", target=BALANCER)
+    spare["metadata"]["name"] = "spare"
+    applied.apply(spare)
+    _await_reasons(cluster, team, spare="Programmed")
+    applied.apply(main)
+    _await_reasons(cluster, team, main="Programmed", spare="Programmed")
+
+    records = cluster.emulator.records(cluster.hosted_zone_id(zone))
+    health = {one.set_identifier: one.alias.evaluate_target_health for one in records if one.alias}
+    assert health == {"main": False, "spare": True}
 
 
 def _await_reasons(cluster: Cluster, team: str, **wanted: str) -> None:

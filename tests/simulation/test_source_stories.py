@@ -179,3 +179,18 @@ def test_a_failover_member_can_be_an_alias_to_cloudfront() -> None:
         s.pipeline.apply(compatibility={"level": 1})
         s.teams.apply(WEB, member="main", role="primary")
         s.teams.apply(STANDBY, member="standby", role="secondary", balancer="cdn")
+
+
+def test_a_primary_at_cloudfront_keeps_serving_after_compatibility_is_removed() -> None:
+    with SourcesSimulation("route53", pipeline="managed") as s:
+        s.teams.apply(STANDBY, member="standby", role="secondary", balancer="elb")
+        s.time.wait(60)
+        s.pipeline.apply(compatibility={"level": 1})
+        s.teams.apply(WEB, member="main", role="primary", balancer="cdn")
+        s.time.wait(60)
+        both = s.answer("www")
+        assert len(both) == 2
+        s.pipeline.apply(compatibility=None)
+        s.machine.kill("sources")
+        s.time.wait(400)
+        assert s.answer("www") == both

@@ -6,6 +6,7 @@ metadata:
   name: prod
 spec:
   type: aws
+  compatibility: {level: 1}
   protection: {}
   config:
     aws-assume-role: arn:aws:iam::111122223333:role/external-dns
@@ -23,6 +24,7 @@ metadata:
   name: internal
 spec:
   type: aws
+  compatibility: {level: 1}
   protection: {}
   config:
     aws-assume-role: arn:aws:iam::444455556666:role/external-dns
@@ -40,6 +42,7 @@ metadata:
   name: staging
 spec:
   type: aws
+  compatibility: {level: 1}
   protection: {}
   config:
     aws-assume-role: arn:aws:iam::777788889999:role/external-dns

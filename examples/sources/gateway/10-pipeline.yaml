@@ -23,6 +23,7 @@ metadata:
   name: shop
 spec:
   type: aws
+  compatibility: {level: 1}
   zones:
     refs:
       - {namespace: dns-platform, name: shop}

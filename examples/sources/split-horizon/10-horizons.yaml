@@ -6,6 +6,7 @@ metadata:
   name: outside
 spec:
   type: aws
+  compatibility: {level: 1}
   zones:
     refs:
       - {namespace: dns-platform, name: corp-outside}
@@ -21,6 +22,7 @@ metadata:
   name: inside
 spec:
   type: rfc2136
+  compatibility: {level: 1}
   zones:
     refs:
       - {namespace: dns-platform, name: corp-inside}

@@ -12,6 +12,8 @@ from libdnsapi.api import names
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
+    DIFFERENCES_ANNOTATION,
+    DISCOVERED_ID_ANNOTATION,
     FIRST_OWNER_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
     FORMER_PIPELINES_ANNOTATION,
@@ -22,6 +24,7 @@ from libdnsapi.api.externaldns.names import (
     PIPELINE_ANNOTATION,
     POLICY_ANNOTATION,
     SETTINGS_ANNOTATION,
+    SKIPS_ZONES_ANNOTATION,
     SOURCES_GROUP,
     TAKES_KEPT_ANNOTATION,
     YIELDS_TO_ANNOTATION,
@@ -79,6 +82,9 @@ KNOWN: Mapping[str, Known] = {
     FIRST_OWNER_ANNOTATION: Known(),
     FORMER_PIPELINES_ANNOTATION: Known(),
     NEEDS_DELEGATION_ANNOTATION: Known(),
+    DIFFERENCES_ANNOTATION: Known(),
+    DISCOVERED_ID_ANNOTATION: Known(),
+    SKIPS_ZONES_ANNOTATION: Known(),
 }
 
 

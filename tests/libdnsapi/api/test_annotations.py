@@ -4,6 +4,7 @@ import pytest
 
 from libdnsapi.api import names
 from libdnsapi.api.dns.annotations import KNOWN, annotation_problems, canonical, is_true
+from libdnsapi.api.externaldns import names as source_names
 from tools.annotation_advice import ANNOTATIONS
 
 
@@ -50,3 +51,8 @@ def test_obvious_spellings_of_yes_work_and_reach_the_ledger_as_one() -> None:
 
 def test_every_documented_annotation_is_known() -> None:
     assert ANNOTATIONS.keys() <= KNOWN.keys()
+
+
+def test_no_annotation_of_the_sources_causes_a_warning() -> None:
+    written = {value: "x" for name, value in vars(source_names).items() if name.endswith("_ANNOTATION")}
+    assert list(annotation_problems("RecordSet", written)) == []
