@@ -60,10 +60,13 @@ These files are read even if you do not pass them:
 | `Chart.yaml` of the Application, or beside the values | the chart and version of the dependency on ExternalDNS |
 | `ocirepository.yaml` beside the HelmRelease | the chart and its version |
 | `kustomization.yaml` beside a manifest | `configMapGenerator`; if it lists the manifest, `namespace` and `images` |
+| the YAML files in a manifest's Git checkout | the Kustomizations that include the manifest, with their patches and \
+components; Flux's `targetNamespace` |
 
 Kustomizations that you pass, also Flux's, set the namespace and image in their folders, unless they disagree. Patches,
-components, replacements and transformers are not applied, and give a **warning**. Overlays in other folders are not
-found: pass the output of `kubectl kustomize`.
+components, replacements and transformers are not applied. They give a **warning** if they may select the installation,
+also in the overlay of another cluster. Overlays in other repositories are not found. In both cases,
+pass the output of `kubectl kustomize`.
 
 Objects that the files lack are read from the cluster. With a cluster, the command refuses to run until an upgrade of
 dnsapi has finished, and lets the API server check the pipeline. With `--offline` or without a cluster, it says what it
@@ -95,7 +98,7 @@ Translate them in one call, so that the chart values fit all. Each pipeline sele
 
 ## Versions
 
-The version of ExternalDNS comes from the image's tag, the exact version of the official chart, or
+The version of ExternalDNS comes from the image's tag, the exact version of the chart, or
 `--var IMAGE_TAG=TAG`. A warning that dnsapi could publish *less* leaves the exit status at 0.
 
 | before | ExternalDNS, and so the pipeline | if the version is not known |

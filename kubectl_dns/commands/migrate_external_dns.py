@@ -92,6 +92,7 @@ def command(connection: ConnectionOptions, **options: Any) -> int:  # noqa: ANN4
     If something is missing, the report ends with the command to run next. Write DEPLOYMENT: before the value of --set,
     --var, --witness, --zone or --aws-account-id to give it to one of several deployments.
     """
-    if blanks := dict.fromkeys(BLANK.findall(str((connection.flags, options)))):
+    request = Request(namespace=connection.namespace, **options)
+    if blanks := dict.fromkeys([*BLANK.findall(str(connection.flags)), *request.blanks]):
         raise CommandError(f"the command still has blanks: replace {', '.join(blanks)}")
-    return run(connection, Request(namespace=connection.namespace, **options))
+    return run(connection, request)

@@ -28,7 +28,7 @@ def lines(program: str, connection: Sequence[str], request: Request, drafts: Seq
     if not added:
         return
     replaced = {_setting(*pair) for pair in added}
-    kept = [word for pair in _given(request, drafts) if _setting(*pair) not in replaced for word in pair]
+    kept = [word for pair in _given(request) if _setting(*pair) not in replaced for word in pair]
     switches = {"--protect": request.protect, "--create-zones": request.create_zones, "--offline": request.offline}
     words = [*request.deployments, *map(_connection, connection), *kept, *filter(switches.get, switches)]
     command = [f"{program} {shlex.join(words)}".rstrip(), *(f"  {shlex.join(pair)}" for pair in added)]
@@ -55,7 +55,7 @@ def _connection(flag: str) -> str:
     return flag if name in _NAMES or is_harmless(name, value) else f"{name}={_HIDDEN}"
 
 
-def _given(request: Request, drafts: Sequence[Draft]) -> Iterator[tuple[str, str]]:
+def _given(request: Request) -> Iterator[tuple[str, str]]:
     plain: dict[str, Sequence[str | None]] = {
         "--filename": request.files,
         "--namespace": [request.namespace],
@@ -68,11 +68,10 @@ def _given(request: Request, drafts: Sequence[Draft]) -> Iterator[tuple[str, str
         "--values-file": [request.values_file],
     }
     yield from ((option, value) for option, values in plain.items() for value in values if value)
-    public = [value for one in drafts for flag in filter(_is_public, one.given) for value in one.given[flag].values]
     for option, pairs in (("--var", request.variables), ("--set", request.flags)):
         for key, value in ((key, value) for key, values in pairs.items() for value in values):
-            name = scoped(key)[1]
-            is_known = name == TAG or value in row_of(name).idle or any(value in one for one in public)
+            name = scoped(key)[1].removeprefix("--")
+            is_known = name == TAG if option == "--var" else _is_public(name) or value in row_of(name).idle
             yield option, f"{key}={value if is_known or is_harmless(name, value) else _HIDDEN}"
 
 

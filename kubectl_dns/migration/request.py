@@ -34,6 +34,12 @@ class Request:
         return self.variables[name][-1] if name in self.variables else None
 
     @property
+    def blanks(self) -> list[str]:
+        """The blanks that were not replaced. In a flag or variable, only a whole value is one: it may be any text."""
+        values = [one for given in (*self.variables.values(), *self.flags.values()) for one in given]
+        return [*filter(BLANK.fullmatch, values), *BLANK.findall(str(replace(self, variables={}, flags={})))]
+
+    @property
     def scopes(self) -> set[str]:
         """The deployments that options name."""
         texts = (*self.variables, *self.flags, *self.aws_account_ids, *self.zones, *self.witnesses)

@@ -1,4 +1,4 @@
-"""How the versions of the official chart differ. The facts are those of the chart's Git tags."""
+"""How the versions of the charts differ. The facts are those of their Git histories."""
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.installation import Version, version_of
@@ -40,9 +40,13 @@ _SINCE = {
     "gatewayNamespace": (1, 18, 0),
     "annotationFilter": (1, 19, 0),
     "annotationPrefix": (1, 20, 0),
+    "enableGatewayListenerSets": (1, 21, 0),
+    "namespaceOverride": (1, 21, 0),
     "sourceNamespace": (1, 21, 0),
 }
 """The first version that reads a value."""
+_BITNAMI: dict[Version, Version] = {(6, 20, 4): (0, 13, 4), (9, 0, 4): (0, 18, 0)}
+"""The newest ExternalDNS of Bitnami's chart, up to each version. Between two rows, no flag changed its meaning."""
 
 
 def as_read(values: Document, version: Version, notes: list[Note]) -> Document:
@@ -59,6 +63,11 @@ def as_read(values: Document, version: Version, notes: list[Note]) -> Document:
         for path in (f"provider.webhook.{probe}.httpGet.port" for probe in ("livenessProbe", "readinessProbe")):
             values = merged(values, nested(path, 8888)) if at(values, path) in (None, "http-webhook") else values
     return values
+
+
+def of_bitnami(version: Version) -> Version:
+    """Return a version of ExternalDNS that behaves like the one in this version of Bitnami's chart."""
+    return next((found for last, found in _BITNAMI.items() if () < version <= last), ())
 
 
 def at_least(version: Version) -> Version:

@@ -8,7 +8,7 @@ from kubectl_dns.migration.installation import OF_POD, Installation, version_of
 from kubectl_dns.migration.notes import Fate, Note, Option
 from kubectl_dns.migration.reading import bitnami, chart_versions, official
 from kubectl_dns.migration.reading.charts import BITNAMI_DEFAULTS, CHARTS
-from kubectl_dns.migration.reading.origins import Origin
+from kubectl_dns.migration.reading.origins import CHART_FILE, Origin
 from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, text, texts
 from kubectl_dns.migration.reading.surroundings import Surroundings
 from kubectl_dns.migration.reading.workloads import installation_of
@@ -63,7 +63,8 @@ def from_values(given: Document, origin: Origin, release: str, around: Surroundi
     values = chart_versions.as_read(values, version, notes)
     found = _rendered(values, chart or OFFICIAL, release, around, request)
     tag = text(values, "image.tag")
-    found.version = found.version or (version_of(f":{tag}") if tag else chart_versions.at_least(version))
+    default = chart_versions.of_bitnami(origin.version) if chart == BITNAMI else chart_versions.at_least(version)
+    found.version = found.version or (version_of(f":{tag}") if tag else default)
     found.notes += notes
     return found
 
@@ -77,6 +78,8 @@ def _chart_notes(origin: Origin) -> Iterator[Note]:
 
 
 def _parent_notes(origin: Origin) -> Iterator[Note]:
+    if origin.dependencies:
+        yield Note(Fate.REMARK, "the chart and its version", f"are read from the parent chart's {CHART_FILE}")
     if not origin.has_defaults:
         words = "may set any flag in its own values.yaml. Translate the running Deployment"
         yield Note(Fate.WIDER, "the parent chart", words)

@@ -45,8 +45,8 @@ def in_files(
     """Return the installations in files. `paths` has the file of each document."""
     known = substitution.variables(Surroundings(documents, cluster), request)
     placed = list(zip(paths or [Path()] * len(documents), substitution.substituted(documents, known), strict=True))
-    overlays = kustomizations.find(placed)
-    placed = [(path, kustomizations.applied(one, path, overlays, request.namespace)) for path, one in placed]
+    overlays = kustomizations.Kustomizations(placed)
+    placed = [(path, overlays.applied(one, path, request.namespace)) for path, one in placed]
     around = Surroundings([one for _, one in placed], cluster)
     loose = [(path, one) for path, one in placed if "kind" not in one and path.name != CHART_FILE]
     given: dict[Path, Document] = {}
@@ -56,7 +56,7 @@ def in_files(
     read = [(path, one, each) for path, one in placed for each in _workloads([one], around, request)]
     read += _releases(placed, files, around, request, {(each.namespace, each.name) for *_, each in read})
     for path, one, each in read:
-        each.notes += kustomizations.warnings(one, path, overlays)
+        each.notes += overlays.notes(one, path)
     found = [each for *_, each in read]
     if any(are_values(one) for path, one in loose if path not in files.used):
         if files.releases:

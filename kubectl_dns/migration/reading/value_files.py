@@ -62,11 +62,15 @@ def inside(folder: Path | None, relative: str) -> Path | None:
 
 def beside(file: Path | None, name: str) -> Document:
     """Return the document of a file in the same folder; an empty one if it is missing or cannot be parsed."""
-    path = inside(file.parent, name) if file and file.is_file() else None
+    return next(iter(documents_of(inside(file.parent, name) if file and file.is_file() else None)), {})
+
+
+def documents_of(file: Path | None) -> list[Document]:
+    """Return the documents of a file that the user did not pass; none if it cannot be parsed."""
     try:
-        return next((one for _, one in surroundings.read([str(path)])), {}) if path else {}
+        return [one for _, one in surroundings.read([str(file)])] if file else []
     except CommandError:
-        return {}
+        return []
 
 
 def checkout_of(file: Path) -> Path | None:

@@ -51,6 +51,7 @@ def test_a_parent_chart_names_the_chart_and_its_version(tmp_path: Path, passed: 
 
     assert (official.status, official.spec["managedRecordTypes"]) == (0, BEFORE_AAAA)
     assert "values dependencies" not in official.report
+    assert "read from the parent chart's Chart.yaml" in official.report
     assert checked_out(tmp_path, parent(BITNAMI), *passed).spec["config"] == {"cloudflare-proxied": "true"}
 
 

@@ -90,6 +90,19 @@ def test_the_command_repeats_no_secret(tmp_path: Path) -> None:
     assert ("hunter2" in done.err, done.err.count("<AS_BEFORE>")) == (False, 4)
 
 
+@pytest.mark.parametrize("option", ["--var=PASSWORD", "--set=pdns-api-key"])
+def test_a_secret_is_hidden_although_a_public_flag_has_the_same_text(tmp_path: Path, option: str) -> None:
+    done = first(tmp_path, [deployment(*AWS[:2], "--txt-owner-id=homelab")], f"{option}=homelab")
+
+    assert ("=homelab" in done.err, "<AS_BEFORE>" in done.err) == (False, True)
+
+
+def test_values_may_have_colons_and_angle_brackets(tmp_path: Path) -> None:
+    done = first(tmp_path, [deployment(*CLOUDFLARE)], "--var=KEY=a:<B>", "--set=cloudflare-record-comment=by: <OPS>")
+
+    assert (done.status, "by: <OPS>" in done.out) == (0, True)
+
+
 def test_no_command_gives_up_encryption(tmp_path: Path) -> None:
     assert "--offline" not in first(tmp_path, [deployment(*BIND[:2], "--rfc2136-use-tls")]).err
 

@@ -85,3 +85,17 @@ def test_a_probe_gets_the_number_of_its_port_or_is_turned_off(version: str, name
     done = translated(of_chart(version, {"provider": {"name": "webhook", "webhook": webhook}}), options=WITNESS)
 
     assert at(done.values["bridge"]["instances"]["external-dns"], "webhook.readinessProbe.httpGet.port") == port
+
+
+@pytest.mark.parametrize(("version", "has_aaaa"), [("6.2.3", False), ("6.20.4", False), ("6.20.5", True), ("*", True)])
+def test_the_version_of_bitnamis_chart_decides_about_aaaa(version: str, *, has_aaaa: bool) -> None:
+    chart = {"chart": "external-dns", "version": version, "sourceRef": {"name": "bitnami"}}
+    found = translated(release({"provider": "cloudflare"}, chart={"spec": chart}))
+
+    assert ("AAAA" in found.spec["managedRecordTypes"]) is has_aaaa
+
+
+def test_a_chart_that_ignored_the_override_watches_the_namespace_of_its_release() -> None:
+    values = {**OFFICIAL, "namespaced": True, "namespaceOverride": "other"}
+
+    assert translated(release(values)).spec["namespaces"] == ["edns"]
