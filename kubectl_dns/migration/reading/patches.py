@@ -4,10 +4,11 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
+from textwrap import indent
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.imports.expansion import Expansion
-from kubectl_dns.migration.reading.shapes import at, objects, text
+from kubectl_dns.migration.reading.shapes import at, mapping, objects, text
 from kubectl_dns.migration.reading.surroundings import parsed
 from kubectl_dns.migration.reading.value_files import documents_of, inside
 from kubectl_dns.terminal.errors import CommandError
@@ -16,6 +17,11 @@ FILES = ("kustomization.yaml", "kustomization.yml")
 _KEYS = ("patches", "patchesJson6902", "patchesStrategicMerge", "replacements", "transformers", "components")
 _GENERATORS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
 _REFERENCED = {"ConfigMap", "HelmChart", "OCIRepository", "Secret", "ServiceAccount"}
+_ROLLOUT = re.compile(
+    r"/spec/(?:chart/spec/sourceRef/namespace|dependsOn|driftDetection|install|interval|maxHistory|rollback|test"
+    r"|timeout|uninstall|upgrade)(?:/.*)?"
+)
+"""Fields of a HelmRelease that many repositories patch for all releases, and that set no value."""
 _PLAIN = re.compile(r"[\w-]+")
 """A target's kind and name are regular expressions. Only plain words are compared."""
 
@@ -45,6 +51,8 @@ class Patched:
             if key in _GENERATORS:
                 is_overlay = text(entry, "behavior") in {"merge", "replace"}
                 return is_overlay and self._fits(_GENERATORS[key], text(entry, "name"))
+            if _is_about_rollout(entry):
+                return False
             targets = [] if key == "transformers" else self._targets(entry, folder)
         except CommandError:
             return True
@@ -70,3 +78,15 @@ class Patched:
             return name in self.given or not _PLAIN.fullmatch(name)
         pairs = ((kind, text(self.document, "kind")), (name, text(self.document, "metadata.name")))
         return all(wanted == own or not _PLAIN.fullmatch(wanted) for wanted, own in pairs)
+
+
+def _is_about_rollout(entry: object) -> bool:
+    """Return True for an inline patch that only says how Flux installs a release."""
+    if text(entry, "target.kind") != "HelmRelease":
+        return False
+    found = parsed("patch:\n" + indent(text(entry, "patch"), " "), "patch", Expansion())[0]  # it may be a list
+    if isinstance(found["patch"], list):
+        paths = [text(one, key) for one in objects(found, "patch") for key in ("path", "from") if key in one]
+    else:
+        paths = [f"/spec/{key}" for key in mapping(found, "patch.spec")]
+    return bool(paths) and all(map(_ROLLOUT.fullmatch, paths))

@@ -7,6 +7,7 @@ import yaml
 
 from tests.kubectl_dns.migration.installations import CLOUDFLARE, Document, deployment
 from tests.kubectl_dns.migration.test_checkouts import checked_out, kustomized
+from tests.kubectl_dns.migration.test_reading import OFFICIAL, release
 
 FILE = "apps/base/dns.yaml"
 OWN, OTHER = ({"kind": "Deployment", "metadata": {"name": name}} for name in ("external-dns", "web"))
@@ -76,3 +77,21 @@ def test_a_component_for_other_objects_gives_no_warning(tmp_path: Path) -> None:
     files = kustomized(components=["alerts"]) | {"alerts/kustomization.yaml": component}
 
     assert checked_out(tmp_path, files, "dns.yaml").status == 0
+
+
+@pytest.mark.parametrize(
+    ("patch", "status"),
+    [
+        ("- {op: add, path: /spec/install/crds, value: Create}", 0),
+        ("spec: {upgrade: {crds: Create}}", 0),
+        ("- {op: remove, path: /spec/interval}\n- {op: remove, path: /spec/values/interval}", 1),
+        ("spec: {interval: 1m, values: {policy: sync}}", 1),
+        ("[", 1),
+        ("", 1),
+    ],
+)
+def test_a_patch_that_only_tunes_the_rollout_gives_no_warning(tmp_path: Path, patch: str, status: int) -> None:
+    patches = [{"target": {"kind": "HelmRelease"}, "patch": patch}]
+    files = {FILE: release(OFFICIAL), "a.yaml": flux("apps", patches=patches)}
+
+    assert checked_out(tmp_path, files, FILE).status == status
