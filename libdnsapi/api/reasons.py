@@ -177,6 +177,10 @@ ZONE_CLASS_REASONS: ReasonTable = {
     },
 }
 
+_LISTING_FAILURES = frozenset(
+    {_R.CREDENTIAL_UNAVAILABLE, _R.PROVIDER_ACCESS_DENIED, _R.PROVIDER_UNAVAILABLE, _R.RECONCILE_ERROR}
+)
+
 IDENTITY_REASONS: ReasonTable = {
     ConditionType.ACCEPTED: {
         _TRUE: frozenset({_R.ACCEPTED}),
@@ -196,6 +200,7 @@ IDENTITY_REASONS: ReasonTable = {
         ),
         _UNKNOWN: frozenset({_R.RECONCILE_ERROR}),
     },
+    ConditionType.ZONES_LISTED: {_FALSE: _LISTING_FAILURES},
 }
 """For identities whose spec contains only the server or account and the Secret with the credentials."""
 
@@ -226,6 +231,7 @@ ROUTE53_IDENTITY_REASONS: ReasonTable = {
         ),
         _UNKNOWN: frozenset({_R.RECONCILE_ERROR}),
     },
+    ConditionType.ZONES_LISTED: {_FALSE: _LISTING_FAILURES | {_R.ASSUME_ROLE_FAILED}},
 }
 
 
