@@ -303,3 +303,11 @@ async def test_markers_of_members_that_exceed_a_batch_go_in_several() -> None:
     await world.pass_time(timedelta(minutes=5))
 
     assert (await text_names(world), world.markers().count, world.service.calls["submit"]) == (set(), 0, 3)
+
+
+async def test_a_marked_txt_alias_is_listed_although_it_has_no_values() -> None:
+    world = await written({"txt-www TXT": OURS})
+    memory_of(world).put(world.zone_id, RecordSet(RecordKey(f"www.{DOMAIN}", "TXT"), None, (), "an alias"))
+    await world.annotate(list_markers=REQUEST, reconcile_request="listed")
+    await world.run()
+    assert [short(each.name) for each in world.markers().unmanaged or ()] == ["www"]

@@ -127,9 +127,9 @@ def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Record
 
 
 def _records(records: Records) -> Iterator[RecordSet]:
-    """Yield the record sets that contain anything other than markers."""
+    """Yield the record sets that contain anything other than markers, such as an alias."""
     for each in (each for seen in records.values() for each in seen):
-        if each.key.type != TXT or any(owner_of(value) is None for value in each.values):
+        if each.key.type != TXT or not each.values or any(owner_of(value) is None for value in each.values):
             yield each
 
 
