@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from libdnsapi.api.names import RESERVED_TAG_KEYS
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import ChangeTags, Notice
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
@@ -32,16 +33,27 @@ async def change_tags(
 
 
 async def _write(action: ChangeTags, memory: ZoneMemory, service: Service) -> None:
-    """Write all tags together, or else each alone. Removals go first, because they make room."""
-    parts = {key: replace(action, add={}, remove=(key,)) for key in action.remove}
-    parts |= {key: replace(action, add={key: value}, remove=()) for key, value in action.add.items()}
+    """Write all tags together, or else in parts."""
+    parts = _parts(action)
     if len(parts) > 1 and await _send(action, memory, service) is None:
         return
-    refused = {key: error for key, part in parts.items() if (error := await _send(part, memory, service))}
+    errors = [(part, error) for part in parts if (error := await _send(part, memory, service))]
+    refused = {key: error for part, error in errors for key in (*part.remove, *part.add)}
     if refused:
         first, keys = next(iter(refused.values())), ", ".join(f'"{key}"' for key in [*refused][:_KEYS_SHOWN])
         more = f" and {len(refused) - _KEYS_SHOWN} more" if len(refused) > _KEYS_SHOWN else ""
         raise replace(first, message=f"{first.message} (refused tags: {keys}{more})")
+
+
+def _parts(action: ChangeTags) -> list[ChangeTags]:
+    """Return the removals, which make room, then the owner, then each other tag.
+
+    The owner's tags stay together, because some of them alone would name another Zone.
+    """
+    owner = {key: value for key, value in action.add.items() if key in RESERVED_TAG_KEYS}
+    others = ({key: value} for key, value in action.add.items() if key not in owner)
+    removals = [replace(action, add={}, remove=(key,)) for key in action.remove]
+    return removals + [replace(action, add=tags, remove=()) for tags in (owner, *others) if tags]
 
 
 async def _send(action: ChangeTags, memory: ZoneMemory, service: Service) -> ServiceError | None:

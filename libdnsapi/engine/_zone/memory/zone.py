@@ -232,6 +232,7 @@ class ZoneMemory:
             reading=self.backoffs.reading.hold if self.backoffs.reading.rests(now) else None,
             writing=self.backoffs.writing.hold if self.backoffs.writing.rests(now) else None,
             tagging=self.backoffs.tagging.hold if self.backoffs.tagging.rests(now) else None,
+            last_tagging=self.backoffs.tagging.hold,
             sent_at=self.attempts.sent_at,
             next_read=self.next_read(now),
             read_again=self.content.rereads.checked,

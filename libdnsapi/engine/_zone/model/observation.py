@@ -89,6 +89,8 @@ class Observation:
     writing: RetryAfter | None = None
     """The error that currently prevents writing."""
     tagging: RetryAfter | None = None
+    last_tagging: RetryAfter | None = field(default=None, kw_only=True)
+    """The last change of tags, if it failed. Unlike `tagging`, it stays when the wait is over."""
     sent_at: datetime | None = None
     """When the last batch was sent."""
     next_read: datetime | None = None

@@ -6,7 +6,7 @@ say why.
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine._zone.model.actions import CreateProviderZone, Notice, Plan, ZoneOutcome
+from libdnsapi.engine._zone.model.actions import ChangeTags, CreateProviderZone, Notice, Plan, ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
@@ -204,9 +204,11 @@ def _zone_programmed(
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     if untagged is not None:
         return untagged
-    if observation.tagging is not None and not observation.zone.is_shared:
-        message = f"The tags of {words.zone} {zone.id} could not be set: {failure_message(observation.tagging.error)}"
-        return zone_unprogrammed(snapshot, consequence(observation.tagging.error).reason, message)
+    tries_tags = any(isinstance(action, ChangeTags) for action in work.actions)
+    tagging = observation.last_tagging if tries_tags else observation.tagging
+    if tagging is not None and not observation.zone.is_shared:
+        message = f"The tags of {words.zone} {zone.id} could not be set: {failure_message(tagging.error)}"
+        return zone_unprogrammed(snapshot, consequence(tagging.error).reason, message)
     if observation.reading is not None:
         failed = zone_failed(snapshot, observation.reading)
         return failed if failed and failed.status != ConditionStatus.TRUE else networks or failed
