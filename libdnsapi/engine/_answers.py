@@ -10,9 +10,11 @@ import msgspec
 ResultT = TypeVar("ResultT")
 HIDDEN = "…"
 _LONGEST, _LONGEST_READ = 240, 4000
-_PIECE = re.compile(r"""(?:(?<!\w)'[^']*'|"[^"]*"|\S)+""")
+_PIECE = re.compile(r"""(?:(?<!\w)'(?:[^']|'(?=\w))*'|"[^"]*"|\S)+""")
 _WORD = re.compile(r"\(?(?:[A-Za-z]{1,24}(?:'[st])?|[0-9]{1,5})\)?[.,:;]?")
-_BEFORE_A_NAME = re.compile(r"\(?(?:project|consumer|organization|folder|tenant|directory|group):?", re.IGNORECASE)
+_BEFORE_A_NAME = re.compile(
+    r"\(?(?:project|consumer|organization|folder|tenant|directory|group|subscription|id):?", re.IGNORECASE
+)
 _MISSING = re.compile(r"Object missing required field `(\w+)`")
 _PLACE = re.compile(r" - at `\$([\w.\[\]]*)`$")
 

@@ -108,9 +108,9 @@ def _advice(codes: set[int], *, in_zone: bool) -> str:
         return "the answer has no error of the API, so check for a proxy or firewall in between"
     if codes & _BAD_TOKEN:
         return "write a valid API token into the identity's Secret; a global API key does not work"
-    if codes != {_NO_CAUSE}:
-        return "check the token in Cloudflare's dashboard"
-    advice = "check the token's permissions, expiry and IP address filter"
+    advice = "check the token in Cloudflare's dashboard"
+    if codes == {_NO_CAUSE}:
+        advice = "check the token's permissions, expiry and IP address filter"
     return f"{advice}, and that the zone exists" if in_zone else advice
 
 

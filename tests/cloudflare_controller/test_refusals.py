@@ -96,6 +96,7 @@ def test_messages_show_no_ids_tokens_or_people() -> None:
     [
         (401, 1000, False, ["API token: words", "global API key"]),
         (403, 9109, False, ["says: words"]),
+        (403, 9109, True, ["says: words", "zone exists"]),
         (403, 10000, True, ["says: words", "permissions", "expiry", "IP address filter", "zone exists"]),
         (400, 1105, False, ["too many attempts", "three hours"]),
         (400, 1118, False, ["too many zones", "pending"]),
