@@ -14,6 +14,7 @@ from bridge_controller.filters import DomainFilter, read_filter
 from bridge_controller.transport import SEE_LOG, Transport
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._answers import misfit
+from libdnsapi.engine._unexpected import log_unexpected
 from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.clock import Clock
@@ -107,6 +108,7 @@ class Webhook:
             try:
                 return read(content)
             except (ValueError, RecursionError, msgspec.MsgspecError) as error:
+                log_unexpected(call.action, misfit(error))
                 message = f"the answer to {call.method} {call.path} does not follow ExternalDNS's webhook protocol"
                 message += f": {misfit(error)}"
                 raise ServiceError(Failure.UNAVAILABLE, message, advice=_WRONG_SERVER, wrote_nothing=True) from None

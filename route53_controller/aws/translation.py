@@ -6,13 +6,11 @@ from contextlib import contextmanager
 from socket import gaierror
 
 import aiohttp
-import structlog
 from botocore import exceptions as sdk
 
+from libdnsapi.engine._unexpected import log_unexpected
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws.codes import error_from_response
-
-log = structlog.get_logger(__name__)
 
 _FIELD = re.compile(r"(?=.*[a-z])[A-Z][A-Za-z]{1,23}")
 """The form of the API's field names. No key or account id has it."""
@@ -75,7 +73,8 @@ def _unexpected(error: Exception, operation: str) -> ServiceError:
     """Log an answer that cannot be read, and return its error. Both name the field if it is known, never a value."""
     key = str(error.args[0]) if isinstance(error, KeyError) and error.args else ""
     field = key if _FIELD.fullmatch(key) else ""
-    log.warning("unexpected answer from AWS", call=operation, field=field, error=type(error).__name__)
+    cause = f"the field {field} is missing or invalid" if field else f"it cannot be read ({type(error).__name__})"
+    log_unexpected(operation, cause)
     problem = f"has no valid field {field}" if field else "was incomplete or invalid"
     return ServiceError(Failure.UNKNOWN_OUTCOME, f"the answer to {operation} {problem}")
 

@@ -7,17 +7,16 @@ from http import HTTPStatus
 from typing import TypeVar
 
 import aiohttp
-import structlog
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._answers import misfit
+from libdnsapi.engine._unexpected import log_unexpected
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.engine.rest.tokens import TokenSource
 
-log = structlog.get_logger(__name__)
 ResultT = TypeVar("ResultT")
 TOKEN_REPLACED = "TokenReplaced"  # noqa: S105 — no password
 """The outcome in metrics of a request that was repeated with a new token. It causes no alert."""
@@ -149,7 +148,7 @@ class RestClient:
     def _unexpected(self, request: ApiRequest, status: int, error: ValueError) -> ServiceError:
         if status >= HTTPStatus.MULTIPLE_CHOICES:
             return self._lost(request, f"has the unexpected status {status}")
-        log.warning("unexpected answer", action=request.action, identity=self.identity, problem=misfit(error))
+        log_unexpected(request.action, misfit(error))
         return self._lost(request, f"is unexpected: {misfit(error)}")
 
     def _lost(self, request: ApiRequest, problem: str) -> ServiceError:

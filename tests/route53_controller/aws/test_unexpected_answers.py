@@ -39,7 +39,9 @@ def test_the_error_and_the_log_name_the_call_and_the_field(
         read(answer)
     assert caught.value.failure is Failure.UNKNOWN_OUTCOME
     assert caught.value.message == f"the answer to route53:Any has no valid field {field}"
-    assert [(each["call"], each["field"]) for each in lines] == [("route53:Any", field)]
+    assert [(each["event"], each["action"], each["problem"]) for each in lines] == [
+        ("unexpected answer", "route53:Any", f"the field {field} is missing or invalid")
+    ]
 
 
 def test_a_short_list_of_zones_by_name_needs_no_flag() -> None:
