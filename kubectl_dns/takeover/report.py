@@ -112,8 +112,23 @@ def warnings(found: Comparison) -> Iterator[str]:
         yield f"{found.unlisted} more records are no longer managed. A Zone lists only the first ones."
     if found.counts[Result.UNMANAGED] and len(status(found.pipeline).get("omitted") or ()) >= MAX_OMITTED:
         yield "The pipeline lists only the first names that it omits. For other causes, see the Events of your objects."
+    yield from _requested_in_vain(found)
     if hint := settings_hint(found):
         yield hint
+
+
+def _requested_in_vain(found: Comparison) -> Iterator[str]:
+    if refused := [row for row in found.rows if row.result is Result.UNMANAGED and row.reason]:
+        yield (
+            f"Objects still request {output.count(len(refused), 'record')} listed as no longer managed. "
+            "Their Events say what to do. Solve this before the next step."
+        )
+    omitted = status(found.pipeline).get("omitted") or ()
+    if names := sorted({one["name"] for one in omitted if one["cause"] == "AmbiguousPipeline"}):
+        yield (
+            f"Several pipelines select {output.count(len(names), 'name')}, such as {names[0]}. After the switch, none "
+            "publishes such a name. Narrow their filters, or name one in the annotation cluster-provider or provider."
+        )
 
 
 def _pipeline_says(found: Comparison) -> str:

@@ -140,6 +140,11 @@ class Pipeline:
         """Whether a name that it keeps without an object can pass to another namespace."""
         return self.namespace_handover and self.policy == "upsert-only"
 
+    @property
+    def lists_omitted(self) -> bool:
+        """Whether its status says what it leaves out. `kubectl dns migrate status` needs that after the switch too."""
+        return self.preview or self.take_over is not None
+
     def deletion_delay(self, zone: ObjectKey) -> timedelta:
         """Return how long one of its Zones keeps the record of a deleted RecordSet."""
         return next((one.deletion_delay for one in self.zones if one.key == zone), timedelta())

@@ -1,4 +1,4 @@
-"""Lists why a preview leaves out names or values, for its status. Pure."""
+"""Lists why a preview or a takeover leaves out names or values, for its status. Pure."""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -22,7 +22,7 @@ _BY_REASON = {
 
 
 def omitted_names(pipeline: Pipeline, objects: Iterable[Reported]) -> tuple[OmittedName, ...]:
-    """Return the causes for the objects that a preview reads. Differences come first, because the list is limited."""
+    """Return the causes for the objects that a pipeline reads. Differences come first, because the list is limited."""
     found = {
         (not isinstance(cause, Difference), name, str(evaluation.source), str(cause))
         for evaluation, findings in objects

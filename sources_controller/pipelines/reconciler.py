@@ -123,7 +123,7 @@ class PipelineReconciler:
             self._record_sets.count(REFUSED_BY_PIPELINE, pipeline.label),
             taken,
             tuple(skipped_zones(source, pipeline, identity)),
-            omitted_names(pipeline, self._reported()) if pipeline.preview else (),
+            omitted_names(pipeline, self._reported()) if pipeline.lists_omitted else (),
         )
         status = status_of(state)
         if status == source.status:

@@ -156,9 +156,9 @@ class PublicationMappers:
             self._recorder.emit(deletion_notice(change.old))
 
     def findings_changed(self) -> None:
-        """Queue the previews, whose status lists the names that get no record."""
+        """Queue the pipelines whose status lists the names that get no record."""
         for key, pipeline in self._tables.current.pipelines.items():
-            if pipeline.preview:
+            if pipeline.lists_omitted:
                 self._pipelines.add_after(key, STATUS_DELAY)
 
     def pipelines_differ(self, keys: frozenset[ObjectKey]) -> None:

@@ -3,7 +3,10 @@
 import pytest
 
 from kubectl_dns.objects.claims import key_of
+from kubectl_dns.takeover import report
 from kubectl_dns.takeover.causes import with_causes
+from kubectl_dns.takeover.comparison import Comparison
+from kubectl_dns.takeover.pipelines import PipelineRef
 from kubectl_dns.takeover.results import Result, Row
 from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
@@ -162,3 +165,32 @@ async def test_the_notes_of_a_preview_go_at_the_switch(world: World) -> None:
 
     assert "omitted" not in pipeline(world)["status"]
     assert DIFFERENCES_ANNOTATION not in world.record_sets()[0]["metadata"]["annotations"]
+
+
+def show(world: World, *rows: Row) -> None:
+    reports, found = {("dns", "example-com"): {"count": 2}}, pipeline(world)
+    report.show(Comparison(PipelineRef("", "main"), found, {}, reports, with_causes(rows, [], found)), ())
+
+
+async def test_after_the_switch_a_name_requested_in_vain_comes_before_the_removal_of_markers(
+    world: World, capsys: pytest.CaptureFixture[str]
+) -> None:
+    world.cluster_provider("main", "example-com", takeOver={"txtOwnerId": "prod"})
+    await world.start()
+    world.put(SERVICES, service(named(cluster_provider="missing")))
+    await world.settle(5)
+    show(world, Row("a.example.com", "A", LEFT, ("dns", "example-com")))
+
+    table, advice = capsys.readouterr()
+    assert "PipelineNotFound: The pipeline does not publish it for Service/apps/svc." in table
+    assert advice.index("Their Events say what to do") < advice.index("remove-markers")
+
+
+async def test_a_name_that_two_pipelines_select_is_named_also_without_a_marker(
+    world: World, capsys: pytest.CaptureFixture[str]
+) -> None:
+    world.cluster_provider("other", "example-com", preview=True, adoption="Matching")
+    await previewed(world, svc(), "a A", LEFT)
+    show(world)
+
+    assert "Several pipelines select 1 name, such as a.example.com" in capsys.readouterr().err

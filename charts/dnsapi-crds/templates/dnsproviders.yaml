@@ -736,8 +736,8 @@ spec:
                   type: object
                 maxItems: 500
                 type: array
-                description: 'In a preview: why it leaves out names or values of its objects. Only the first 500
-                  are listed.'
+                description: 'With preview or takeOver: why it leaves out names or values of its objects. Only the
+                  first 500 are listed.'
             type: object
         required:
         - spec

@@ -461,7 +461,7 @@ class PipelineStatus(WireModel):
     refused_records: int | None = Field(default=None, ge=1)
     """How many of its RecordSets the Zone or the provider refuses; absent if none."""
     omitted: tuple[OmittedName, ...] | None = Field(default=None, max_length=MAX_OMITTED)
-    """In a preview: why it leaves out names or values of its objects. Only the first 500 are listed."""
+    """With preview or takeOver: why it leaves out names or values of its objects. Only the first 500 are listed."""
 
 
 class DNSProvider(KubernetesObject):
