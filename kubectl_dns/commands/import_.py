@@ -84,7 +84,7 @@ from libdnsapi.api._providers import BUILT_IN
 @click.option(
     "--strict",
     is_flag=True,
-    help="Exit with 1 if a record set or a part of its meaning is left out, except SOA and apex NS.",
+    help="Exit with 1 if a record set or a part of its meaning is left out, except SOA, apex NS and ACME tokens.",
 )
 @output_option("yaml", "json")
 @partial(connected, namespace_help="Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.")

@@ -201,7 +201,7 @@ import|--no-adopt||Take over the existing DNS records.
 import|--protect||Also write the Zone with spec.protection, if it lacks that. Needs the cluster.
 import|--removed|files|Write Terraform's `removed` blocks to this file.
 import|--all||List every record set that is changed or left out.
-import|--strict||Exit with 1 if a record set or a part of its meaning is left out, except SOA and apex NS.
+import|--strict||Exit with 1 if a record set or a part of its meaning is left out, except SOA, apex NS and ACME tokens.
 import|-o|yaml,json|Output format.
 import|--output|yaml,json|Output format.
 import|-n|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.

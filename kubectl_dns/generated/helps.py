@@ -410,7 +410,8 @@ Options:
   --all                           List every record set that is changed or
                                   left out.
   --strict                        Exit with 1 if a record set or a part of its
-                                  meaning is left out, except SOA and apex NS.
+                                  meaning is left out, except SOA, apex NS and
+                                  ACME tokens.
   -o, --output [yaml|json]        Output format.  [default: yaml]
   -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: the
                                   one that FILE names, else the Zone's.

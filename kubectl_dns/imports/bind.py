@@ -20,6 +20,7 @@ from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 _FAILED = re.compile(r"^;;? (?:Transfer failed|communications error).*", re.MULTILINE)
 _TRANSFER = re.compile(r"^; <<>> DiG (?!.*\+onesoa).*\saxfr(?!\S)", re.MULTILINE | re.IGNORECASE)
 _CUT = "the transfer does not end with its SOA, so records may be missing"
+_AZURE = "; Exported zone file from Azure DNS"
 _HEADER = re.compile(r"^;; Domain:[ \t]+(\S+)", re.MULTILINE)
 
 
@@ -30,7 +31,13 @@ def read(text: str, options: ReadOptions, includes: Includes) -> Read:
     is_export = cloudflare.is_export(text) and (not backups.is_marked(text) or CLOUDFLARE_PROVIDER in text)
     to_cloudflare = options.provider is not None and options.provider[0] == CLOUDFLARE_PROVIDER
     try:
-        reader = ZoneReader(_domain(text, options.domain), includes, options.default_ttl, is_export or to_cloudflare)
+        reader = ZoneReader(
+            _domain(text, options.domain),
+            includes,
+            options.default_ttl,
+            is_export or to_cloudflare,
+            with_empty_sets=_AZURE in text,
+        )
         reader.read(text)
     except LineError as error:
         raise CommandError(str(error), *error.hints) from error

@@ -51,6 +51,8 @@ class Found:
     """The name of the only Provider that understands its options."""
     losses: tuple[str, ...] = ()
     """Those of its changes that drop something on which the answers of DNS may depend."""
+    is_disposable: bool = False
+    """True if the zone loses nothing when it is left out."""
 
     @property
     def key(self) -> tuple[str, str, str]:

@@ -8,7 +8,7 @@ from typing import Any, cast
 
 from kubectl_dns.imports import cloudflare
 from kubectl_dns.imports.found import ALIAS, Found, Read, ReadOptions, canonical, each, flag
-from kubectl_dns.imports.octodns_values import value_text
+from kubectl_dns.imports.octodns_values import VALUE_FIELDS, value_text
 from kubectl_dns.imports.structured import single
 from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import aliased, record_set
@@ -24,7 +24,8 @@ ROUTE53_ALIAS = "ROUTE53PROVIDER/ALIAS"
 _CLOUDFLARE_MIN_TTL = 120
 _FIELDS = KnownFields(
     "type ttl value values comment description octodns.ignored octodns.included octodns.excluded octodns.lenient "
-    "octodns.cloudflare.proxied octodns.cloudflare.auto-ttl octodns.cloudflare.comment octodns.cloudflare.tags"
+    "octodns.cloudflare.proxied octodns.cloudflare.auto-ttl octodns.cloudflare.comment octodns.cloudflare.tags "
+    "octodns.healthcheck octodns.route53.healthcheck"  # only for dynamic records, which are left out
 )
 _ALIAS_FIELDS = KnownFields("name type hosted-zone-id evaluate-target-health")
 Record = Mapping[str, Any]
@@ -125,6 +126,8 @@ class _Reader:
             return [_checked(_ALIAS_FIELDS.checked(self._alias(name, value), value), record) for value in values]
         texts = [value_text(type_, value) for value in values] if type_ in {*TYPES, ALIAS} and not left else []
         one = record_set(name, type_, texts, ttl=record.get("ttl", self.default_ttl), left=left)
+        if type_ in VALUE_FIELDS:
+            one = VALUE_FIELDS[type_].checked(one, values)
         if attributes := settings.get("cloudflare"):
             self.from_cloudflare, one = True, _with_attributes(one, attributes)
         self.defaulted += "ttl" not in record and not one.left and "ttl" not in (one.options or {})

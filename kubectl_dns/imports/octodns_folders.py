@@ -28,6 +28,8 @@ class ZoneFiles:
 
 def zone_files(folder: Path, domain: str) -> ZoneFiles:
     """Return the files of a split folder, or those of one zone in a folder of many. Raises CommandError or OSError."""
+    if not any(one.is_dir() or one.name.endswith(_YAML) for one in folder.iterdir()):
+        raise CommandError(f"the folder has no {_YAML} files, and only octoDNS's folders can be read: name a file")
     own, real = _split_domain(folder), folder.resolve()
     if not (domain := domain or own):
         raise CommandError("the folder's name does not say which zone to read: give its domain with --domain")
@@ -40,8 +42,10 @@ def zone_files(folder: Path, domain: str) -> ZoneFiles:
             "Check --domain, or name the zone's own folder.",
         )
     beside = real.parent / f"{own or domain}{_YAML}"
-    unread = [f"skipped {beside.name} beside the folder; to read both, import the folder above"] * beside.is_file()
-    return ZoneFiles(domain, _files(folder), [*unread, *_other_endings(folder)])
+    unread = list(_other_endings(folder))
+    if beside.is_file():
+        unread.append(f"skipped {beside.name} beside the folder; to read both, import the folder above")
+    return ZoneFiles(domain, _files(folder), unread)
 
 
 def _among_zones(folder: Path, domain: str, parts: Sequence[Path], *, may_be_split: bool) -> ZoneFiles:

@@ -4,7 +4,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from kubectl_dns.imports.structured import LOCATION, single, written
+from kubectl_dns.imports.structured import LOCATION, field_names, single, written
+from kubectl_dns.imports.unknown_fields import KnownFields
 from libdnsapi.dns import _quoting
 
 _SERVICE = "{svcpriority} {targetname:name}"
@@ -24,6 +25,11 @@ _TEMPLATES = {
 _DEFAULTS = {"CAA": {"flags": 0}, "TLSA": {"certificate_usage": 0, "selector": 0, "matching_type": 0}}
 _OLD_MX = {"preference": "priority", "exchange": "value"}
 _OLD_DS = {"key_tag": "flags", "algorithm": "protocol", "digest_type": "algorithm", "digest": "public_key"}
+_OTHER_FIELDS = {"MX": [*_OLD_MX.values()], "DS": [*_OLD_DS.values()], "HTTPS": ["svcparams"], "SVCB": ["svcparams"]}
+VALUE_FIELDS = {
+    type_: KnownFields(" ".join([*field_names(template), *_OTHER_FIELDS.get(type_, ())]))
+    for type_, template in _TEMPLATES.items()
+}
 _NEEDS_ESCAPE = re.compile(r'(\\(?:[\\";]|\d{3}))|[\\"]')
 
 

@@ -25,6 +25,7 @@ _OF_DNSCONTROL = re.compile(
 _OF_MANY_TOOLS = re.compile(r"(?:(?:\w+_)?ALIAS|ANAME|URL|URL301|FRAME|NETLIFY(?:v6)?) (?:\S+|\S+ ;.*)|LUA [A-Z]+ \".*")
 _ROUTE53 = re.compile(r"atype=(\w+)(?: zone_id=(\S*))?(?: evaluate_target_health=(true|false|))?")
 _TTL_COLUMN, _CLASS_COLUMN = 11, 17
+_BROKEN_ALIAS = "its alias cannot be read: write AWS ALIAS TYPE TARGET ZONE_ID true|false, with normal spaces"
 _COMMENTED_ALIAS = "it is an alias in a comment; to import it, remove the semicolon in front"
 
 
@@ -68,6 +69,9 @@ def cloud_alias(owner: dns.name.Name, fields: RecordFields, origin: dns.name.Nam
         case "AWS", ["ALIAS", type_, target, zone, "true" | "false" as health]:
             full = _target(target, origin if zone == "$self" else dns.name.root)
             return aliased(owner.to_text(), type_, full, zone.removeprefix("$self"), evaluate=health == "true")
+        case "AWS", ["ALIAS", word, *_] if known_type(type_ := re.split(r"\W", word)[0]):
+            # With its type, it still counts as a member of its group.
+            return record_set(owner.to_text(), type_, (), ttl=None, left=_BROKEN_ALIAS)
         case "R53_ALIAS", [target, *rest] if settings := _ROUTE53.fullmatch(" ".join(rest)):
             type_, zone, evaluate = settings.groups("")
             return aliased(owner.to_text(), type_, _target(target, origin), zone, evaluate=evaluate == "true")

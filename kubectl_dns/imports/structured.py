@@ -30,6 +30,11 @@ def written(template: str, members: Mapping[str, Any], string: Callable[[str], s
     return _FIELD.sub(field, template)
 
 
+def field_names(template: str) -> list[str]:
+    """Return the fields that a template reads."""
+    return [name for name, _ in _FIELD.findall(template)]
+
+
 def single(value: object) -> str:
     """Return the text of one value. Raises FieldError for anything else."""
     if value is None:

@@ -42,7 +42,7 @@ def tell_missing(read: Read, result: ImportResult, *, everything: bool) -> bool:
     for part in read.unread:
         output.say(f"  missing   {part}")
     _list("missing ", losses, everything=everything)
-    return bool(read.unread or losses) or any(one.left != MANAGED for one in result.left)
+    return bool(read.unread or losses) or any(one.left != MANAGED and not one.is_disposable for one in result.left)
 
 
 def _list(verb: str, reasons: Sequence[tuple[Found, str]], *, everything: bool) -> None:

@@ -48,7 +48,7 @@ def record_set(
     except ValueError as error:
         return replace(empty, left="a value cannot be read" + (f": {error}" if _rdata.is_generic(type_) else ""))
     one = Found(full, type_, empty.ttl, body)
-    joined = [spelling.text(value) for value in given if _rdata.is_text(type_) and _has_own_strings(value, spelling)]
+    joined = [spelling.text(value) for value in given if _rdata.is_text(type_) and _quoting.has_own_strings(value)]
     if not joined:
         return one
     means_the_same = "._domainkey." in full or all(map(_JOINED_BY_READERS.match, joined))
@@ -134,11 +134,3 @@ def _canonical(type_: str, text: str) -> str:
         message = "it has a semicolon or a line break outside of quotes"
         raise ValueError(message)
     return _generic.canonical(type_, text.strip())
-
-
-def _has_own_strings(value: str, spelling: Spelling) -> bool:
-    """Return True if a text is split differently than providers split it. This matters for DNS-SD."""
-    if spelling.text(value) == value:
-        return False
-    lengths = [len(spelling.text(string)) for string in _STRING.findall(value) if string != '""']
-    return value.lstrip().startswith('"') and any(length != _quoting.STRING_OCTETS for length in lengths[:-1])

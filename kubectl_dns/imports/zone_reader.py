@@ -7,6 +7,7 @@ import dns.name
 from kubectl_dns.imports import cli53, cloudflare, generated, pseudo_records
 from kubectl_dns.imports.found import ONE_ZONE, Found, canonical
 from kubectl_dns.imports.includes import IncludeError, Includes
+from kubectl_dns.imports.values import record_set
 from kubectl_dns.imports.zone_lines import Entry, LineError, RecordFields, bare, entries, record_fields, ttl_of
 from kubectl_dns.imports.zone_records import name_of, record
 
@@ -23,6 +24,8 @@ class ZoneReader:
     """The TTL for records that have none in the file."""
     with_remarks: bool = False
     """True if the comments of records are Cloudflare's attributes."""
+    with_empty_sets: bool = False
+    """True if a line without a value is an empty record set, as Azure has them."""
     records: list[Found] = field(default_factory=list)
     commented: list[Found] = field(default_factory=list)
     """The pseudo-records in comments that are left out."""
@@ -132,7 +135,10 @@ class ZoneReader:
         if fields.type == "SOA" and self._owner == self.domain:
             self._check_soa([word.lower() for word in fields.values])
         ttl, alias = self._ttl_of(fields), pseudo_records.cloud_alias(self._owner, fields, self._origin)
-        found = alias or record(self._owner, fields, ttl, self._origin)
+        if self.with_empty_sets and not fields.values:
+            found = record_set(self._owner.to_text(), fields.type, (), ttl=ttl)
+        else:
+            found = alias or record(self._owner, fields, ttl, self._origin)
         if cli53.is_policy(entry.remark) and not cloudflare.has_tags(entry.remark):
             found = cli53.with_policy(found, entry.remark)
         elif self.with_remarks and not alias:

@@ -73,3 +73,10 @@ def test_includes_stay_below_the_root(form: str, part: str, name: str, status: i
     (zones.parent / "link").symlink_to(tmp_path / "part")
 
     assert imported(zones, form.format(name), DOMAIN, f"--include-root={zones.parent}").status == status
+
+
+@pytest.mark.parametrize("options", [[], [DOMAIN]])
+def test_a_folder_of_zone_files_asks_for_one_file(options: list[str], tmp_path: Path) -> None:
+    (tmp_path / "db.example.com").write_text("a 60 A 192.0.2.1")
+
+    assert "name a file" in read(tmp_path, *options).said

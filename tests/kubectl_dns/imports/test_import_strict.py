@@ -214,3 +214,53 @@ def test_a_suffix_gives_a_second_zone_its_own_names_and_is_added_once(tmp_path: 
     assert (short, len(long), long[-8:]) == ("mail.example.com-a.private", 253, ".private")
     assert imported(tmp_path, done.manifests, *STRICT, "--name-suffix=private").manifests == done.manifests
     assert imported(tmp_path, content, "--name-suffix=a/b").status == 2
+
+
+@pytest.mark.parametrize(("other", "status"), [("b-_" * 14 + "A", 0), ("verification", 1)])
+def test_left_over_tokens_fail_only_beside_another_text(other: str, status: int, tmp_path: Path) -> None:
+    done = imported(tmp_path, f"{HEAD}_acme-challenge TXT {'a' * 43}\n TXT {other}", *STRICT)
+
+    assert (done.status, list(done.left)) == (status, [("_acme-challenge", "TXT")])
+
+
+@pytest.mark.parametrize(("more", "status"), [({}, 0), ({"dynamic": {}}, 1)])
+def test_octodns_health_check_matters_only_for_dynamic_records(
+    more: dict[str, object], status: int, tmp_path: Path
+) -> None:
+    settings = {"healthcheck": {"path": "/"}, "route53": {"healthcheck": {"request_interval": 10}}}
+
+    assert imported(tmp_path, text_record("octodns", "a", octodns=settings, **more), *STRICT).status == status
+
+
+@pytest.mark.parametrize(
+    ("type_", "value", "status"),
+    [
+        ("CAA", {"flag": 128, "tag": "issue", "value": "ca.example.net"}, 1),
+        ("HTTPS", {"svcpriority": 1, "targetname": ".", "params": {"port": 8443}}, 1),
+        ("HTTPS", {"svcpriority": 1, "targetname": ".", "svcparams": {"port": 8443}}, 0),
+        ("MX", {"priority": 1, "value": "mail.example.net."}, 0),
+    ],
+)
+def test_an_unknown_field_in_a_value_fails(type_: str, value: object, status: int, tmp_path: Path) -> None:
+    done = imported(tmp_path, {"a": {"type": type_, "value": value}}, *STRICT)
+
+    assert (done.status, len(done.specs)) == (status, 1)
+
+
+def test_an_empty_record_set_is_left_out_only_in_azures_export(tmp_path: Path) -> None:
+    text = f"{HEAD}a 60 IN A \n  60 IN TXT x\nb 60 IN CNAME \n"
+    done = imported(tmp_path, f"\n; Exported zone file from Azure DNS\n{text}")
+
+    assert done.left == {("a", "A"): "it has no value", ("b", "CNAME"): "it has no value"}
+    assert list(done.specs) == [("mail", "A"), ("a", "TXT")]
+    assert imported(tmp_path, text).status == 2
+
+
+@pytest.mark.parametrize("alias", [f"A {CDN} Z2FDTNDATAQYW2", f"A\N{NO-BREAK SPACE}{CDN} Z2FDTNDATAQYW2 false"])
+def test_a_standby_is_left_out_with_a_primary_whose_alias_cannot_be_read(alias: str, tmp_path: Path) -> None:
+    primary = f'a AWS ALIAS {alias} ; AWS routing="FAILOVER" failover="PRIMARY" identifier="p"'
+    standby = 'a A 192.0.2.2 ; AWS routing="FAILOVER" failover="SECONDARY" identifier="s"'
+    done = imported(tmp_path, f"{HEAD}{primary}\n{standby}")
+
+    assert list(done.specs) == [("mail", "A")]
+    assert "its alias cannot be read" in done.said
