@@ -9,7 +9,7 @@ from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.history import reading
 from kubectl_dns.history.writes import History, Subject, key_of, start_of
 from kubectl_dns.inputs.options import FULL_NAME, NAMESPACE, ZONE, ConnectionOptions, connected, namespace_of
-from kubectl_dns.objects import claims, waiting, zone_facts
+from kubectl_dns.objects import claims, unclaimed, waiting, zone_facts
 from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
@@ -88,7 +88,9 @@ def _surroundings(cluster: Cluster, histories: Sequence[History], subject: Subje
     owners = (owner for one in writes if one.key[0] in names for owner in (one.record_set, one.old_record_set))
     namespaces = {key_of(owner)[0] for owner in owners if owner}
     delaying = (one.key for one in histories if one.zone is None or zone_facts.delays_deletions(one.zone))
-    delayed = {key: waiting.of(ledger) for key in delaying if (ledger := ledgers.readable(cluster, key))}
+    read = {key: ledger for key in delaying if (ledger := ledgers.readable(cluster, key))}
+    delayed = {key: waiting.of(ledger) for key, ledger in read.items()}
+    reserved = [one for ledger in read.values() for one in unclaimed.reserved(ledger)]
     namespaces |= {claims.key_of(one)[0] for some in delayed.values() for one in some}
     lists = {"": _record_sets(cluster, "")}
     if lists[""] is None:
@@ -100,7 +102,7 @@ def _surroundings(cluster: Cluster, histories: Sequence[History], subject: Subje
     namespaces -= {one["metadata"]["namespace"] for one in listed if not one["metadata"].get("deletionTimestamp")}
     gone = frozenset(one for one in namespaces if _is_gone(cluster, "namespaces", ("", one), "v1"))
     missing = frozenset(one.key for one in histories if one.zone is None and _is_gone(cluster, "zones", one.key))
-    return Surroundings(listed, gone, frozenset(unseen), delayed, missing)
+    return Surroundings(listed, gone, frozenset(unseen), delayed, missing, reserved)
 
 
 def _record_sets(cluster: Cluster, namespace: str) -> list[Document] | None:
@@ -132,7 +134,7 @@ def _chosen(plans: Sequence[tuple[History, UndoPlan]], name: str) -> UndoPlan:
 
 
 def _report(found: UndoPlan) -> None:
-    for kind in (*Remark, *Step):
+    for kind in sorted((*Remark, *Step), key=lambda one: one is Remark.PAUSED):
         lines = list(dict.fromkeys(note.line for note in found.notes if note.kind is kind))
         if kind is Remark.UNDOES:
             lines.sort()

@@ -1,7 +1,8 @@
 """Sends changes to the server as dry runs."""
 
 import threading
-from collections.abc import Callable, Sequence
+import time
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from http import HTTPStatus
@@ -15,13 +16,16 @@ from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import differences, forms, replies
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests, spec_of
-from kubectl_dns.terminal import manual
+from kubectl_dns.terminal import manual, output
 from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, CommandError, RequestError
 
 AT_ONCE = 8
 """The number of dry runs that run in parallel."""
 ATTEMPTS = 5
 """The number of attempts for an edit. A controller may write the object between our read and our dry run."""
+PROGRESS_SECONDS = 5.0
+PROGRESS_STEP = 100
+"""Progress is shown only at multiples of this, so a small plan never has any."""
 TRY = "dryRun=All&fieldValidation=Strict"
 UNANSWERED = (
     "While the webhook does not answer, nothing can be planned or applied.",
@@ -52,10 +56,21 @@ def online(cluster: Cluster, new: Manifests, gone: Sequence[Key], *, webhook: bo
 
     try:
         with ThreadPoolExecutor(AT_ONCE) as pool:
-            return [change for change in pool.map(connected, [*new.objects, *gone]) if change is not None]
+            keys = [*new.objects, *gone]
+            return [change for change in _counted(pool.map(connected, keys), len(keys)) if change is not None]
     finally:
         for one in opened:
             one.close()
+
+
+def _counted(results: Iterable[PlannedChange | None], total: int) -> Iterator[PlannedChange | None]:
+    """Pass the results on, and show progress on standard error if they are slow."""
+    said = time.monotonic()
+    for done, result in enumerate(results, 1):
+        if done % PROGRESS_STEP == 0 and time.monotonic() - said >= PROGRESS_SECONDS:
+            output.say(f"Checked {done} of {total} objects.")
+            said = time.monotonic()
+        yield result
 
 
 def labelled(cluster: Cluster, selector: str) -> list[Key]:

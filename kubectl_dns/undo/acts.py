@@ -65,24 +65,38 @@ def around(changes: Iterable[Change], sent: datetime) -> Act:
 
 def _link(first: Act, second: Act) -> tuple[int, timedelta] | None:
     """Return how closely two neighbours belong together, the closest lowest. None: they are two acts."""
-    pairs = list(product(first, second))
     if any(all(one.is_repair for one in act) for act in (first, second)):
         return None
-    if any(one.key == other.key and (one.new or other.old) for one, other in pairs):
+    keys, left = {one.key for one in first}, {one.key for one in first if one.new}
+    if any(other.key in (keys if other.old else left) for other in second):
         return None  # nobody changes a record set twice at once, except to create it again
-    distance = min(abs(other.asked - time) for one, other in pairs for time in (one.asked, one.sent))
-    if any(_replaces(*pair) for pair in pairs):
+    distance = _distance(first, second)
+    if _replaces([one for one in first if one.new is None], [one for one in second if one.old is None]):
         return (0, distance) if distance <= REPLACEMENT else None
-    own = [(one, other) for one, other in pairs if one.owner[0] == other.owner[0]]
-    shifts = [(one, other) for one, other in own if one.key[1] == other.key[1] and one.gain * other.gain < 0]
-    if shifts and distance <= SHIFT:
+    if distance <= SHIFT and _directions(first, 1) & _directions(second, -1):
         both = *first, *second
         is_balanced = all(one.old and one.new for one in both) and not sum(one.gain for one in both)
         return 0 if is_balanced else 1, distance
-    return (1, distance) if own and distance <= APPLY else None
+    namespaces = {one.owner[0] for one in first} & {one.owner[0] for one in second}
+    return (1, distance) if namespaces and distance <= APPLY else None
 
 
-def _replaces(one: Change, other: Change) -> bool:
+def _distance(first: Act, second: Act) -> timedelta:
+    """Return the shortest time from a request of the second act to a request or write of the first."""
+    moments = {(time, 1) for one in first for time in (one.asked, one.sent)} | {(one.asked, 2) for one in second}
+    return min(later - time for (time, side), (later, other) in pairwise(sorted(moments)) if side != other)
+
+
+def _directions(act: Act, sign: int) -> set[tuple[str, str, bool]]:
+    """Return namespace and type of each change of weight, and whether it has this sign."""
+    return {(one.owner[0], one.key[1], gain * sign > 0) for one in act if (gain := one.gain)}
+
+
+def _replaces(deleted: Act, created: Act) -> bool:
     """Return True if a record set is created in the place of a deleted one."""
-    is_in_place = one.owner == other.owner or one.key == other.key or excludes(one.key, other.key)
-    return one.new is None and other.old is None and is_in_place
+    owners, keys = {one.owner for one in deleted}, {one.key for one in deleted}
+    if any(one.owner in owners or one.key in keys for one in created):
+        return True
+    # All members of a group exclude the same record sets, so one stands for them.
+    old, new = ({(one.key[1], bool(one.key[2])): one.key for one in act}.values() for act in (deleted, created))
+    return any(excludes(*pair) for pair in product(old, new))

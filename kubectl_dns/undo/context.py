@@ -7,7 +7,7 @@ from kubectl_dns.history.writes import Subject, shown_time
 from kubectl_dns.objects import claims, problems
 from kubectl_dns.plans.differences import content_of
 from kubectl_dns.terminal import output
-from kubectl_dns.undo import times
+from kubectl_dns.undo import selection, times, unwritten
 from kubectl_dns.undo.decision import title
 from kubectl_dns.undo.manifests import looks_like
 from kubectl_dns.undo.notes import Note, Remark, Step
@@ -57,14 +57,30 @@ def conflicts(
                 yield Note(Step.CONFLICT, f"{title(Reversal(record, 0))}: {said.message}")
 
 
-def doubts(reversal: Reversal) -> Iterator[Note]:
+def withdrawals(
+    records: Sequence[Record], reversals: Sequence[Reversal], subject: Subject, since: datetime, paused: datetime | None
+) -> Iterator[Note]:
+    """Yield the record sets that may have wanted something at a time that was never published."""
+    if paused and times.is_before(paused, since):
+        yield Note(Remark.IN_PAUSE, f"paused since {shown_time(paused)}")
+    chosen = {one.record.key: one for one in reversals}
+    for record in records:
+        if record.key in chosen or selection.is_own(record, subject):
+            reversal = chosen.get(record.key) or Reversal(record, len(record.writes))
+            if reversal.is_certain and unwritten.may_be_withdrawn(reversal, since, paused):
+                yield Note(Step.WITHDRAWN, title(reversal))
+
+
+def doubts(act: Sequence[Reversal]) -> Iterator[Note]:
     """Yield the signs that a name's last change is not the cause of the trouble."""
-    holder = reversal.record.holder
-    problem = problems.problem(holder, summarise(holder)) if holder else ""
-    if holder and reversal.undone and problem and problem not in problems.MISLEADING:
-        yield Note(Remark.NOT_LIVE, f"{title(reversal)}: {'/'.join(claims.key_of(holder))}, {problem}")
-    if _is_a_return(reversal):
-        yield Note(Remark.REPEATED, title(reversal))
+    for reversal in act:
+        holder = reversal.record.holder
+        problem = problems.problem(holder, summarise(holder)) if holder else ""
+        if holder and reversal.undone and problem and problem not in problems.MISLEADING:
+            yield Note(Remark.NOT_LIVE, f"{title(reversal)}: {'/'.join(claims.key_of(holder))}, {problem}")
+    held = [one for one in act if one.record.holder]
+    changed_types = {one.record.key[1] for one in held if not _is_a_return(one)}  # a group returns only as a whole
+    yield from (Note(Remark.REPEATED, title(one)) for one in held if one.record.key[1] not in changed_types)
 
 
 def _is_a_return(reversal: Reversal) -> bool:

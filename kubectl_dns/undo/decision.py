@@ -176,7 +176,7 @@ def _edit(goal: _Goal, holder: Document, content: Document) -> Results:
         yield Note(Step.CONFLICT, f"{title(goal.reversal)}: {said.message}")
     if (earlier := goal.owner["namespace"]) != holder["metadata"]["namespace"]:
         yield Note(Remark.MOVED, f"{title(goal.reversal)}: from {earlier} to {'/'.join(claims.key_of(holder))}")
-    if managers := manifests.server_side_managers(holder):
+    if managers := [one for one in manifests.server_side_managers(holder) if one != "kubectl"]:
         yield Note(Remark.MANAGED, f"{'/'.join(claims.key_of(holder))}: {', '.join(managers)}")
     if complete is None:
         yield Note(Step.PATCH, manifests.patch_command(holder, content))

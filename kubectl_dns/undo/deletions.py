@@ -5,12 +5,12 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 
-from kubectl_dns.history.writes import History
+from kubectl_dns.history.writes import History, RecordKey
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.undo import manifests, times
 from kubectl_dns.undo.notes import Deletion, Note, Step
-from kubectl_dns.undo.records import Record, Reversal, excludes
+from kubectl_dns.undo.records import Record, Reversal, asking, excludes
 
 
 def successors(record: Record, neighbours: Sequence[Record]) -> Iterator[Deletion]:
@@ -44,7 +44,7 @@ def distinct(found: Sequence[Deletion], notes: Sequence[Note]) -> list[Deletion]
     return [one for key, one in by_key.items() if key not in needed]
 
 
-def commands(history: History, found: Sequence[Deletion]) -> Iterator[Note]:
+def commands(history: History, found: Sequence[Deletion], made: Sequence[Document]) -> Iterator[Note]:
     """Yield one command for each name, so that the members of a group go together.
 
     Without protection, a deleted RecordSet can stay until a later step, so kubectl must not wait for it.
@@ -55,10 +55,20 @@ def commands(history: History, found: Sequence[Deletion]) -> Iterator[Note]:
     for one in found:
         record = claims.record(one.claim, domains)
         objects[one.kind, record.name, record.owner[0]].append(record.owner[1])
-    for (kind, name, namespace), names in objects.items():
+    for (kind, _, namespace), names in objects.items():
         yield Note(kind, manifests.delete_command(namespace, names, waits=is_protected))
-        if is_protected and kind is Step.DELETE:
-            yield Note(Step.DELAYED, f"kubectl dns confirm {'/'.join(history.key)} {shlex.quote(name)}")
+    if is_protected:
+        yield from _confirmations(history, [one.claim for one in found if one.kind is Step.DELETE], made)
+
+
+def _confirmations(history: History, deleted: Sequence[Document], made: Sequence[Document]) -> Iterator[Note]:
+    """Yield the commands that end the delay. A record has none if its own namespace replaces it."""
+    coming = defaultdict[tuple[str, str], list[RecordKey]](list)
+    for key, (manifest, *_) in asking(history, made).items():
+        coming[key[0], manifest["metadata"]["namespace"]].append(key)
+    for key, (claim, *_) in asking(history, deleted).items():
+        if not any(excludes(key, other) for other in coming[key[0], claim["metadata"]["namespace"]]):
+            yield Note(Step.DELAYED, f"kubectl dns confirm {'/'.join(history.key)} {shlex.quote(key[0])}")
 
 
 def _rivals(record: Record, neighbours: Sequence[Record]) -> Iterator[Document]:

@@ -14,6 +14,10 @@ class Remark(Enum):
     PLANNED = "`kubectl dns plan` says about the result:"
     UNTRIED = "You may not make these changes yourself, so they were checked without quotas and admission policies:"
     PAUSED = "The Zone is paused. When everything else is done, run:"
+    IN_PAUSE = (
+        "Warning: the Zone was paused at that time. A RecordSet that was created and deleted in the pause has left no "
+        "trace, and does not come back:"
+    )
     EARLIER = "These writes stay. They repaired drift, or were asked for before that time:"
     STRINGS = "If a value of these had several strings, a history from release 0.3.0 has them joined:"
     NOT_LIVE = (
@@ -26,8 +30,8 @@ class Remark(Enum):
     )
     DRIFT_DELETION = "Warning: somebody deleted these at the provider, and dnsapi created them again. Find out why:"
     MANAGED = (
-        "A tool such as Flux maintains these with server-side apply. Change them in Git or in that tool. A change with "
-        "kubectl is reverted, or makes the tool's next apply fail:"
+        "A tool maintains these with server-side apply. Revert them in Git or in that tool, as with `helm rollback`. A "
+        "change with kubectl is reverted, or makes the tool's next apply fail:"
     )
     WAITING = "These need no manifest. A RecordSet with the earlier content exists, but does not have the name yet:"
     DRIFT = "Somebody set this content at the provider, and dnsapi overwrote it. Check it before you apply it:"
@@ -72,6 +76,14 @@ class Step(Enum):
         "The history cannot tell what was wanted for these, because a change waited or was made at the provider. A "
         "manifest has only the last known content. Compare with Git:"
     )
+    WITHDRAWN = (
+        "The history cannot tell whether a change of these waited at that time, and was then taken back. The result is "
+        "what was published. If you wanted that change, take it from Git:"
+    )
+    VANISHED = (
+        "The history cannot tell when these lost their RecordSets, or whether their records still exist. If you kept "
+        "them on purpose, ignore this. Otherwise `kubectl dns undo NAME` prints the manifest of one:"
+    )
     REFUSED = "These changes would be refused. Correct that before you apply or delete anything:"
     CONFLICT = "These have a conflict that no manifest ends. Run `kubectl dns explain NAME`:"
     CARE = "These changes would be accepted, but may not have the result that you want:"
@@ -94,7 +106,10 @@ class Step(Enum):
         "that is older than the history:"
     )
     SUCCESSOR = "These RecordSets want the same name. Delete them after you apply the manifests:"
-    DELETE = "These records did not exist before. Apply the manifests first, then delete these, also from Git:"
+    DELETE = (
+        "These records did not exist before. If there are manifests, apply them first; one that needs the name warns "
+        "and waits. Delete these, also from Git:"
+    )
     DELAYED = "The Zone is protected, so a record that you delete and do not replace stays for a while. To end that:"
     STRAY = "These records did not exist before, and have no RecordSet any more. Delete them at the provider:"
     OVERWRITE = (

@@ -8,10 +8,10 @@ from itertools import groupby
 from kubectl_dns.history.writes import History, Subject, key_of, shown_gap
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.undo import context, deletions, manifests, selection, spelling, times, wishes
+from kubectl_dns.undo import context, deletions, manifests, selection, spelling, times, unwritten, wishes
 from kubectl_dns.undo.decision import decide, title
 from kubectl_dns.undo.notes import Deletion, Note, Remark, Step
-from kubectl_dns.undo.records import Record, Reversal, records_of
+from kubectl_dns.undo.records import Record, Reversal, asking, records_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +35,8 @@ class Surroundings:
     """The records that wait for their deletion, for each Zone whose ledger was read."""
     missing: frozenset[ZoneKey] = frozenset()
     """The Zones that are known not to exist."""
+    reserved: Sequence[Document] = ()
+    """The records that `keep` has reserved in protected Zones."""
 
 
 @dataclass(slots=True)
@@ -66,23 +68,25 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
             continue
         results = list(decide(history, reversal, around.gone))
         found.notes += context.changes(reversal, question.now) if results else ()
-        found.notes += context.doubts(reversal) if question.since is None else ()
         _collect(found, results, reversal, taken)
         if any(isinstance(one, dict) for one in results):
             found.deletions += deletions.successors(reversal.record, by_name[reversal.record.key[0]])
+    found.notes += context.doubts(reversals) if question.since is None else ()
     if question.since and not question.deletions:
+        paused = unwritten.paused_since(history)
+        found.notes += context.withdrawals(records, reversals, question.subject, question.since, paused)
         found.deletions += deletions.latecomers(by_name, reversals, question.since)
         found.notes += context.staying(records, reversals, question.subject, question.since)
         found.notes += context.conflicts(records, reversals, question.subject, question.since)
         found.notes += list(_next_in_line(by_name, found, question.subject, question.since))
     found.deletions = deletions.distinct(found.deletions, found.notes)
-    found.notes += deletions.commands(history, found.deletions)
+    found.notes += deletions.commands(history, found.deletions, found.manifests)
     found.manifests, guesses = spelling.like_the_others(history.key, found.manifests, around.record_sets)
-    found.notes += [*guesses, *_prerequisites(history, found.manifests, around)]
+    found.notes += [*guesses, *_prerequisites(history, found, around)]
     if start := question.since or _start(reversals):
         found.notes += [Note(Step.GAP, shown_gap(gap)) for gap in history.gaps(start)]
     if question.since:
-        found.notes += _unmanaged(history, records, reversals, question, around)
+        found.notes += _unmanaged(history, by_name, reversals, question, around)
         found.notes += () if question.deletions else _unseen_deletions(history, around)
     return found
 
@@ -115,8 +119,7 @@ def _selected(history: History, records: Sequence[Record], question: Question) -
         found = [one for one in deleted if not _went_with_an_earlier_zone(history, one)]
     else:
         found = selection.since(records, question.subject, question.since)
-        pause = ((history.zone or {}).get("status") or {}).get("paused") or {}
-        if times.is_before(times.of(pause, "since"), question.since):
+        if times.is_before(unwritten.paused_since(history), question.since):
             found = [wishes.within_a_pause(one, question.since) for one in found]
     return [wishes.without_drift(one, created) for one in found]
 
@@ -152,8 +155,9 @@ def _add(found: UndoPlan, manifest: Document, reversal: Reversal, taken: set[Zon
     found.manifests.append(manifest)
 
 
-def _prerequisites(history: History, made: Sequence[Document], around: Surroundings) -> Iterator[Note]:
-    if history.zone and zone_facts.is_paused(history.zone) and made:
+def _prerequisites(history: History, found: UndoPlan, around: Surroundings) -> Iterator[Note]:
+    made = found.manifests
+    if history.zone and zone_facts.is_paused(history.zone) and (made or found.deletions):
         yield Note(Remark.PAUSED, f"kubectl dns resume {'/'.join(history.key)}")
     if made and (history.zone["metadata"].get("deletionTimestamp") if history.zone else history.key in around.missing):
         yield Note(Step.NO_ZONE, "/".join(history.key))
@@ -167,19 +171,25 @@ def _start(reversals: Sequence[Reversal]) -> datetime | None:
 
 
 def _unmanaged(
-    history: History, records: Sequence[Record], reversals: Sequence[Reversal], question: Question, around: Surroundings
+    history: History,
+    by_name: Mapping[str, Sequence[Record]],
+    reversals: Sequence[Reversal],
+    question: Question,
+    around: Surroundings,
 ) -> Iterator[Note]:
     """Yield the records that lost their RecordSet. That writes nothing, so its time is unknown.
 
     Such a record need not exist: there is no write either if somebody had deleted it at the provider before.
     """
     chosen = {one.record.key for one in reversals}
-    for record in (one for one in records if one.is_unmanaged and one.key not in chosen):
-        last = record.writes[-1]
+    kept = asking(history, around.reserved)
+    for record in (one for same in by_name.values() for one in same if one.is_unmanaged and one.key not in chosen):
+        last, whole = record.writes[-1], Reversal(record, len(record.writes))
         if question.subject.covers(last) and key_of(last.record_set)[0] not in around.unseen:
-            yield Note(Remark.UNMANAGED, title(Reversal(record, 0)))
-            is_explained = last.record_set.get("deletionPolicy") or _went_with_an_earlier_zone(
-                history, Reversal(record, len(record.writes))
+            is_explained = (
+                last.record_set.get("deletionPolicy")
+                or record.key in kept
+                or _went_with_an_earlier_zone(history, whole)
+                or (question.since and unwritten.was_replaced(record, by_name[record.key[0]], question.since))
             )
-            if not (question.deletions or is_explained):
-                yield Note(Step.UNCERTAIN, title(Reversal(record, 0)))
+            yield Note(Remark.UNMANAGED if question.deletions or is_explained else Step.VANISHED, title(whole))

@@ -93,14 +93,20 @@ class Reversal:
 
 def records_of(history: History, listed: Iterable[Document]) -> list[Record]:
     """Return the record sets of a Zone's history and of its RecordSets."""
-    writes, asking = defaultdict[RecordKey, list[Write]](list), defaultdict[RecordKey, list[Document]](list)
+    writes, wanted = defaultdict[RecordKey, list[Write]](list), asking(history, listed)
     for write in history.writes():
         writes[write.key].append(write)
+    return [Record(key, writes[key], wanted.get(key, [])) for key in sorted({*writes, *wanted})]
+
+
+def asking(history: History, listed: Iterable[Document]) -> dict[RecordKey, list[Document]]:
+    """Return the RecordSets of a Zone by their record set."""
+    found = defaultdict[RecordKey, list[Document]](list)
     domains = {history.key: (history.zone or history.pages[-1])["spec"]["domainName"]}
     for claim in (one for one in listed if claims.zone_of(one) == history.key and not claims.is_preview(one)):
         spec = claim["spec"]
-        asking[claims.record(claim, domains).name, spec["type"], members.identifier(spec)].append(claim)
-    return [Record(key, writes[key], asking[key]) for key in sorted({*writes, *asking})]
+        found[claims.record(claim, domains).name, spec["type"], members.identifier(spec)].append(claim)
+    return found
 
 
 def excludes(one: RecordKey, other: RecordKey) -> bool:

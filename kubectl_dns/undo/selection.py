@@ -23,7 +23,7 @@ def since(records: Sequence[Record], subject: Subject, moment: datetime) -> list
     for _, same in groupby(records, key=lambda one: one.key[0]):
         at_name = list(same)
         written = (write for one in at_name for write in one.writes if write.time >= moment)
-        keys = {one.key for one in at_name if _is_own(one, subject)} | {
+        keys = {one.key for one in at_name if is_own(one, subject)} | {
             one.key for one in written if subject.covers(one)
         }
         if keys:
@@ -54,7 +54,7 @@ def deletions(records: Sequence[Record], subject: Subject, moment: datetime) -> 
 
 def last_change(records: Sequence[Record], subject: Subject, now: datetime) -> list[Reversal]:
     """Return the way back from the subject's last act. That may include changes which the history does not have."""
-    own = [one for one in records if any(map(subject.covers, one.writes)) or _is_own(one, subject)]
+    own = [one for one in records if any(map(subject.covers, one.writes)) or is_own(one, subject)]
     batches = [(write.time, one.key[0]) for one in own for write in one.writes if subject.covers(write)]
     written = max(batches)[0] if batches else None
     batches += [(_UNSENT, one.key[0]) for one in own if _unsent(one, written, now)]
@@ -96,7 +96,8 @@ def _is_bound(key: RecordKey, others: Iterable[RecordKey]) -> bool:
     return any(key[1] == other[1] or excludes(key, other) for other in others)
 
 
-def _is_own(record: Record, subject: Subject) -> bool:
+def is_own(record: Record, subject: Subject) -> bool:
+    """Return True if the question is about the RecordSet that has a record now."""
     claim = record.holder or record.leaving
     return claim is not None and subject.has(record.key[0], claims.key_of(claim))
 

@@ -7,7 +7,7 @@ from kubectl_dns.history.writes import Write, key_of
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claims import Document
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
-from libdnsapi.api.states import CONDITIONS
+from libdnsapi.api.states import CONDITIONS, State, summarise
 
 _FIRST_STATUS = timedelta(seconds=5)
 
@@ -42,6 +42,14 @@ def pending(claim: Document) -> datetime | None:
     said = (one for type_, one in conditions(claim).items() if type_ in CONDITIONS["RecordSet"])
     found = (of(one, "lastTransitionTime") for one in said if one["status"] != ConditionStatus.TRUE)
     return min(filter(None, found), default=None)
+
+
+def live(claim: Document) -> datetime | None:
+    """Return since when a RecordSet's status says that it is live."""
+    said = (
+        of(one, "lastTransitionTime") for type_, one in conditions(claim).items() if type_ in CONDITIONS["RecordSet"]
+    )
+    return max(filter(None, said), default=None) if summarise(claim).state is State.LIVE else None
 
 
 def was_never_live(claim: Document) -> bool:

@@ -37,16 +37,16 @@ def doubted(ended: Ended) -> set[str]:
     return names
 
 
-def play(seed: int) -> str:
+def play(seed: int, *, edits_back: bool = True) -> str:
     """Play one story, and return how it has ended."""
     provider = ("route53", "route53", "route53", "cloudflare", "rfc2136")[seed % 5]
     with begun(seed, provider, protected=seed % 3 == 0) as people:
         for _ in range(people.random.randrange(4)):
-            people.act()
+            people.act(edits_back=edits_back)
         moment, wanted = people.now, dict(people.wanted)
         people.s.time.wait(2)
         for _ in range(people.random.randint(2, 6)):
-            people.act()
+            people.act(edits_back=edits_back)
         ended = people.undo(f"--zone example.com --since {moment}")
         people.follow(ended)
 
@@ -66,7 +66,27 @@ def test_undo_since_returns_to_what_was_wanted_or_names_the_difference() -> None
 
 @pytest.mark.parametrize("seed", [38, 95, 261, 423])
 def test_a_change_that_has_left_no_write_is_named(seed: int) -> None:
-    assert play(seed) == "doubts"
+    assert play(seed, edits_back=False) == "doubts"
+
+
+@pytest.mark.parametrize("then", ["", "pause", "edit pause", "delete"])
+def test_an_edit_that_waited_and_was_taken_back_is_named(then: str) -> None:
+    with begun(protected=True) as people:
+        people.pause()
+        people.s.time.wait(8)
+        people.edit("api")
+        people.s.time.wait(8)
+        moment = people.now
+        people.s.time.wait(8)
+        people.edit_back()
+        for step in then.split():
+            people.s.time.wait(8)
+            getattr(people, step)("api")
+        people.s.time.wait(SETTLED)
+
+        ended = people.undo(f"--zone example.com --since {moment}")
+
+        assert (ended.status, doubted(ended)) == (1, {"api.example.com"})
 
 
 @pytest.mark.parametrize(("seed", "seconds"), [(0, 4), (1, 40)])

@@ -28,7 +28,9 @@ class People:
 
     def __init__(self, s: Simulation, seed: int = 0) -> None:
         self.s, self.random, self.api = s, random.Random(seed), s.world.api  # noqa: S311 — a repeatable story
+        self._regrets = random.Random(f"back {seed}")  # noqa: S311 — apart, so that a seed keeps its other steps
         self.wanted: State = {}
+        self._before: State = {}
         self.owners: dict[Key, str] = {}
         self.told: list[str] = []
         self.is_paused, self._count = False, 10
@@ -67,7 +69,14 @@ class People:
 
     def edit(self, name: str) -> None:
         for key in self._one(name):
+            self._before[key] = self.wanted[key]
             self.put(key, self.wanted[key] | self.fresh(key.type))
+
+    def edit_back(self) -> None:
+        """Take back the last edit of a record that still exists. An edit that waits then writes nothing."""
+        if self._before:
+            key, content = self._before.popitem()
+            self.put(key, content | {name: one for name, one in self.wanted[key].items() if name == "options"})
 
     def shift(self, name: str, seconds: float = 4) -> None:
         keys = [key for key in self.at(name) if key.member]
@@ -78,6 +87,7 @@ class People:
     def delete(self, name: str) -> None:
         for key in self.at(name):
             del self.wanted[key]
+            self._before.pop(key, None)
             self.s.tenants.delete(self.owners.pop(key))
 
     def replace(self, name: str, form: str = "") -> None:
@@ -105,13 +115,16 @@ class People:
         (self.s.owner.resume if self.is_paused else self.s.owner.pause)()
         self.is_paused = not self.is_paused
 
-    def act(self) -> None:
+    def act(self, *, edits_back: bool) -> None:
         weights = {self.edit: 6, self.shift: 4, self.hand_over: 3, self.drift: 4, self.pause: 4}
         weights |= {self.delete: 2, self.replace: 2}
         (action,), name = self.random.choices(list(weights), list(weights.values())), self.random.choice(NAMES)
         self.told.append(f"{self.now} {action.__name__} {name}")
         action(name)
         self.s.time.wait(self.random.choice([8, SETTLED, SETTLED, 330]))
+        if edits_back and self._before and self._regrets.random() < 1 / 4:
+            self.edit_back()
+            self.s.time.wait(self._regrets.choice([8, SETTLED]))
 
     def undo(self, typed: str) -> Ended:
         with pytest.MonkeyPatch.context() as monkeypatch:

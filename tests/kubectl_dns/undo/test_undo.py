@@ -9,7 +9,8 @@ import yaml
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.history.writes import Write
-from kubectl_dns.undo import context
+from kubectl_dns.plans import dry_run
+from kubectl_dns.undo import acts, context
 from kubectl_dns.undo.manifests import ADOPTION, LAST_APPLIED
 from kubectl_dns.undo.notes import Remark, Step
 from kubectl_dns.undo.records import Record, Reversal
@@ -21,6 +22,7 @@ from tests.kubectl_dns.calls import PIECES, Ended, called
 from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.histories import NOW, OLD_ZONE, PROVIDER, RecordedCluster, a, at, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PRIVATE
+from tests.kubectl_dns.protected import RESERVED
 
 WINDOW = f"--zone dns/public --since {at(10)}"
 DELETIONS = f"{WINDOW} --deleted-from team-a"
@@ -72,7 +74,47 @@ def weighed(minute: int, name: str, old: int, new: int) -> Document:
 
 SHIFTED = [live(a(1, weight=weight), name, spec__setIdentifier=name) for name, weight in (("blue", 0), ("green", 9))]
 UNSHIFTED = {"blue": a(1, weight=9), "green": a(1, weight=0)}
+PROTECTED = changed(OLD_ZONE, spec__protection={})
+
+
+def paused(minute: int) -> Document:
+    annotations = {"dns.appthrust.io/paused": "true"}
+    return changed(OLD_ZONE, metadata__annotations=annotations, status__paused={"since": at(minute)})
+
+
 CASES = {
+    "a second shift, to a third member": Case(
+        [weighed(1, "red", 9, 0), weighed(1, "blue", 0, 9), weighed(11, "blue", 9, 0), weighed(11, "green", 0, 9)],
+        SHIFTED,
+        UNSHIFTED,
+    ),
+    "an edit by kubectl's server-side apply": Case(
+        [EDIT], [live(a(2), metadata__managedFields=[BY_FLUX[0] | {"manager": "kubectl"}])], {"www": a(1)}
+    ),
+    "a change of type in a protected Zone": Case(
+        TO_CNAME, [live(CNAME, "alias", "CNAME")], {"www": a(1)}, {Step.DELETE}, zone=PROTECTED
+    ),
+    "a record that keep has reserved": Case([CREATION], [RESERVED], {}, {Remark.UNMANAGED}, WINDOW, PROTECTED),
+    "a retained record that was replaced before the window": Case(
+        [CREATION, TO_CNAME[1] | {"time": at(2)}], [live(CNAME, "alias", "CNAME")], {}, {Remark.UNMANAGED}, WINDOW
+    ),
+    "an edit back in the window": Case([CREATION], [edited(11, a(1), 3)], {}, {Step.WITHDRAWN}, WINDOW),
+    "an edit back before the window": Case([CREATION], [edited(9, a(1), 3)], {}, typed=WINDOW),
+    "an edit back in a later pause": Case([CREATION], [edited(12, a(1), 3)], {}, typed=WINDOW, zone=paused(11)),
+    "a RecordSet that was deleted and created again in the same pause": Case(
+        [],
+        [
+            live(
+                a(1),
+                metadata__creationTimestamp=at(12),
+                status__conditions=[one | {"lastTransitionTime": at(12)} for one in LIVE],
+            )
+        ],
+        {},
+        {Remark.IN_PAUSE, Step.WITHDRAWN},
+        WINDOW,
+        paused(9),
+    ),
     "a shift in two batches, by object name": Case(
         [weighed(11, "blue", 9, 0), weighed(12, "green", 0, 9)], SHIFTED, UNSHIFTED, typed="rset/blue"
     ),
@@ -162,9 +204,7 @@ CASES = {
         WINDOW,
     ),
     "a retained record": Case([EDIT], [], {"www": a(2) | {"adoption": ADOPTION}}, {Remark.ADOPTS}),
-    "a record that was retained at an unknown time": Case(
-        [write(1, None, a(1))], [], {}, {Remark.UNMANAGED, Step.UNCERTAIN}, WINDOW
-    ),
+    "a record that was retained at an unknown time": Case([write(1, None, a(1))], [], {}, {Step.VANISHED}, WINDOW),
     "an edit of a record that was then retained": Case(
         [EDIT], [], {"www": a(1) | {"adoption": ADOPTION}}, {Step.OVERWRITE}, WINDOW
     ),
@@ -342,6 +382,40 @@ def test_all_undone_deletions_are_listed_oldest_first(monkeypatch: pytest.Monkey
     head, *lines = undo(DELETIONS).err.splitlines()[:32]
 
     assert (head, [line.split()[0] for line in lines]) == (Remark.UNDOES.value, [*map(at, range(11, 41)), "Time"])
+
+
+def test_resuming_is_the_last_step_also_without_manifests(monkeypatch: pytest.MonkeyPatch) -> None:
+    RecordedCluster(monkeypatch, paused(9), page(CREATION), live(a(1)))
+
+    said = undo("www.example.com").err
+
+    assert said.index("If there are manifests") < said.index("kubectl delete") < said.index("kubectl dns resume")
+
+
+def test_a_slow_check_shows_its_progress(monkeypatch: pytest.MonkeyPatch) -> None:
+    writes = (write(11, a(1), None, name=f"h{n}.example.com", recordSet=ref(f"h{n}")) for n in range(101))
+    RecordedCluster(monkeypatch, OLD_ZONE, page(*writes))
+    monkeypatch.setattr(dry_run, "PROGRESS_SECONDS", 0)
+
+    assert undo(WINDOW).err.splitlines()[:2] == ["Checked 100 of 101 objects.", Remark.UNDOES.value]
+
+
+def test_finding_an_act_does_not_compare_all_pairs_of_members(monkeypatch: pytest.MonkeyPatch) -> None:
+    looks = []
+
+    def key(change: acts.Change) -> tuple[str, str, str]:
+        looks.append(change)
+        return change.reversal.record.key
+
+    monkeypatch.setattr(acts.Change, "key", property(key))
+    changes = [
+        acts.Change(Reversal(Record(("www", "A", str(n))), 0), a(1), a(2), ("team-a", str(n)), time, time)
+        for time in (NOW + timedelta(seconds=batch) for batch in range(20))
+        for n in range(time.second % 2, 100, 2)
+    ]
+
+    assert acts.around(changes, changes[-1].sent) == changes[-100:]
+    assert len(looks) < 20 * len(changes)
 
 
 def test_a_manifest_is_rebuilt_from_the_history_alone(monkeypatch: pytest.MonkeyPatch) -> None:
