@@ -11,11 +11,16 @@ from kubectl_dns.plans.differences import content_of
 from kubectl_dns.undo import manifests, times
 from kubectl_dns.undo.notes import Deletion, Note, Remark, Step
 from kubectl_dns.undo.records import Reversal
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 from libdnsapi.api.states import State, summarise
 
 Results = Iterator[Note | Deletion | Document]
 """Notes, deletions, and at most one manifest. A manifest for a new object may have a name that is taken."""
+_UNREPAIRED = (
+    "Somebody changed it at the provider, and a protected Zone does not delete their content. Delete the RecordSets of "
+    "this name only after you resume, when they are live."
+)
 _CAUSES = {"Restored": Remark.DRIFT, "Adopted": Remark.ADOPTED}
 
 
@@ -124,12 +129,12 @@ def _reach(goal: _Goal) -> Results:
     elif obstacle := _obstacle(goal):
         yield goal.note(obstacle)
     elif goal.content is None:
-        yield from _removal(holder) if holder else [goal.note(Step.STRAY)]
+        yield from _removal(goal, holder) if holder else [goal.note(Step.STRAY)]
     elif holder and not _is_another_teams(goal, holder):
         yield from _edit(goal, holder, goal.content)
     else:
         yield from _creation(goal, goal.content, adopts=record.is_unmanaged or _may_have_stayed(record.writes[-1]))
-        yield from _removal(holder) if holder else ()
+        yield from _removal(goal, holder) if holder else ()
 
 
 def _is_split(content: Document) -> bool:
@@ -216,7 +221,11 @@ def _child_zone(goal: _Goal) -> Document | None:
     return next(filter(None, found), None)
 
 
-def _removal(claim: Document) -> Results:
+def _removal(goal: _Goal, claim: Document) -> Results:
+    zone, record = goal.history.zone, goal.reversal.record
+    awaits_repair = summarise(claim).waits_for == WaitCause.RESUME and not (record.is_ahead or record.is_unwritten)
+    if awaits_repair and zone and zone_facts.is_protected(zone):
+        yield Note(Step.CARE, f"{title(goal.reversal)}: {_UNREPAIRED}")
     if claims.deletion_policy(claim) == "Retain":
         yield Note(Step.RETAINED, "/".join(claims.key_of(claim)))
     yield Deletion(Step.DELETE, claim)

@@ -25,10 +25,13 @@ def of_name(records: Sequence[Record], moment: datetime) -> Iterator[Reversal]:
 
 def _may_have_waited(creation: Reversal, neighbours: Sequence[Record], moment: datetime) -> bool:
     """Return True if a RecordSet may have existed at the time, while its predecessor's deletion was not complete."""
+    key = creation.record.key
+    replaced = (one.leaving for one in neighbours if excludes(one.key, key))
+    if any(one and times.is_before(times.of(one["metadata"], "deletionTimestamp"), moment) for one in replaced):
+        return True
     claim, first = creation.record.holder or creation.record.leaving, next(iter(creation.undone), None)
     if claim and DUE_AT not in claim and (first is None or times.edits_after(first, claim) is not None):
         return times.is_before(times.of(claim["metadata"], "creationTimestamp"), moment)
-    key = creation.record.key
     writes = (write for one in neighbours if one.key == key or excludes(one.key, key) for write in one.writes)
     return first is not None and any(not one.new and moment - SHIFT < one.time <= first.time for one in writes)
 

@@ -69,7 +69,12 @@ def test_a_change_that_has_left_no_write_is_named(seed: int) -> None:
     assert play(seed, edits_back=False) == "doubts"
 
 
-@pytest.mark.parametrize("then", ["", "pause", "edit pause", "delete"])
+@pytest.mark.parametrize("seed", [10053, 10095], ids=["a successor that was handed over", "drift that is not repaired"])
+def test_a_doubtful_deletion_after_a_pause_is_named(seed: int) -> None:
+    assert play(seed) == "doubts"
+
+
+@pytest.mark.parametrize("then", ["", "pause", "edit pause"])
 def test_an_edit_that_waited_and_was_taken_back_is_named(then: str) -> None:
     with begun(protected=True) as people:
         people.pause()
