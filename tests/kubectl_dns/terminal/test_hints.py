@@ -14,7 +14,7 @@ CREATE = "create --namespace=team-a --dry-run=client"
     [
         ("zones -A", ("/zones",), "Name yours with --namespace."),
         ("records -A", ("/recordsets",), "Name yours with --namespace."),
-        ("records --namespace=team-a", ("/recordsets",), "error: forbidden"),
+        ("records --namespace=team-a", ("/recordsets",), 'error: it is forbidden: User "me" cannot use resource'),
         (f"{CREATE} a.example.com A 192.0.2.1", ("/zones", "/recordsets"), "Check --namespace and your roles."),
         (f"{CREATE} api2 A 192.0.2.1", (), "full name, such as api2.example.com.\nYou can see example.com."),
     ],
