@@ -15,7 +15,11 @@ def test_a_pod_is_published_with_its_name_and_target(
     cluster: Cluster, applied: Applied, team: str, domain: str
 ) -> None:
     pipeline = {"type": "aws", "zones": {"refs": [{"name": "zone"}]}, "compatibility": {"level": 1}}
-    pod = {"hostname": "one", "containers": [{"name": "db", "image": "none"}]}
+    pod = {
+        "hostname": "one",
+        "containers": [{"name": "db", "image": "none"}],
+        "schedulingGates": [{"name": "never"}],  # a real node must not pull the image
+    }
     members = {
         "apiVersion": "discovery.k8s.io/v1",
         "kind": "EndpointSlice",

@@ -51,7 +51,7 @@ def test_other_formats_say_the_same(dns: Program, form: str) -> None:
     manifests = specs(made(dns("export", KEY).out))
 
     assert specs(made(exported.out, "example.com.yaml")) == manifests
-    assert sum("options" in spec for spec in manifests.values()) == 8, "two aliases and six members"
+    assert sum("options" in spec for spec in manifests.values()) == 9, "three aliases and six members"
 
 
 def test_a_zone_file_is_taken_by_the_api_server(kube: Kube) -> None:
