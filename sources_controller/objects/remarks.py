@@ -51,7 +51,7 @@ class Remarks:
         findings = tuple(one for version in used for one in find(version))
         if findings and metadata is not None:
             findings = self._relevant(source, metadata, findings)
-        self._events.tell(source, EVALUATION, findings, "Evaluate")
+        self._events.tell(source, origin=EVALUATION, findings=findings, action="Evaluate")
 
     def _relevant(
         self, source: SourceKey, metadata: SourceMetadata, findings: tuple[SourceFinding, ...]

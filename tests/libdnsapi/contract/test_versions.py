@@ -247,10 +247,13 @@ class TestRoute53:
         assert self.storage().rule_problems(Target.RECORD_SET, plain) == ()
         assert self.storage().disabled_validations(plain) == frozenset()
 
-    def test_an_alias_is_for_addresses_only(self) -> None:
-        found = self.storage().rule_problems(Target.RECORD_SET, {"spec": {"type": "TXT", "options": {"alias": ALIAS}}})
+    @pytest.mark.parametrize(
+        ("type_", "messages"), [("TXT", []), ("NS", ["spec.options.alias must be absent when spec.type is NS"])]
+    )
+    def test_an_alias_has_any_type_but_ns(self, type_: str, messages: list[str]) -> None:
+        found = self.storage().rule_problems(Target.RECORD_SET, {"spec": {"type": type_, "options": {"alias": ALIAS}}})
 
-        assert [p.message for p in found] == ["spec.options.alias may be set only when spec.type is A or AAAA"]
+        assert [p.message for p in found] == messages
 
     @pytest.mark.parametrize(
         ("change", "path"),
