@@ -12,8 +12,8 @@ import msgspec
 from azure_controller.budgets import Budgets, Operation
 from azure_controller.refusals import Problem, call_error, problem
 from libdnsapi.api.azure._resources import ZoneScope
-from libdnsapi.engine._answers import decoded
 from libdnsapi.engine.adapter import Priority, RecordKey
+from libdnsapi.engine.answers import decoded
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient

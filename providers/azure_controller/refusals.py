@@ -7,8 +7,8 @@ from http import HTTPStatus
 import msgspec
 
 from libdnsapi.api.printable import printable
-from libdnsapi.engine._answers import plain_words
 from libdnsapi.engine.adapter import RecordKey
+from libdnsapi.engine.answers import plain_words
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 
 ABSENT = "NotFound"

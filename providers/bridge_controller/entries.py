@@ -7,8 +7,8 @@ import msgspec
 from bridge_controller.values import canonical_name, value_of
 from libdnsapi.api.bridge.identity import TxtForm
 from libdnsapi.dns.presentation import meaning
-from libdnsapi.engine._answers import UnexpectedAnswerError
 from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.engine.answers import UnexpectedAnswerError
 
 
 class Entry(msgspec.Struct, frozen=True, rename="camel", omit_defaults=True):

@@ -13,10 +13,10 @@ from bridge_controller.entries import Entries, Entry, read_entries
 from bridge_controller.filters import DomainFilter, read_filter
 from bridge_controller.transport import SEE_LOG, Transport
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine._answers import misfit
-from libdnsapi.engine._unexpected import log_unexpected
+from libdnsapi.engine.answers import misfit
 from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.unexpected import log_unexpected
 from libdnsapi.runtime.clock import Clock
 
 ResultT = TypeVar("ResultT")

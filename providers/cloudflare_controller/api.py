@@ -10,7 +10,7 @@ from typing import Generic, TypeVar
 import msgspec
 
 from cloudflare_controller.refusals import ApiProblem, call_error
-from libdnsapi.engine._answers import UnexpectedAnswerError, decoded
+from libdnsapi.engine.answers import UnexpectedAnswerError, decoded
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 

@@ -12,7 +12,7 @@ from google_controller.problems import problems_of
 from google_controller.records import ApiRecordSet, Change
 from google_controller.refusals import call_error, is_throttled
 from google_controller.zones import ApiZone
-from libdnsapi.engine._answers import decoded
+from libdnsapi.engine.answers import decoded
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 
 ResultT = TypeVar("ResultT")

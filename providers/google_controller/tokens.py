@@ -23,7 +23,7 @@ from google_controller.problems import Problem, token_problems, with_cause
 from google_controller.settings import GoogleSettings
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.tokens import AccessToken
-from libdnsapi.runtime._trust import add_private_cas
+from libdnsapi.runtime.trust import add_private_cas
 
 DNS_SCOPE = "https://www.googleapis.com/auth/ndev.clouddns.readwrite"
 PLATFORM_SCOPE = "https://www.googleapis.com/auth/cloud-platform"

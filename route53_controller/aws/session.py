@@ -17,8 +17,8 @@ from aiobotocore.session import AioSession
 from botocore.exceptions import UnknownRegionError
 
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime._trust import add_private_cas
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.trust import add_private_cas
 from route53_controller.aws.credentials import CredentialSource, RoleStep, StaticKeys
 from route53_controller.aws.sdk_data import CompactFileLoader
 from route53_controller.aws.translation import translated

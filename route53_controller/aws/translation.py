@@ -8,8 +8,8 @@ from socket import gaierror
 import aiohttp
 from botocore import exceptions as sdk
 
-from libdnsapi.engine._unexpected import log_unexpected
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.unexpected import log_unexpected
 from route53_controller.aws.codes import error_from_response
 
 _FIELD = re.compile(r"(?=.*[a-z])[A-Z][A-Za-z]{1,23}")

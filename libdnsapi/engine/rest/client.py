@@ -9,13 +9,13 @@ from typing import TypeVar
 import aiohttp
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine._answers import misfit
-from libdnsapi.engine._unexpected import log_unexpected
 from libdnsapi.engine.adapter import Priority
+from libdnsapi.engine.answers import misfit
 from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.engine.rest.tokens import TokenSource
+from libdnsapi.engine.unexpected import log_unexpected
 
 ResultT = TypeVar("ResultT")
 TOKEN_REPLACED = "TokenReplaced"  # noqa: S105 — no password

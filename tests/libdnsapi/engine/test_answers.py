@@ -6,7 +6,7 @@ from typing import Literal
 import msgspec
 import pytest
 
-from libdnsapi.engine._answers import UnexpectedAnswerError, decoded, plain_words
+from libdnsapi.engine.answers import UnexpectedAnswerError, decoded, plain_words
 
 
 class Listed(msgspec.Struct):
