@@ -336,7 +336,10 @@ def test_an_invalid_object_is_refused_with_the_field_and_the_rule(
 @pytest.mark.parametrize("type_", ["MX", "CAA", "HTTPS"])
 def test_options_can_replace_a_body(kube: Kube, type_: str) -> None:
     alias = changed(RECORD_SET, spec__type=type_, spec__a=ABSENT, spec__options={"alias": {}})
-    kube.apply(changed(alias, metadata__name=f"alias-{type_.lower()}"))
+
+    stored = kube.apply(changed(alias, metadata__name=f"alias-{type_.lower()}"))
+
+    assert stored["spec"] == alias["spec"]
 
 
 @pytest.mark.spec("CORE-ZU-002")
