@@ -67,6 +67,8 @@ COPIED_ANNOTATIONS = (
 
 ZONE_UNIT_LABEL = f"{GROUP}/zone-unit"
 """On a ZoneUnitSlice: the name of its ZoneUnit, or its hash if the name is too long for a label."""
+ACME_CHALLENGE_LABEL = f"acme.{GROUP}/challenge"
+"""On a RecordSet: "true" says that it holds the tokens of cert-manager's Challenges."""
 
 SHARED_TAG = "appthrust.io/shared"
 """On a zone at the provider: "true" says that several clusters write to it."""
