@@ -34,6 +34,7 @@ from tools.values_types import (
 
 CHART = ROOT / "charts" / "dnsapi"
 DRAFT = "http://json-schema.org/draft-07/schema#"
+ACCOUNT: JsonObject = {"type": "string", "pattern": "^[a-z0-9-]+:[a-z0-9.-]+$"}
 
 SETTINGS: dict[str, dict[str, JsonObject]] = {
     "core": {
@@ -88,6 +89,7 @@ OWN: dict[str, dict[str, JsonObject]] = {
     },
     "webhook": {
         "port": PORT,
+        "acmePort": PORT,
         "timeoutSeconds": {"type": "integer", "minimum": 1, "maximum": 30},
         "ledgerWriters": STRINGS,
         "tls": {
@@ -110,7 +112,6 @@ OWN: dict[str, dict[str, JsonObject]] = {
 
 def _global(*more_components: str) -> JsonObject:
     """Return the schema of what all components share; one that is installed alone knows the same."""
-    account: JsonObject = {"type": "string", "pattern": "^[a-z0-9-]+:[a-z0-9.-]+$"}
     accounts = closed(dict.fromkeys((*SETTINGS, *more_components), STRING))
     monitor = closed({"enabled": BOOLEAN, "interval": STRING, "labels": LABELS})
     egress = closed({"enabled": BOOLEAN, "ports": {"type": "array", "items": PORT}, "extra": OBJECTS})
@@ -120,7 +121,7 @@ def _global(*more_components: str) -> JsonObject:
             "image": closed({"registry": STRING, "tag": STRING}),
             "imagePullSecrets": OBJECTS,
             "serviceAccountNames": accounts,
-            "extraControllerAccounts": {"type": "array", "items": account},
+            "extraControllerAccounts": {"type": "array", "items": ACCOUNT},
             "commonLabels": LABELS,
             "bindAddress": STRING,
             "platformAssignsUsers": BOOLEAN,
@@ -205,6 +206,7 @@ def _umbrella() -> dict[str, JsonObject]:
         "global": _global(),
         "rbac": closed(dict.fromkeys(("aggregateToDefaultRoles", "zonesForAdmins", "platformRole"), BOOLEAN)),
         "uninstall": closed({"release": BOOLEAN, "extraRules": OBJECTS}),
+        "acme": closed({"enabled": BOOLEAN, "certManager": closed({"serviceAccount": ACCOUNT}), "global": OBJECT}),
         "tests": closed({"enabled": BOOLEAN}),
         **dict.fromkeys(SETTINGS, OBJECT),
     }

@@ -33,6 +33,9 @@ dependencies:
   - name: webhook
     version: 0.4.0
     condition: webhook.enabled
+  # Its pods run if sources.enabled or acme.enabled is true. A condition cannot say "or", so its templates decide.
   - name: sources
     version: 0.4.0
-    condition: sources.enabled
+  - name: acme
+    version: 0.4.0
+    condition: acme.enabled

@@ -140,3 +140,11 @@ webhook:
 sources:
   # Install the sources. They create RecordSets from Gateway routes, Services and Ingresses, like ExternalDNS.
   enabled: false
+
+acme:
+  # Solve cert-manager's DNS-01 challenges with RecordSets. The webhook gets the solver, and the pods of the sources get
+  # the controller. Without sources.enabled, these pods run only that controller.
+  enabled: false
+  certManager:
+    # Service account of cert-manager's controller, as namespace:name. It may call the solver.
+    serviceAccount: cert-manager:cert-manager

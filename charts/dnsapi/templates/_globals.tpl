@@ -26,3 +26,10 @@ Each template of a component starts with this; nothing is printed.
 {{- if .Values.global.platformAssignsUsers }}{{ $given = omit $given "runAsUser" "runAsGroup" "fsGroup" }}{{ end }}
 {{- toYaml $given }}
 {{- end }}
+
+{{/*
+Not empty if acme.enabled is set. Components cannot read that value, but all charts share named templates, and the
+subchart acme defines this one too. In Go, an empty definition never replaces another, whichever is loaded first.
+An imported value would not do: `helm upgrade --reuse-values` keeps it after the subchart is switched off.
+*/}}
+{{- define "dnsapi.acme" }}{{ end }}

@@ -30,6 +30,10 @@ spec:
     - ports:
         - port: {{ .Values.port }}
           protocol: TCP
+        {{- if include "dnsapi.acme" . }}
+        - port: {{ .Values.acmePort }}
+          protocol: TCP
+        {{- end }}
     {{- end }}
   {{- if $policy.egress.enabled }}
   egress:

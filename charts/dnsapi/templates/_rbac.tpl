@@ -35,12 +35,13 @@ subjects:
     namespace: {{ .root.Release.Namespace }}
 {{- end }}
 
-{{/* What a controller needs in its own namespace to elect a leader. A create cannot be limited to a name. */}}
+{{/* What a controller needs in its own namespace to elect a leader. A create cannot be limited to a name.
+     `Lease` in the context replaces the component's default name. */}}
 {{- define "dnsapi.leaseRules" -}}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
-{{- $process := printf "dnsapi-%s" .Chart.Name }}
+{{- $process := .Lease | default (printf "dnsapi-%s" .Chart.Name) }}
 {{- $leases := ternary list (list $process) (hasKey .Values "instances") }}
 {{- range include "dnsapi.instanceNames" .Values | fromYamlArray }}
 {{- $leases = append $leases (printf "%s-%s" $process .) }}

@@ -68,6 +68,8 @@ extraArgs: []
 
 # Port of the pods. The API server reaches it through the Service's port 443.
 port: 9443
+# Port of the solver, on the pods and the Service. It is open only with acme.enabled.
+acmePort: 9444
 
 tls:
   # Where the certificate comes from:

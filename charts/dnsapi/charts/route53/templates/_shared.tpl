@@ -323,6 +323,13 @@ Each template of a component starts with this; nothing is printed.
 {{- toYaml $given }}
 {{- end }}
 
+{{/*
+Not empty if acme.enabled is set. Components cannot read that value, but all charts share named templates, and the
+subchart acme defines this one too. In Go, an empty definition never replaces another, whichever is loaded first.
+An imported value would not do: `helm upgrade --reuse-values` keeps it after the subchart is switched off.
+*/}}
+{{- define "dnsapi.acme" }}{{ end }}
+
 {{/* Names and labels. The context is the root of a subchart; a subchart is named as its component. A component with
      several Deployments makes a context for each, which also has `Instance`. */}}
 
@@ -479,6 +486,10 @@ spec:
     - ports:
         - port: {{ .Values.port }}
           protocol: TCP
+        {{- if include "dnsapi.acme" . }}
+        - port: {{ .Values.acmePort }}
+          protocol: TCP
+        {{- end }}
     {{- end }}
   {{- if $policy.egress.enabled }}
   egress:
@@ -581,12 +592,13 @@ subjects:
     namespace: {{ .root.Release.Namespace }}
 {{- end }}
 
-{{/* What a controller needs in its own namespace to elect a leader. A create cannot be limited to a name. */}}
+{{/* What a controller needs in its own namespace to elect a leader. A create cannot be limited to a name.
+     `Lease` in the context replaces the component's default name. */}}
 {{- define "dnsapi.leaseRules" -}}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
-{{- $process := printf "dnsapi-%s" .Chart.Name }}
+{{- $process := .Lease | default (printf "dnsapi-%s" .Chart.Name) }}
 {{- $leases := ternary list (list $process) (hasKey .Values "instances") }}
 {{- range include "dnsapi.instanceNames" .Values | fromYamlArray }}
 {{- $leases = append $leases (printf "%s-%s" $process .) }}

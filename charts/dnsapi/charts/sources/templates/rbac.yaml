@@ -93,6 +93,34 @@ traefik-proxy:
 {{- end }}
 {{ include "dnsapi.eventRules" . }}
 {{- end }}
+{{- define "sources.acmeRules" -}}
+# Challenges become RecordSets, in the Zones that admit their namespace.
+- apiGroups: [acme.cert-manager.io]
+  resources: [challenges]
+  verbs: [list, watch]
+- apiGroups: [dns.appthrust.io]
+  resources: [recordsets]
+  verbs: [get, list, watch, create, update, delete]
+- apiGroups: [dns.appthrust.io]
+  resources: [zones]
+  verbs: [list, watch]
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [list, watch]
+# Whether cert-manager is installed.
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  verbs: [list, watch]
+{{- end }}
+{{- if include "sources.pipelines" . }}
 {{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "rules" (include "sources.rules" .)) }}
+{{- end }}
+{{- if include "dnsapi.acme" . }}
 ---
-{{ include "dnsapi.grant" (dict "root" . "suffix" "-leader" "rules" (include "dnsapi.leaseRules" .)) }}
+{{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "suffix" "-acme" "rules" (include "sources.acmeRules" .)) }}
+{{- end }}
+{{- if include "sources.controllers" . }}
+{{- $lease := dict "Chart" .Chart "Values" .Values "Lease" (include "sources.otherLease" .) }}
+---
+{{ include "dnsapi.grant" (dict "root" . "suffix" "-leader" "rules" (include "dnsapi.leaseRules" $lease)) }}
+{{- end }}

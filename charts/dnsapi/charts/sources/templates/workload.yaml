@@ -1,9 +1,14 @@
 {{- include "dnsapi.globals" . }}
 {{- define "sources.args" -}}
-- --controllers=sources
+- --controllers={{ include "sources.controllers" . }}
+{{- with (include "sources.otherLease" .) }}
+- --lease-name={{ . }}
+{{- end }}
 {{ include "dnsapi.leaseArgs" . }}
 {{- if not .Values.settings.pipelineNamespace }}
 - --pipeline-namespace={{ .Release.Namespace }}
 {{- end }}
 {{- end }}
+{{- if include "sources.controllers" . }}
 {{ include "dnsapi.workload" (dict "root" . "args" (include "sources.args" .)) }}
+{{- end }}

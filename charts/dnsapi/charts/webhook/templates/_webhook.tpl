@@ -35,8 +35,13 @@ cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ include "dnsapi.full
 {{ include "dnsapi.fullname" . }}.{{ .Release.Namespace }}.svc
 {{- end }}
 
+{{- define "webhook.apiService" }}v1alpha1.acme.dns.appthrust.io{{ end }}
+
 {{- define "webhook.args" -}}
 - "--address={{ .Values.global.bindAddress }}:{{ .Values.port }}"
+{{- if include "dnsapi.acme" . }}
+- "--acme-address={{ .Values.global.bindAddress }}:{{ .Values.acmePort }}"
+{{- end }}
 - --no-leader-elect
 - --controllers={{ include "webhook.accounts" . }}
 - --ledger-writers={{ join "," .Values.ledgerWriters }}
@@ -54,6 +59,10 @@ cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ include "dnsapi.full
 {{- define "webhook.ports" -}}
 - name: admission
   containerPort: {{ .Values.port }}
+{{- if include "dnsapi.acme" . }}
+- name: acme
+  containerPort: {{ .Values.acmePort }}
+{{- end }}
 {{- end }}
 
 {{- define "webhook.volumeMounts" -}}

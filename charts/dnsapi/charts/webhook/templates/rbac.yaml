@@ -22,6 +22,28 @@
   resourceNames: [{{ include "dnsapi.fullname" . }}]
   verbs: [get, update]
 {{- end }}
+{{- if include "dnsapi.acme" . }}
+# The solver explains why a Challenge waits. An Order is checked if its ClusterIssuer chooses the solver.
+- apiGroups: [acme.cert-manager.io]
+  resources: [challenges]
+  verbs: [list, watch]
+- apiGroups: [cert-manager.io]
+  resources: [clusterissuers]
+  verbs: [get, list, watch]
+# The authority of the API server's client certificate. A Role would have to be in kube-system, where many
+# installations may not write.
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [extension-apiserver-authentication]
+  verbs: [get]
+{{- if eq .Values.tls.mode "selfSigned" }}
+# The webhook writes caBundle.
+- apiGroups: [apiregistration.k8s.io]
+  resources: [apiservices]
+  resourceNames: [{{ include "webhook.apiService" . }}]
+  verbs: [get, update]
+{{- end }}
+{{- end }}
 {{- end }}
 {{- define "webhook.secretRules" -}}
 # The certificate that all replicas share. A create cannot be limited to a name.

@@ -34,6 +34,11 @@ spec:
     - name: admission
       port: 443
       targetPort: admission
+    {{- if include "dnsapi.acme" . }}
+    - name: acme
+      port: {{ .Values.acmePort }}
+      targetPort: acme
+    {{- end }}
 {{- if eq .Values.tls.mode "certManager" }}
 ---
 apiVersion: cert-manager.io/v1
