@@ -19,6 +19,8 @@ def unwanted(claim: Document) -> str:
         return "it is being deleted"
     if claims.is_preview(claim):
         return "it is a preview"
+    if claims.has_tokens(claim):
+        return "it has the tokens of a Challenge"
     accepted = conditions(claim).get(ConditionType.ACCEPTED, {})
     is_refused = accepted.get("status") == ConditionStatus.FALSE and not claims.has_name(claim)
     return f"the Zone refuses it ({accepted['reason']})" if is_refused else ""

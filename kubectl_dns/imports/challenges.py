@@ -1,16 +1,13 @@
 """The TXT records that ACME clients write. A RecordSet for one would remove the token of the next renewal."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 
 from kubectl_dns.imports.found import Found, Read
-from libdnsapi.api._deletion_delay import is_acme_challenge
+from libdnsapi.api._deletion_delay import ACME_TOKEN, is_acme_challenge
 
 _ONLY_TOKENS = "ACME clients write it, and a RecordSet would remove the token of their next renewal"
 _OTHER_TEXTS = "it has a text that is not a token, but ACME clients write here; a RecordSet would remove their tokens"
-_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
-"""A SHA-256 digest in base64url (RFC 8555, 8.4). It serves one validation, so nothing is lost without it."""
 
 
 def without_tokens(read: Read) -> Read:
@@ -29,7 +26,7 @@ def _left_out(one: Found) -> Found:
     if one.left:
         return one
     texts = one.body["values"] if isinstance(one.body, dict) else ()
-    is_disposable = bool(texts) and all(map(_TOKEN.fullmatch, texts))
+    is_disposable = bool(texts) and all(map(ACME_TOKEN.fullmatch, texts))
     return replace(one, left=_ONLY_TOKENS if is_disposable or not texts else _OTHER_TEXTS, is_disposable=is_disposable)
 
 

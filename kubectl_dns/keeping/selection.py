@@ -126,7 +126,8 @@ def _waits_for_something_else(claim: Document) -> bool:
     if _cause(claim) in _HELD_OR_PAUSED:
         return False
     is_undecided = accepted.get("status", ConditionStatus.TRUE) != ConditionStatus.TRUE
-    return is_undecided or programmed.get("reason") not in {None, Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING}
+    is_stopped = programmed.get("reason") not in {None, Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING}
+    return is_undecided or is_stopped or claims.has_tokens(claim)
 
 
 def _cause(claim: Document) -> str:

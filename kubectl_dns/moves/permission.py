@@ -82,6 +82,9 @@ def _check_object(move: Move, before: Document) -> None:
             f"RecordSet {'/'.join(move.old)} is made by a source, which would create it again",
             "Move the Service, Ingress, route or DNSEndpoint instead.",
         )
+    if claims.has_tokens(before):
+        message = f"RecordSet {'/'.join(move.old)} is made from a Challenge, and ends with it"
+        raise CommandError(message, "Move the Certificate instead.")
     if problem := new_value_problem(before["spec"]):
         raise CommandError(f"a new RecordSet cannot have this value: {problem}", "Correct the value, then move it.")
     child = claims.child_of(before["spec"], move.old[0])

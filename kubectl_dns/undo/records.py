@@ -92,10 +92,12 @@ class Reversal:
 
 
 def records_of(history: History, listed: Iterable[Document]) -> list[Record]:
-    """Return the record sets of a Zone's history and of its RecordSets."""
-    writes, wanted = defaultdict[RecordKey, list[Write]](list), asking(history, listed)
-    for write in history.writes():
+    """Return the record sets of a Zone's history and of its RecordSets. ACME tokens are never brought back."""
+    writes = defaultdict[RecordKey, list[Write]](list)
+    for write in (one for one in history.writes() if not one.record_set.get("acmeTokens")):
         writes[write.key].append(write)
+    writers = {key_of(same[-1].record_set) for same in writes.values() if same[-1].new}
+    wanted = asking(history, (one for one in listed if not claims.has_tokens(one) or claims.key_of(one) in writers))
     return [Record(key, writes[key], wanted.get(key, [])) for key in sorted({*writes, *wanted})]
 
 

@@ -1,12 +1,12 @@
 """How long a protected Zone delays a deletion. This module imports no models, so that commands start quickly."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import MAXYEAR, MINYEAR, UTC, datetime, timedelta
 from functools import lru_cache
 
 from libdnsapi.api.externaldns.names import GRACE_SPENT_ANNOTATION
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import ACME_CHALLENGE_LABEL, DELETION_POLICY_ANNOTATION
 
 DEFAULT_DELAY = timedelta(minutes=5)
 LONGEST_DELAY = timedelta(hours=168)
@@ -20,6 +20,8 @@ DURATION_PATTERN = "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$"
 MOVED_SEPARATOR = "~"
 """In the key of a moved item. No object name has it."""
 ALL_NAMES = ""
+ACME_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
+"""A SHA-256 digest in base64url (RFC 8555, 8.4). It serves one validation, so nothing is lost without it."""
 
 
 def duration_of(text: object) -> timedelta | None:
@@ -48,6 +50,11 @@ def delay_for(delay: timedelta, annotations: Mapping[str, str]) -> timedelta:
 def is_acme_challenge(name: str, type_: str) -> bool:
     """Return True for the TXT set of a DNS-01 challenge (RFC 8555, 8.4). `name` is a full or a relative name."""
     return type_ == "TXT" and name.partition(".")[0].lower() == "_acme-challenge"
+
+
+def is_token_set(labels: Mapping[str, str], texts: Sequence[str]) -> bool:
+    """Return True for a RecordSet that is made from Challenges. Anybody can set the label, so its texts count too."""
+    return labels.get(ACME_CHALLENGE_LABEL) == "true" and bool(texts) and all(map(ACME_TOKEN.fullmatch, texts))
 
 
 def object_name(item_name: str) -> str:

@@ -152,6 +152,9 @@ spec:
                         source:
                           type: string
                           description: 'If a source made it: the pipeline, as in its annotation sources.dns.appthrust.io/pipeline.'
+                        acmeTokens:
+                          type: boolean
+                          description: True if it was made from Challenges.
                         deletedAt:
                           format: date-time
                           type: string
@@ -191,6 +194,9 @@ spec:
                         source:
                           type: string
                           description: 'If a source made it: the pipeline, as in its annotation sources.dns.appthrust.io/pipeline.'
+                        acmeTokens:
+                          type: boolean
+                          description: True if it was made from Challenges.
                         deletedAt:
                           format: date-time
                           type: string

@@ -370,6 +370,10 @@ spec:
                       type: boolean
                       description: True from the claim's return until it is programmed. Only the content that was
                         published last is ours.
+                    acmeTokens:
+                      type: boolean
+                      description: 'True: the record set has only ever had the tokens of Challenges. Its deletion
+                        is not delayed, held or counted.'
                   required:
                   - recordSetNamespace
                   - recordSetName

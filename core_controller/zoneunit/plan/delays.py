@@ -33,7 +33,7 @@ _NO_DELAY = dict.fromkeys(("deletion_due_at", "waiting_since", "skips_delay", "r
 
 def gets_delay(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if this item would outlive its claim."""
-    if snapshot.protection is None or item.is_leaving:
+    if snapshot.protection is None or item.is_leaving or item.acme_tokens:
         return False
     return not is_preview(item.adoption) and not is_acme_challenge(item.name, item.type.value)
 

@@ -77,6 +77,8 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem, group: NameG
     finalizers = with_finalizer(facts)
     if finalizers is not None and item.key in snapshot.unwritable:
         return ClaimDecision(facts, finalizer_refused(snapshot.unwritable[item.key]), finalizers=finalizers)
+    if item.acme_tokens and any(one.leaving and not one.item.acme_tokens for one in name.owners):
+        item = item.model_copy(update={"acme_tokens": None})  # a successor inherits the protection of the name
     name.owners.append(ItemOwner(item))
     if finalizers is not None or snapshot.unit is None:
         return ClaimDecision(facts, None, finalizers=finalizers)

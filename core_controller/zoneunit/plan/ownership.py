@@ -7,6 +7,7 @@ from core_controller.zoneunit.plan.child_zones import child_servers
 from core_controller.zoneunit.plan.due import end_of_wait
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate, outlives_namespace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot
+from libdnsapi.api._deletion_delay import is_token_set
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody, RecordType
@@ -91,6 +92,8 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
     if spec.ns is not None:
         servers = spec.ns.name_servers or child_servers(facts)
         content["ns"] = NSBody(name_servers=servers) if servers else None
+    if _has_only_had_tokens(facts):
+        content["acme_tokens"] = True
     return RecordSetItem(
         record_set_namespace=facts.claim.metadata.namespace,
         record_set_name=facts.claim.metadata.name,
@@ -100,6 +103,14 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
         set_identifier=spec.set_identifier,
         **content,
     )
+
+
+def _has_only_had_tokens(facts: ClaimFacts) -> bool:
+    """Return True for a claim that is made from Challenges. No label or edit ends an existing record's protection."""
+    spec = facts.claim.spec
+    if spec.txt is None or spec.adoption is not None or not is_token_set(facts.claim.metadata.labels, spec.txt.values):
+        return False
+    return all(place.item and place.item.acme_tokens for place in facts.own_places)
 
 
 def newest_places(items: Iterable[PlacedItem]) -> dict[ObjectKey, PlacedItem]:

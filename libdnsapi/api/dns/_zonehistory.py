@@ -64,6 +64,8 @@ class HistoryRecordSet(FullRef):
     """Its annotation deletion-policy. Absent: Delete."""
     source: str | None = None
     """If a source made it: the pipeline, as in its annotation sources.dns.appthrust.io/pipeline."""
+    acme_tokens: bool | None = None
+    """True if it was made from Challenges."""
     deleted_at: datetime | None = None
     """When it was deleted. A pause, a hold or the Zone's protection delays the write."""
     pending_since: datetime | None = None

@@ -101,6 +101,8 @@ class RecordSetItem(RecordContent):
     """With deletionDueAt: the deleted claim's name, if a claim for another record set has needed that key."""
     returned: bool | None = None
     """True from the claim's return until it is programmed. Only the content that was published last is ours."""
+    acme_tokens: bool | None = None
+    """True: the record set has only ever had the tokens of Challenges. Its deletion is not delayed, held or counted."""
 
     @property
     def key(self) -> ObjectKey:

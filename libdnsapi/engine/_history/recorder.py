@@ -126,6 +126,7 @@ class HistoryRecorder:
             "pendingSince": micro_time(pending) if pending and snapshot.now - pending > _PROMPT else None,
             "deletionPolicy": "Retain" if claim is not None and claim.retains else None,
             "source": claim.source if claim is not None else None,
+            "acmeTokens": item.acme_tokens,
         }
         return _present(fields)
 

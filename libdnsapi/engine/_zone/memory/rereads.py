@@ -12,17 +12,19 @@ class Rereads:
 
     _lagging: dict[str, datetime] = field(default_factory=dict)
     _absent: dict[str, datetime] = field(default_factory=dict)
+    _occupied: dict[str, datetime] = field(default_factory=dict)
     checked: frozenset[str] = frozenset()
     """The absent names whose second read was due since the last plan."""
 
     @property
     def due_at(self) -> datetime | None:
         """The time of the next read."""
-        return min((*self._lagging.values(), *self._absent.values()), default=None)
+        return min((*self._lagging.values(), *self._absent.values(), *self._occupied.values()), default=None)
 
     def schedule(self, wanted: ReadAgain, now: datetime, absence_wait: timedelta) -> None:
         """Replace the names by those of the latest plan."""
         self._lagging = {name: self._lagging.get(name, now + wanted.pause) for name in wanted.lagging}
+        self._occupied = {name: self._occupied.get(name, now + pause) for name, pause in wanted.occupied}
         self._absent = {name: self._absent.get(name, now + absence_wait) for name in wanted.absent}
         self.checked = frozenset()
 
@@ -30,7 +32,9 @@ class Rereads:
         """Return the names whose time has come, and forget them."""
         self.checked |= {name for name, at in self._absent.items() if at <= now}
         due = {name for name, at in self._lagging.items() if at <= now} | (self.checked & self._absent.keys())
+        due.update(name for name, at in self._occupied.items() if at <= now)
         for name in due:
+            self._occupied.pop(name, None)
             self._lagging.pop(name, None)
         self._absent = {name: at for name, at in self._absent.items() if at > now}
         return due

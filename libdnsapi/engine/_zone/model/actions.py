@@ -144,6 +144,8 @@ class ReadAgain:
     pause: timedelta = timedelta()
     absent: frozenset[str] = frozenset()
     """Names that lack a record set that we did not delete. They are read after `unconfirmed_wait`."""
+    occupied: tuple[tuple[str, timedelta], ...] = ()
+    """Names at which an ACME token waits for somebody else's to go, each with its own pause."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -159,6 +159,8 @@ class Item:
     """The key under which a waiting item had its mark."""
     returned: bool = field(default=False, kw_only=True)
     """True if its RecordSet has come back, and core has not seen it programmed since."""
+    acme_tokens: bool = field(default=False, kw_only=True)
+    """True if its RecordSet is made from Challenges."""
     zones_own: bool = False
     """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
     facts: ItemFacts = ItemFacts()
@@ -202,7 +204,7 @@ class Item:
     @property
     def is_challenge(self) -> bool:
         """True for the TXT records of an ACME challenge."""
-        return is_acme_challenge(self.name, self.type)
+        return self.acme_tokens or is_acme_challenge(self.name, self.type)
 
     def mark_in(self, zone_id: str) -> Mark:
         """Return the ownership mark that the item gets in this zone when it is programmed."""
@@ -274,6 +276,11 @@ class LedgerObject:
     def published(self) -> frozenset[str]:
         """The hashes of the record sets that are ours, without ACME challenges."""
         return frozenset(item.record_hash for item in self.items if item.facts.mark and not item.is_challenge)
+
+    @cached_property
+    def token_sets(self) -> frozenset[ObjectKey]:
+        """The keys of the items that are made from Challenges."""
+        return frozenset(item.key for item in self.items if item.acme_tokens)
 
     @cached_property
     def restless(self) -> tuple[ObjectKey, ...]:

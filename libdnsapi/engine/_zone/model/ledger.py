@@ -236,6 +236,7 @@ def _item(
         skips_delay=item.skips_delay or "",
         moved_from=ObjectKey(item.record_set_namespace, item.moved_from) if item.moved_from else None,
         returned=bool(item.returned),
+        acme_tokens=bool(item.acme_tokens),
         zones_own=_is_zones_own(item),
         # The zone's own NS records are never ours. A mark on them is a mistake or a forgery.
         facts=replace(facts, mark=None) if _is_zones_own(item) else facts,

@@ -54,8 +54,9 @@ def fits(load: Iterable[int], dialect: Dialect) -> bool:
 
 def others(observed: RecordSet, own: Collection[RecordSet]) -> RecordSet | None:
     """Return the records of a record set that are in none of these parts, or None."""
-    handles = {handle for part in own for handle in part.handles}
-    places = [place for place, handle in enumerate(observed.handles) if handle in handles]
+    has_ids = len(observed.handles) == len(observed.values)
+    known = {each for part in own for each in (part.handles if has_ids else part.values)}
+    places = [place for place, each in enumerate(observed.handles if has_ids else observed.values) if each in known]
     return None if observed in own or len(places) == len(observed.values) else without(observed, places)
 
 
@@ -65,9 +66,10 @@ def without(record_set: RecordSet, places: Collection[int]) -> RecordSet:
 
 
 def picked(record_set: RecordSet, places: Sequence[int]) -> RecordSet:
-    """Return the record set with only the records at these positions. Each record must have a handle."""
-    values, handles = (tuple(each[place] for place in places) for each in (record_set.values, record_set.handles))
-    return replace(record_set, values=values, handles=handles)
+    """Return the record set with only the records at these positions. It keeps only the handles of records."""
+    has_ids = len(record_set.handles) == len(record_set.values)
+    handles = tuple(record_set.handles[place] for place in places if has_ids)
+    return replace(record_set, values=tuple(record_set.values[place] for place in places), handles=handles)
 
 
 def is_empty(record_set: RecordSet) -> bool:

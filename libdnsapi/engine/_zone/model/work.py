@@ -76,10 +76,12 @@ def is_protected(snapshot: ZoneSnapshot) -> bool:
 
 
 def managed_count(snapshot: ZoneSnapshot) -> int:
-    """Return the number of record sets that are ours. In a protected Zone, ACME challenges do not count."""
+    """Return the number of record sets that are ours, without token sets. In a protected Zone, no challenge counts."""
     if snapshot.unit.spec.zone.protection is not None:
         return sum(len(each.published) for each in snapshot.objects.values())
-    return len(snapshot.items) - sum(item.facts.mark is None for item in snapshot.restless.values())
+    unmarked = {key for key, item in snapshot.restless.items() if item.facts.mark is None}
+    token_sets = (each.token_sets for each in snapshot.objects.values() if not each.foreign)
+    return len(snapshot.items) - len(unmarked.union(*token_sets))
 
 
 def is_deleted(item: Item, work: ZoneWork) -> bool:

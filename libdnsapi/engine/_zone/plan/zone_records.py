@@ -1,6 +1,6 @@
 """Plans the changes of all record sets in the unit's own zone."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -38,6 +38,8 @@ from libdnsapi.engine.failures import consequence
 FIRST_PAUSE = timedelta(seconds=0.5)
 LONGEST_PAUSE = timedelta(minutes=1)
 """The longest time between two reads of a name that does not show an accepted change yet."""
+TOKEN_PAUSE = timedelta(seconds=15)
+"""The shortest time between two reads of a name that has another ACME client's token."""
 
 
 def work_on_records(
@@ -78,7 +80,8 @@ def work_on_records(
     note_adoptions(snapshot, context, work)
     note_deletions(snapshot, context, work)
     work.open_removals = _leaves_anything(snapshot, plan, leaving)
-    work.read_again = _read_again(with_writes, plan, markers, snapshot.now)
+    occupied = tuple(_occupied(items, plan, snapshot.now))
+    work.read_again = replace(_read_again(with_writes, plan, markers, snapshot.now), occupied=occupied)
     work_on_markers(snapshot, observation, context, plan, work)
     send(snapshot, observation, plan, work, exempt=exempt)
     store_proofs(with_writes, work)
@@ -119,6 +122,14 @@ def _read_again(states: Iterable[RecordState], plan: RecordPlan, markers: frozen
     lagging = {each.item.name: each.evidence.unseen for each in awaited if each.evidence.unseen}
     age = min((now - write.change.submitted_at for write in lagging.values()), default=timedelta())
     return ReadAgain(markers.union(lagging), min(max(age / 2, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
+
+
+def _occupied(items: Iterable[Item], plan: RecordPlan, now: datetime) -> Iterator[tuple[str, timedelta]]:
+    """Yield the names of token sets in conflict. Most tokens go in minutes, but some never, so the pause grows."""
+    for item in (item for item in items if item.acme_tokens):
+        said = plan.outcomes.get(item.key, item.facts).programmed
+        if said is not None and said.reason == Reason.PROVIDER_CONFLICT:
+            yield item.name, max((now - (item.facts.pending_since or now)) / 4, TOKEN_PAUSE)
 
 
 def zone_context(

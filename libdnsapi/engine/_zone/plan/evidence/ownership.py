@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from libdnsapi.engine._zone.model.record_sets import is_empty, others, picked
 from libdnsapi.engine._zone.plan.evidence import fingerprints, record_ids
+from libdnsapi.engine._zone.plan.evidence.acme_tokens import own_tokens
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Guard, RecordSet
 
@@ -71,6 +72,9 @@ def own_records(state: RecordState) -> RecordSet | None:
         return observed if any(proves(state, observed) for proves in PROOFS_AFTER_RESTORE) else None
     if places := sorted({*record_ids.in_status(state, observed), *record_ids.in_writes(state, observed)}):
         return _if_published(state, observed if len(places) == len(observed.values) else picked(observed, places))
+    if state.item.acme_tokens:  # what a deletion names may include the tokens of others
+        is_altered = not state.evidence.has_deletion and _altered_content(state, observed)
+        return observed if is_altered else own_tokens(state, observed)
     return _if_published(state, observed) if any(proves(state, observed) for proves in PROOFS) else None
 
 

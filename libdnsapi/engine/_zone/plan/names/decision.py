@@ -9,14 +9,21 @@ from enum import Enum, auto
 
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.engine._zone.model import outcomes
-from libdnsapi.engine._zone.model.decisions import Complete, Decision, Delete, HandOver, Keep, Put, Wait
+from libdnsapi.engine._zone.model.decisions import Complete, Decision, Delete, HandOver, Keep, Put, Refuse, Wait
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.ownership import OwnedRecords, Ownership, ownership, owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names import restores
 from libdnsapi.engine._zone.plan.names.adoptions import decide_foreign, nothing_to_adopt
-from libdnsapi.engine._zone.plan.names.refusals import added_by_others, in_the_way, rejected, repeated, unwritable
+from libdnsapi.engine._zone.plan.names.refusals import (
+    added_by_others,
+    in_the_way,
+    other_tokens,
+    rejected,
+    repeated,
+    unwritable,
+)
 from libdnsapi.engine.adapter import RecordSet
 
 
@@ -39,7 +46,10 @@ def decide_staying(state: RecordState, leaving: Sequence[RecordState], context: 
     refusal = None if state.survived_refusal else rejected(state, context.now)
     if refusal := refusal or in_the_way(state, leaving):
         return refusal
-    decision = _if_it_stays(ownership(state, _predecessors(state.item, leaving)), state, desired, context)
+    owned = ownership(state, _predecessors(state.item, leaving))
+    decision = _if_it_stays(owned, state, desired, context)
+    if state.item.acme_tokens and isinstance(decision, Refuse) and owned.theirs is not None:
+        return other_tokens(owned.theirs, state)
     if isinstance(decision, Put) and not decision.overwrites:
         again = state.was_accepted_before
         return repeated(state, context.now) or (decision if decision.again == again else replace(decision, again=again))

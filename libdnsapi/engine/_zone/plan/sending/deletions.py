@@ -45,7 +45,7 @@ class GuardCase:
     doomed: frozenset[str] = frozenset()
     restored: frozenset[str] = frozenset()
     protected: bool = False
-    """True in a protected Zone. The fields below are set only there."""
+    """True in a protected Zone. The next three fields are set only there."""
     waiting: frozenset[str] = frozenset()
     """The items whose deletion will be planned later. They count and are held at once."""
     endangered: bool = False

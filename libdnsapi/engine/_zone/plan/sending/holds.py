@@ -35,10 +35,12 @@ def guarded(
     case, guard = _case(snapshot, work, exempt=exempt), work.state.deletion_guard
     if is_protected(snapshot):
         case = with_protection(case, _without_successors((*removals, *later), plan, snapshot), snapshot, records, work)
-        removals = [part for removal in removals for part in _parts(removal, case)]
         guard = without_ended_ages(snapshot, guard)
     else:
         guard = guard.model_copy(update={"young": (), "sizes": ()})
+        tokens = frozenset(item.short_hash for item in items_of((*removals, *later), snapshot) if item.acme_tokens)
+        case = replace(case, uncounted=tokens - case.restored)
+    removals = [part for removal in removals for part in _parts(removal, case)]
     verdict = deletions.judge((*removals, *later), guard, case, snapshot.settings)
     guard = verdict.guard
     work.state = work.state.model_copy(update={"deletion_guard": guard})
@@ -84,7 +86,7 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
 
 def _doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
     """Return the items of terminating namespaces whose deletion was not sent yet."""
-    items = [snapshot.items[key] for key in snapshot.doomed]
+    items = [snapshot.items[key] for key in snapshot.doomed if not snapshot.items[key].acme_tokens]
     sent = snapshot.state.deleting if items else ()
     published = (item for item in items if item.facts.mark is not None and not is_deleted(item, work))
     return frozenset(item.short_hash for item in published if not (item.leaving and item.hash in sent))
