@@ -65,6 +65,15 @@ def test_the_script_deletes_all_members_before_it_waits(monkeypatch: pytest.Monk
         ([BLUE, GREEN], [], "To move it together with green, add --group."),
         ([BLUE, changed(GREEN, status__conditions=LIVE[:1])], ["--group"], "RecordSet team-a/green is not live"),
         ([changed(BLUE, metadata__labels={"app.kubernetes.io/managed-by": "dnsapi-sources"})], [], "made by a source"),
+        (
+            [
+                changed(
+                    BLUE, metadata__labels={"acme.dns.appthrust.io/challenge": "true"}, spec__txt={"values": ["t" * 43]}
+                )
+            ],
+            [],
+            "Move the Certificate",
+        ),
         ([BLUE, SHARED_CLASS], [], f"{ADOPTION}=true"),
         (
             [changed(DELEGATION, metadata__name="blue", spec__ns__fromZone={"name": "c"})],

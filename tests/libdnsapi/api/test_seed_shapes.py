@@ -109,6 +109,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "deletionDueAt",
         "waitingSince",
         "skipsDelay",
+        "acmeTokens",
         "movedFrom",
         "returned",
         "rdata",

@@ -30,6 +30,7 @@ HOLDING = changed(WAITING, status__heldDeletions={"count": 1, "token": "held", "
 KEEPING = changed(PROTECTED, status={"warnings": [{"reason": "RecordsKept", "message": "Kept."}]})
 ENDING = changed(WAITING, metadata__deletionTimestamp=NOW)
 USER = record_set(metadata__finalizers=[RECORDSET_FINALIZER])
+LABELLED = changed(USER, spec__type="TXT", metadata__labels={"acme.dns.appthrust.io/challenge": "true"})
 PREVIEW = changed(USER, spec__adoption={"preview": True})
 STRANGER = record_set(
     metadata__namespace="stranger",
@@ -104,6 +105,8 @@ def with_policy(policy: str) -> JsonObject:
         (PROTECTED, with_policy("Immediate"), ""),
         (PROTECTED, with_policy("Retain"), ""),
         (PROTECTED, changed(USER, spec__type="TXT", spec__name="_acme-challenge.www"), ""),
+        (PROTECTED, changed(LABELLED, spec__txt={"values": ["t" * 43]}), ""),
+        (PROTECTED, changed(LABELLED, spec__txt={"values": ["v=spf1 -all"]}), after(5)),
         (PROTECTED, PREVIEW, ""),
         (PROTECTED, STRANGER, ""),
     ],
