@@ -28,7 +28,12 @@ def assemble(settings: CoreSettings, manager: Manager) -> None:
         from core_controller.assembly import add_zoneunit  # noqa: PLC0415 — the sources alone need no CEL or schemas
 
         add_zoneunit(settings, manager)
+    shared = None
     if "sources" in settings.enabled:
         from sources_controller.assembly import add_sources  # noqa: PLC0415 — core alone starts faster without them
 
-        add_sources(manager, settings)
+        shared = add_sources(manager, settings)
+    if "acme" in settings.enabled:
+        from sources_controller.challenges.assembly import add_challenges  # noqa: PLC0415 — off by default
+
+        add_challenges(manager, shared)

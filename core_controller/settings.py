@@ -7,7 +7,7 @@ from libdnsapi.runtime.settings import RuntimeSettings
 from sources_controller.settings import SourcesSettings
 
 NAME = "dnsapi-core"
-KNOWN_CONTROLLERS = frozenset({"zoneunit", "sources"})
+KNOWN_CONTROLLERS = frozenset({"zoneunit", "sources", "acme"})
 
 
 class CoreSettings(RuntimeSettings, SourcesSettings):
@@ -19,7 +19,7 @@ class CoreSettings(RuntimeSettings, SourcesSettings):
     model_config = SettingsConfigDict(env_prefix="DNSAPI_CORE_", cli_prog_name="python -m core_controller")
 
     controllers: str = "zoneunit"
-    """Which controllers run, comma-separated: zoneunit, sources."""
+    """Which controllers run, comma-separated: zoneunit, sources, acme (for cert-manager's Challenges)."""
     workers: int = Field(16, ge=1, le=64)
     """Number of Zones that are reconciled at the same time."""
     status_workers: int = Field(5, ge=1, le=64)

@@ -6,6 +6,7 @@ pipelines, Zones ─► PipelineReconciler ─► table of pipelines ──┘
 
 from typing import Any
 
+from libdnsapi._acme.caches import PolicyCaches
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.externaldns.dnsprovider import (
@@ -15,6 +16,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
     DNSProvider,
 )
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey, ObjectReference
+from libdnsapi.dns._other_zones import BY_DOMAIN, by_domain
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.settings import pod_namespace
 from libdnsapi.runtime.store import Change
@@ -61,9 +63,11 @@ PIPELINES = "sources-pipelines"
 WORKERS = 8
 
 
-def add_sources(manager: Manager, settings: SourcesSettings) -> None:
-    """Add the sources controller to a process."""
-    Assembly(manager, settings).add()
+def add_sources(manager: Manager, settings: SourcesSettings) -> PolicyCaches:
+    """Add the sources controller to a process. Return the caches that the controller for Challenges can share."""
+    assembly = Assembly(manager, settings)
+    assembly.add()
+    return assembly.policies
 
 
 class Assembly:
@@ -140,7 +144,8 @@ class Assembly:
         identities = {name: stores[account.identities] for name, account in ACCOUNT_TYPES.items()}
         pipelines = inform(DNS_PROVIDERS, DNSProvider, optional=True).store
         cluster_pipelines = inform(CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, optional=True).store
-        zones = inform(ZONES, Zone).store
+        zones = inform(ZONES, Zone, indexers={BY_DOMAIN: by_domain}).store
+        self.policies = PolicyCaches(zones, self._namespaces)
         self._stores = PipelineStores(pipelines, cluster_pipelines, zones, self._namespaces, identities)
         self._tables = PipelineTables(self._stores, self._home, lambda: self._running)
 

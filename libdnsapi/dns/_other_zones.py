@@ -7,6 +7,14 @@ from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.dns.visibility import OtherZone
 
+BY_DOMAIN = "domain"
+"""The index of a cache of Zones by their domain name."""
+
+
+def by_domain(zone: Zone) -> tuple[str, ...]:
+    """Return the index value of a Zone."""
+    return (zone.spec.domain_name,)
+
 
 class ZoneVisibility(Enum):
     """Who gets answers from a Zone."""

@@ -195,10 +195,11 @@ class Informer(Follower[Store[T]], Generic[T]):
         clock: Clock | None = None,
         pace: Pace | None = None,
         metrics: Metrics | None = None,
+        name: str = "",
     ) -> None:
-        """Start empty. No request is made before `run`."""
+        """Start empty. No request is made before `run`. A second cache of a kind needs a `name` for its metrics."""
         metrics = metrics or Metrics()
-        selection = Selection(resource, namespace, label_selector, metadata_only, page)
+        selection = Selection(resource, namespace, label_selector, metadata_only, page, name)
         unfit = metrics.undecodable.labels(selection.name)
         store = Store(model, indexers=indexers, trim=trim, parsed=parsed, undecodable=unfit)
         super().__init__(client, selection, store, optional=optional, clock=clock, pace=pace, metrics=metrics)

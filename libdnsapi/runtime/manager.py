@@ -125,6 +125,7 @@ class Manager:
         optional: bool = False,
         parsed: int = PARSED_OBJECTS,
         page: int = PAGE,
+        name: str = "",
     ) -> Informer[T]:
         """Add a cache for a kind. Informer describes the options."""
         informer = Informer(
@@ -139,6 +140,7 @@ class Manager:
             optional=optional,
             parsed=parsed,
             page=page,
+            name=name,
             clock=self.clock,
             metrics=self.metrics,
         )

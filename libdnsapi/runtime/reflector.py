@@ -119,11 +119,13 @@ class Selection:
     metadata_only: bool = False
     page: int = PAGE
     """Objects per page. A page is parsed as a whole, which for a moment needs ten times its size."""
+    alias: str = ""
+    """Replaces `name`, for a second cache of the same kind."""
 
     @property
     def name(self) -> str:
         """The kind, and the namespace if there is one, for metrics and logs."""
-        return f"{self.resource.plural}.{self.namespace}" if self.namespace else self.resource.plural
+        return self.alias or ".".join(filter(None, (self.resource.plural, self.namespace)))
 
 
 @dataclass(frozen=True, slots=True)

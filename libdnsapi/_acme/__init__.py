@@ -1,0 +1,1 @@
+"""What the controller for cert-manager's Challenges and the solver share."""

@@ -1,0 +1,143 @@
+"""Chooses the name and the Zone for the TXT record of a challenge, or says why a namespace cannot have it. Pure."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from pydantic import ConfigDict, ValidationError
+
+from libdnsapi._acme.challenge import Challenge, ChallengeSolver
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.references import LocalRef
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api.meta import ObjectKey, WireModel, unfit_fields
+from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
+from libdnsapi.dns.names import target_name_problem
+from libdnsapi.dns.policy import NAMESPACE_NOT_ALLOWED, zone_refusal
+
+_READABLE_LENGTH = 40
+
+
+class _ZoneRef(LocalRef):
+    model_config = ConfigDict(extra="forbid")
+
+
+class _Config(WireModel):
+    """A solver's `config`. A misspelt field is an error, because without it another Zone could be chosen."""
+
+    model_config = ConfigDict(extra="forbid")
+
+    zone_ref: _ZoneRef | None = None
+    record_name: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Unsolvable:
+    """Why nothing is published, in words for the team."""
+
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class ChallengeRecord:
+    """The TXT record that a namespace needs. `zone` is None if the issuer names no Zone."""
+
+    namespace: str
+    fqdn: str
+    zone: ObjectKey | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class PlacedRecord:
+    """A challenge's record in one Zone."""
+
+    record: ChallengeRecord
+    zone: Zone
+
+    @property
+    def name(self) -> str:
+        """The name relative to the Zone."""
+        return self.record.fqdn.removesuffix(self.zone.spec.domain_name).removesuffix(".") or "@"
+
+    @property
+    def key(self) -> ObjectKey:
+        """The key of the RecordSet. Its hash covers the fields that a RecordSet cannot change."""
+        readable = "-".join(re.findall("[a-z0-9]+", self.record.fqdn[:_READABLE_LENGTH])) or "acme"
+        identity = f"{self.zone.key}|{self.zone.spec.provider.name}|{self.name}|{self.record.fqdn}"
+        return ObjectKey(self.record.namespace, f"{readable}-{hashed(identity)}")
+
+
+def normalized(name: str) -> str:
+    """Return a DNS name in lower case and without the final dot."""
+    return name.lower().removesuffix(".")
+
+
+def record_of(challenge: Challenge) -> ChallengeRecord | Unsolvable:
+    """Return the record that a Challenge needs."""
+    if not re.fullmatch("[A-Za-z0-9_=-]{1,255}", challenge.spec.key):
+        return Unsolvable("The Challenge's spec.key is not a DNS-01 token.")
+    return record_for(challenge.metadata.namespace, challenge.spec.dns_name, challenge.spec.solver)
+
+
+def record_for(namespace: str, dns_name: str, solver: ChallengeSolver) -> ChallengeRecord | Unsolvable:
+    """Return the record that proves a name or its wildcard."""
+    try:
+        config = _Config.model_validate((solver.ours and solver.ours.config) or {})
+    except ValidationError as error:
+        paths = ", ".join(f"config.{path}".removesuffix(".") for path in unfit_fields(error))
+        return Unsolvable(
+            f"The issuer's solver has a mistake at {paths}. "
+            "Its config may have zoneRef (with namespace and name) and recordName."
+        )
+    fqdn = normalized(config.record_name or f"_acme-challenge.{dns_name.removeprefix('*.')}")
+    if problem := target_name_problem(fqdn, underscores=True):
+        return Unsolvable(f"The name of the TXT record, {fqdn}, {problem}.")
+    return ChallengeRecord(namespace, fqdn, config.zone_ref.key(namespace) if config.zone_ref else None)
+
+
+def place_record(
+    record: ChallengeRecord, zones: Sequence[Zone], labels: Mapping[str, str]
+) -> PlacedRecord | Unsolvable:
+    """Choose among the Zones whose domain contains the record. `labels` are those of the record's namespace."""
+    named = [zone for zone in zones if record.zone in {None, zone.key}]
+    places = [PlacedRecord(record, zone) for zone in named if not _zone_problem(zone)]
+    if not places:
+        return _no_zone(record, named)
+    refusals = {
+        one.zone.key: zone_refusal(one.zone, record.namespace, labels, one.name, RecordType.TXT) for one in places
+    }
+    admitting = [one for one in places if refusals[one.zone.key] != NAMESPACE_NOT_ALLOWED]
+    best = max(admitting or places, key=lambda one: len(one.zone.spec.domain_name))
+    equal = [str(one.zone.key) for one in admitting if one.zone.spec.domain_name == best.zone.spec.domain_name]
+    if len(equal) > 1:
+        names = " and ".join(sorted(equal))
+        return Unsolvable(
+            f"Zones {names} contain {record.fqdn}. Choose one with config.zoneRef in the issuer's solver."
+        )
+    return _not_allowed(best) if refusals[best.zone.key] else best
+
+
+def _zone_problem(zone: Zone) -> str:
+    problems = {
+        ZoneVisibility.PRIVATE: "is private, so a certificate authority cannot read it",
+        ZoneVisibility.UNKNOWN: "is not Programmed",
+    }
+    return "is being deleted" if zone.metadata.deleting else problems.get(visibility_of(zone), "")
+
+
+def _no_zone(record: ChallengeRecord, named: Sequence[Zone]) -> Unsolvable:
+    if record.zone is None:
+        return Unsolvable(f"No public Zone that is Programmed contains {record.fqdn}.")
+    problem = _zone_problem(named[0]) if named else "does not exist or does not contain that name"
+    return Unsolvable(f"Cannot publish {record.fqdn}: Zone {record.zone} (the solver's config.zoneRef) {problem}.")
+
+
+def _not_allowed(place: PlacedRecord) -> Unsolvable:
+    namespace, pattern = place.record.namespace, place.name.replace(".", r"\.")
+    return Unsolvable(
+        f"Zone {place.zone.key} does not allow namespace {namespace} the TXT record {place.record.fqdn}. "
+        "Ask the Zone's owner for this rule in spec.allowedRecordSets: "
+        f"{{namespaces: {{selector: {{matchLabels: {{kubernetes.io/metadata.name: '{namespace}'}}}}}}, "
+        f"records: [{{name: {{pattern: '{pattern}'}}, types: [TXT]}}]}}"
+    )

@@ -1,0 +1,1 @@
+"""Publishes the keys of cert-manager's Challenges as RecordSets in the same namespace."""

@@ -1,0 +1,106 @@
+"""Decides which RecordSets the open Challenges of one namespace need at one name. Pure."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from libdnsapi._acme.challenge import CHALLENGES, SOLVER, Challenge
+from libdnsapi._acme.placement import PlacedRecord, Unsolvable
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.names import ACME_CHALLENGE_LABEL
+
+FQDN_ANNOTATION = f"{SOLVER.group}/fqdn"
+"""On a RecordSet that was made from Challenges: its full name, by which it is found even without its Zone."""
+TTL = 60
+MAX_TOKENS = 60
+"""Further Challenges at one name wait. This many fit a record set at every provider, and an answer of 4,096 bytes."""
+
+
+@dataclass(frozen=True, slots=True)
+class CreateTokens:
+    """Create a RecordSet."""
+
+    key: ObjectKey
+    body: JsonObject
+
+
+@dataclass(frozen=True, slots=True)
+class UpdateTokens:
+    """Change the values or owners of a RecordSet."""
+
+    key: ObjectKey
+    patch: JsonObject
+
+
+@dataclass(frozen=True, slots=True)
+class DeleteTokens:
+    """Delete a RecordSet that no Challenge needs."""
+
+    key: ObjectKey
+    resource_version: str
+
+
+TokenAction = CreateTokens | UpdateTokens | DeleteTokens
+
+
+def plan_tokens(
+    challenges: Sequence[tuple[Challenge, PlacedRecord | Unsolvable]], existing: Sequence[RecordSet]
+) -> Iterator[TokenAction]:
+    """Yield the writes. A RecordSet that is being deleted is created again after it has gone."""
+    places = {place.key: place for _, place in challenges if isinstance(place, PlacedRecord)}
+    owners: dict[ObjectKey, list[Challenge]] = defaultdict(list)
+    # A published key stays when the set is full, and while no Zone can be chosen for its Challenge.
+    published = {uid: found.key for found in existing for uid in _owner_uids(found)}
+    for challenge, place in sorted(challenges, key=lambda pair: pair[0].metadata.uid not in published):
+        key = place.key if isinstance(place, PlacedRecord) else published.get(challenge.metadata.uid)
+        if key is not None and len(owners[key]) < MAX_TOKENS:
+            owners[key].append(challenge)
+    for found in existing:
+        places.pop(found.key, None)
+        if not found.metadata.deleting:
+            yield from _correct(found, owners[found.key])
+    for key, place in places.items():
+        yield CreateTokens(key, _body(place, owners[key]))
+
+
+def _owner_uids(found: RecordSet) -> set[str]:
+    return {owner.uid for owner in found.metadata.owner_references}
+
+
+def _correct(found: RecordSet, owners: Sequence[Challenge]) -> Iterator[TokenAction]:
+    version, content = found.metadata.resource_version, _content(owners)
+    has_content = content.items() <= found.spec.to_json().items()
+    if not owners:
+        yield DeleteTokens(found.key, version)
+    elif not has_content or _owner_uids(found) != {one.metadata.uid for one in owners}:
+        yield UpdateTokens(found.key, {"metadata": {"resourceVersion": version, **_owned_by(owners)}, "spec": content})
+
+
+def _content(owners: Sequence[Challenge]) -> JsonObject:
+    return {"ttl": TTL, "txt": {"values": [*sorted({one.spec.key for one in owners})]}}
+
+
+def _owned_by(owners: Sequence[Challenge]) -> JsonObject:
+    kind: JsonObject = {"apiVersion": CHALLENGES.api_version, "kind": CHALLENGES.kind}
+    return {"ownerReferences": [kind | {"name": one.metadata.name, "uid": one.metadata.uid} for one in owners]}
+
+
+def _body(place: PlacedRecord, owners: Sequence[Challenge]) -> JsonObject:
+    return {
+        "apiVersion": RECORD_SETS.api_version,
+        "kind": RECORD_SETS.kind,
+        "metadata": {
+            **place.key._asdict(),
+            "labels": {ACME_CHALLENGE_LABEL: "true"},
+            "annotations": {FQDN_ANNOTATION: place.record.fqdn},
+            **_owned_by(owners),
+        },
+        "spec": {
+            "zoneRef": place.zone.key._asdict(),
+            "provider": place.zone.spec.provider.to_json(),
+            "type": "TXT",
+            "name": place.name,
+            **_content(owners),
+        },
+    }

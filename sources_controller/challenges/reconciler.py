@@ -1,0 +1,59 @@
+"""Keeps the RecordSets of one namespace and DNS name equal to the keys of its open Challenges."""
+
+from contextlib import suppress
+from dataclasses import dataclass
+
+from libdnsapi._acme.caches import PolicyCaches
+from libdnsapi._acme.challenge import CHALLENGES, Challenge
+from libdnsapi._acme.placement import record_of
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.meta import ObjectKey, reference_to
+from libdnsapi.runtime.errors import AlreadyExistsError, ForbiddenError, InvalidError, NotFoundError
+from libdnsapi.runtime.events import Event, EventRecorder
+from libdnsapi.runtime.informer import Informer
+from libdnsapi.runtime.kubernetes import Kubernetes
+from libdnsapi.runtime.reconciler import Result
+from libdnsapi.runtime.store import Store
+from sources_controller.challenges.plan import CreateTokens, DeleteTokens, TokenAction, UpdateTokens, plan_tokens
+
+BY_NAME = "name"
+"""The index of open Challenges and of their RecordSets. Its values are `namespace/fqdn`, like the queue's keys."""
+
+
+@dataclass(frozen=True, slots=True)
+class ChallengeReconciler:
+    """Reads only caches and remembers nothing, so a restart at any time is safe."""
+
+    client: Kubernetes
+    recorder: EventRecorder
+    policies: PolicyCaches
+    challenges: Informer[Challenge]
+    record_sets: Store[RecordSet]
+
+    async def reconcile(self, key: ObjectKey) -> Result:
+        """Write the RecordSets for a namespace and a full DNS name."""
+        if not self.challenges.installed:  # The cache then does not show which Challenges are over.
+            return Result()
+        store = self.challenges.store
+        challenges = [*filter(None, map(store.get, store.by_index(BY_NAME, str(key))))]
+        existing = [*filter(None, map(self.record_sets.get, self.record_sets.by_index(BY_NAME, str(key))))]
+        for action in plan_tokens([(one, self.policies.place(record_of(one))) for one in challenges], existing):
+            try:
+                await self._apply(action)
+            except (AlreadyExistsError, ForbiddenError, InvalidError) as error:
+                note = f"the API refused RecordSet {action.key.name}: {error.message}"
+                for challenge in challenges:
+                    regarding = reference_to(CHALLENGES, challenge)
+                    self.recorder.emit(Event(regarding, "Warning", "RecordSetRefused", note, "Publish"))
+                raise
+        return Result()
+
+    async def _apply(self, action: TokenAction) -> None:
+        match action:
+            case CreateTokens(key, body):
+                self.record_sets.observe(await self.client.create(RECORD_SETS, key.namespace, body))
+            case UpdateTokens(key, patch):
+                self.record_sets.observe(await self.client.merge_patch(RECORD_SETS, key, patch))
+            case DeleteTokens(key, version):
+                with suppress(NotFoundError):
+                    await self.client.delete(RECORD_SETS, key, resource_version=version)
