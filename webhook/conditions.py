@@ -48,6 +48,10 @@ NOT_WITH_NAMESPACE: JsonObject = {
     "['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])",
 }
 """For objects that no controller of ours deletes with their namespace, which must not wait for the webhook."""
+FOR_CLUSTER_ISSUER: JsonObject = {
+    "name": "for-a-cluster-issuer",
+    "expression": "has(object.spec.issuerRef.kind) && object.spec.issuerRef.kind == 'ClusterIssuer'",
+}
 NOT_BY_SOURCES: JsonObject = {
     "name": "not-by-the-sources",
     "expression": f"!has(request.options.fieldManager) || request.options.fieldManager != '{MANAGED_BY}'",

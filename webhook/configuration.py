@@ -12,11 +12,14 @@ from pathlib import Path
 
 import orjson
 
+from libdnsapi._acme.challenge import SOLVER
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
+from webhook.acme.orders import ORDERS
 from webhook.conditions import (
     FIRST_DELETION,
+    FOR_CLUSTER_ISSUER,
     NOT_BY_SOURCES,
     NOT_WITH_NAMESPACE,
     conditions_for_deletion,
@@ -46,14 +49,21 @@ def url_client(url: str) -> ClientConfigFor:
 
 
 def configuration(
-    client_config_for: ClientConfigFor, ca_bundle: bytes, controller_accounts: Sequence[str], *, name: str = NAME
+    client_config_for: ClientConfigFor,
+    ca_bundle: bytes,
+    controller_accounts: Sequence[str],
+    *,
+    name: str = NAME,
+    acme: bool = False,
 ) -> JsonObject:
     """Return the whole object.
 
     `ca_bundle` is PEM. It is empty if another component adds it. `controller_accounts` are the user names of core and
-    of the provider controllers, whose requests skip the webhook. Never add the sources controller.
+    of the provider controllers, whose requests skip the webhook. Never add the sources controller. `acme` adds the
+    entry for cert-manager's Orders.
     """
-    entries = [hook for entry in ENTRIES for hook in _hooks(entry, controller_accounts)]
+    wanted = [entry for entry in ENTRIES if acme or entry.resource != ORDERS]
+    entries = [hook for entry in wanted for hook in _hooks(entry, controller_accounts)]
     for hook in entries:
         hook["clientConfig"] = _client_config(client_config_for(str(hook["clientConfig"])), ca_bundle)
     return {
@@ -80,6 +90,8 @@ def _hooks(entry: AdmissionEntry, accounts: Sequence[str]) -> list[JsonObject]:
 
 
 def _conditions(entry: AdmissionEntry, accounts: Sequence[str]) -> list[JsonObject]:
+    if entry.resource == ORDERS:
+        return [FOR_CLUSTER_ISSUER]
     if entry.ledger:
         return conditions_for_ledger(accounts)
     if entry.warns and entry.resource == RECORD_SETS:
@@ -91,8 +103,9 @@ def _hook(entry: AdmissionEntry, prefix: str, operations: list[str], conditions:
     resource = entry.resource
     verb = "warn" if entry.warns else "validate"
     with_status = entry.status is not None and "UPDATE" in operations
+    own_group = SOLVER.group if resource == ORDERS else resource.group  # A refusal names the entry, and so its sender.
     return {
-        "name": f"{prefix}{resource.kind.lower()}.{verb}.{resource.group}",
+        "name": f"{prefix}{resource.kind.lower()}.{verb}.{own_group}",
         "clientConfig": entry.path,
         "rules": [
             {
@@ -156,6 +169,7 @@ def main(arguments: Sequence[str]) -> None:
     parser.add_argument("--url", default="", help="address of the webhook instead of a Service")
     parser.add_argument("--ca-file", type=Path, help="PEM file for caBundle; without one the field is left out")
     parser.add_argument("--controllers", default="", help="user names of the controllers, separated by commas")
+    parser.add_argument("--acme", action="store_true", help="also check cert-manager's Orders")
     options = parser.parse_args(arguments)
     if bool(options.url) == bool(options.service_namespace):
         parser.error("give exactly one of --url and --service-namespace")
@@ -166,7 +180,7 @@ def main(arguments: Sequence[str]) -> None:
     )
     trusted = options.ca_file.read_bytes() if options.ca_file else b""
     accounts = [account for account in options.controllers.split(",") if account]
-    sys.stdout.write(to_yaml(configuration(client, trusted, accounts, name=options.name)))
+    sys.stdout.write(to_yaml(configuration(client, trusted, accounts, name=options.name, acme=options.acme)))
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 import structlog
 
+from libdnsapi._acme.challenge import API_SERVICE
 from libdnsapi.contract.cel.engine import Environment
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
@@ -13,6 +14,8 @@ from libdnsapi.runtime.health import write_ports
 from libdnsapi.runtime.launch import launch
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.options import run_with
+from webhook.acme.server import SolverServer
+from webhook.acme.solver import Solver
 from webhook.dispatch import Dispatcher
 from webhook.lookup.caches import Caches, caches
 from webhook.lookup.contracts import Contracts
@@ -50,7 +53,11 @@ def assemble(settings: WebhookSettings, manager: Manager) -> None:
     keeper = Keeper(_source(settings, manager), manager.clock, measures, settings.tls_interval)
     listener = listening_socket(*settings.host_and_port)
     server = HttpsServer(application(dispatcher, settings.max_body_bytes), listener, keeper.context, settings.drain)
-    manager.runnable("https", lambda: _serve(settings, manager, server, _Needs(found, keeper)))
+    acme = None
+    if settings.acme_address:
+        acme = SolverServer(settings, manager, Solver(manager, found.policies), keeper, measures)
+        manager.runnable("solver", acme.run)
+    manager.runnable("https", lambda: _serve(settings, manager, server, acme, _Needs(found, keeper)))
     manager.runnable("certificate", keeper.run)
     manager.health.add_readiness("https", lambda: "" if server.is_serving else "not serving")
     manager.health.add_readiness("certificate", lambda: "" if keeper.is_valid else "missing or expired")
@@ -72,12 +79,17 @@ class _Needs:
         await self.caches.complete()
 
 
-async def _serve(settings: WebhookSettings, manager: Manager, server: HttpsServer, needs: _Needs) -> None:
+async def _serve(
+    settings: WebhookSettings, manager: Manager, server: HttpsServer, acme: SolverServer | None, needs: _Needs
+) -> None:
     """Start to serve when everything is ready. The ports file appears after that."""
     await needs.ready()
+    ports = {"health": manager.health.port, "webhook": server.port}
+    if acme is not None:
+        await acme.start()
+        ports["acme"] = acme.port
     log.info("serving", port=server.port)
     if settings.ports_file is not None:
-        ports = {"health": manager.health.port, "webhook": server.port}
         await asyncio.to_thread(write_ports, settings.ports_file, ports)
     await server.run()
 
@@ -105,5 +117,5 @@ def _lookup(settings: WebhookSettings, manager: Manager, found: Caches) -> Clust
 def _source(settings: WebhookSettings, manager: Manager) -> PairSource:
     if settings.tls_cert_file is not None and settings.tls_key_file is not None:
         return FileSource(settings.tls_cert_file, settings.tls_key_file)
-    trust = TrustPublisher(manager.client, settings.webhook_configuration)
+    trust = TrustPublisher(manager.client, settings.webhook_configuration, API_SERVICE if settings.acme_address else "")
     return SelfMadeSource(manager.client, settings.certificate_secret, settings.certificate_names, trust, manager.clock)

@@ -28,6 +28,12 @@ class Measures:
         self.certificate_reloads = Counter(
             "dnsapi_webhook_certificate_reloads", "Certificate reloads by outcome.", ("outcome",), registry=registry
         )
+        self.solver_requests = Counter(
+            "dnsapi_acme_requests",
+            "Calls of cert-manager by action and result: success, waiting or refused.",
+            ("action", "result"),
+            registry=registry,
+        )
 
     def count(self, path: str, verdict: str) -> None:
         """Count one request. The result is "allowed", "malformed" or the reason of a refusal."""

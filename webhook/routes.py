@@ -21,12 +21,14 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.api.names import VERSION
+from webhook.acme.orders import ORDERS
 from webhook.answer import AdmissionAnswer
 from webhook.review import Operation, Review
 from webhook.validators import (
     any_identity,
     deletions,
     dnsprovider,
+    order,
     overlaps,
     previews,
     provider,
@@ -201,6 +203,7 @@ ENTRIES = (
     _warning(CLUSTER_DNS_PROVIDERS, overlaps.preview_cluster_overlaps),
     _warning(ZONE_CLASSES),
     *(_warning(_identities(row)) for row in BUILT_IN),
+    AdmissionEntry(resource=ORDERS, create=order.validate_names),
 )
 
 BY_PATH = {entry.path: entry for entry in ENTRIES}

@@ -105,7 +105,7 @@ class _QuietServer(uvicorn.Server):
         yield
 
 
-def listening_socket(host: str, port: int) -> socket.socket:
+def listening_socket(host: str, port: int, option: str = "--address") -> socket.socket:
     """Open a TCP socket, with port 0 on a free port. Raises CannotListenError if the port is in use."""
     family = socket.AF_INET6 if ":" in host else socket.AF_INET
     # asyncio turns off Nagle's algorithm only if the protocol is given as a number. With it, an answer takes 40 ms.
@@ -115,7 +115,7 @@ def listening_socket(host: str, port: int) -> socket.socket:
         listener.bind((host, port))
     except OSError as error:
         listener.close()
-        raise cannot_listen(f"{host}:{port}", "--address", error) from None
+        raise cannot_listen(f"{host}:{port}", option, error) from None
     return listener
 
 

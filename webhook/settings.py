@@ -11,6 +11,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.settings import Duration, RuntimeSettings
 
 LARGEST_PORT = 65535
+_ADDRESS = r"(\[[0-9a-fA-F:.]+\]|[^\s:\[\]]+):[0-9]{1,5}"
 
 
 class WebhookSettings(RuntimeSettings):
@@ -21,8 +22,10 @@ class WebhookSettings(RuntimeSettings):
         cli_prog_name="python -m webhook",
     )
 
-    address: str = Field("127.0.0.1:9443", pattern=r"^(\[[0-9a-fA-F:.]+\]|[^\s:\[\]]+):[0-9]{1,5}$")
+    address: str = Field("127.0.0.1:9443", pattern=f"^{_ADDRESS}$")
     """Host and port of the HTTPS server; port 0 chooses a free one."""
+    acme_address: str = Field("", pattern=f"^({_ADDRESS})?$")
+    """Host and port of the DNS-01 solver for cert-manager. Without them, the solver is off."""
     drain: Duration = Field(timedelta(), ge=timedelta())
     """How long to keep accepting requests after SIGTERM, until the Service has removed this pod."""
     max_body_bytes: int = Field(1024 * 1024, ge=1024)
@@ -62,18 +65,17 @@ class WebhookSettings(RuntimeSettings):
             raise ValueError("give either --tls-cert-file with --tls-key-file, or --self-signed")
         return self
 
-    @field_validator("address")
+    @field_validator("address", "acme_address")
     @classmethod
     def _has_a_port(cls, value: str) -> str:
-        if int(value.rpartition(":")[2]) > LARGEST_PORT:
+        if value and split_address(value)[1] > LARGEST_PORT:
             raise ValueError(f"must have a port of at most {LARGEST_PORT}")
         return value
 
     @property
     def host_and_port(self) -> tuple[str, int]:
-        """The host and port. An IPv6 address has no brackets here."""
-        host, _, port = self.address.rpartition(":")
-        return host.strip("[]"), int(port)
+        """The host and port of the HTTPS server."""
+        return split_address(self.address)
 
     @property
     def certificate_secret(self) -> ObjectKey:
@@ -94,6 +96,12 @@ class WebhookSettings(RuntimeSettings):
     def ledger_writer_names(self) -> frozenset[str]:
         """Further users and groups that may write ledgers."""
         return frozenset(_listed(self.ledger_writers))
+
+
+def split_address(address: str) -> tuple[str, int]:
+    """Return the host and the port. An IPv6 address loses its brackets."""
+    host, _, port = address.rpartition(":")
+    return host.strip("[]"), int(port)
 
 
 def _listed(text: str) -> tuple[str, ...]:

@@ -8,6 +8,7 @@ import orjson
 from pydantic import JsonValue
 
 from libdnsapi.api.meta import JsonObject
+from tests.acme.objects import order
 from tests.webhook import objects
 from tests.webhook.generation import generated
 from webhook.review import Review
@@ -20,6 +21,7 @@ BUILDERS: dict[str, Callable[[], JsonObject]] = {
     "RecordSet": objects.record_set,
     "ZoneUnit": objects.zone_unit,
     "ZoneUnitSlice": objects.zone_unit_slice,
+    "Order": lambda: order("example.com"),
     "ZoneGrant": objects.zone_grant,
     "ZoneHistory": objects.zone_history,
     "AzureIdentity": objects.azure_identity,

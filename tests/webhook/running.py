@@ -36,6 +36,7 @@ class Running:
     authority: Authority
     port: int
     health_port: int
+    acme_port: int = 0
     stop: Callable[[], None] = lambda: None
 
     def url(self, path: str) -> str:
@@ -110,7 +111,7 @@ async def running(
         ports = await _ports(folder / "ports.json", process)
         trust = ssl.create_default_context(cadata=authority.certificate.decode())
         async with aiohttp.ClientSession(connector=aiohttp.TCPConnector(ssl=trust)) as session:
-            found = Running(server, session, folder, authority, ports["webhook"], ports["health"])
+            found = Running(server, session, folder, authority, ports["webhook"], ports["health"], ports.get("acme", 0))
             await until(lambda: _ready(found))
             found.stop = manager.stop
             yield found

@@ -28,6 +28,7 @@ VALIDATE = "/validate-dns-appthrust-io-v1alpha1"
 def test_the_paths_are_those_of_the_wire_reference() -> None:
     kinds = ("provider", "zoneclass", "zone", "recordset", "zoneunit", "zoneunitslice", "zonegrant", "zonehistory")
     assert set(BY_PATH) == {
+        "/validate-acme-cert-manager-io-v1-order",
         *(f"{VALIDATE}-{kind}" for kind in kinds),
         *(
             f"/{verb}-{row.name}-dns-appthrust-io-v1alpha1-{row.name}identity"

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import TypeVar
 
+from libdnsapi._acme.caches import PolicyCaches
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -17,12 +18,12 @@ from libdnsapi.api.externaldns.dnsprovider import (
     DNSProvider,
 )
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
+from libdnsapi.dns._other_zones import BY_DOMAIN, by_domain
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Change, Store
 from libdnsapi.runtime.summary_store import News
 from webhook.lookup import trims
-from webhook.lookup.neighbours import BY_DOMAIN, by_domain
 from webhook.lookup.tallies import KnownRecordSets, Tally, known_record_set, provider_version
 from webhook.validators.pipelines import PipelineObject, known_pipeline
 from webhook.validators.snapshot import KnownPipeline, Usage
@@ -47,6 +48,11 @@ class Caches:
     """For each kind: which objects use which Provider version."""
     synced: tuple[asyncio.Event, ...] = ()
     """Set when the first complete list of each kind has been read."""
+
+    @property
+    def policies(self) -> PolicyCaches:
+        """The caches that decide about the records of ACME challenges."""
+        return PolicyCaches(self.zones, self.namespaces)
 
     async def complete(self) -> None:
         """Wait for the first complete list of every kind. Before that, a Provider could seem to be unused."""

@@ -23,6 +23,7 @@ from webhook.lookup.caches import Caches
 from webhook.lookup.contracts import Contracts
 from webhook.lookup.cpu_time import CPU_TIME
 from webhook.lookup.neighbours import CachedZone, delegations, near_zones, own_child, reviewed
+from webhook.lookup.orders import unsolvable_names
 from webhook.review import Operation, Review
 from webhook.routes import AdmissionEntry
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
@@ -65,7 +66,7 @@ class ClusterLookup:
             found, controllers=self._controllers, ledger_writers=self._ledger_writers, deadline=cpu_deadline()
         )
 
-    async def _gathered(self, entry: AdmissionEntry, review: Review) -> Snapshot:
+    async def _gathered(self, entry: AdmissionEntry, review: Review) -> Snapshot:  # noqa: PLR0911 — one for each kind
         match entry.resource.kind, review.operation:
             case "Provider", Operation.UPDATE | Operation.DELETE:
                 name = review.name
@@ -76,6 +77,8 @@ class ClusterLookup:
                 found = self._delegations(review.key) if entry.resource == ZONE_UNITS else ()
                 owner = None if entry.resource.kind == "ZoneHistory" else await self._owner(entry, review)
                 return Snapshot(owner=owner, namespace_leaving=self._leaving(review), delegations=found)
+            case "Order", _:
+                return Snapshot(unsolvable=await unsolvable_names(self._client, self._caches, review))
             case "ZoneUnitSlice", _:
                 return self._slice(review)
             case "RecordSet", Operation.CREATE:

@@ -7,7 +7,7 @@ from difflib import get_close_matches
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._other_zones import first_seen, may_see
+from libdnsapi.dns._other_zones import BY_DOMAIN, first_seen, may_see
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.visibility import OtherZone, ancestors
 from libdnsapi.runtime.store import Store
@@ -16,15 +16,9 @@ from webhook.lookup.tallies import KnownRecordSets
 from webhook.review import Review
 from webhook.validators.snapshot import KnownRecordSet
 
-BY_DOMAIN = "domain"
 COMPARED = 200
 """The maximum number of Zones whose names are compared with a missing one."""
 LIKE = 0.75
-
-
-def by_domain(zone: Zone) -> tuple[str, ...]:
-    """Return the index value of a Zone."""
-    return (zone.spec.domain_name,)
 
 
 @dataclass(frozen=True, slots=True)

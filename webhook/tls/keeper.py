@@ -27,14 +27,14 @@ class Keeper:
         self._clock = clock
         self._measures = measures
         self._interval = interval
-        self._served: Pair | None = None
+        self.served: Pair | None = None
         self._told_expired: Pair | None = None
         self._started = asyncio.Event()
 
     @property
     def expires(self) -> datetime | None:
         """When the current certificate expires. None before there is one."""
-        return None if self._served is None else self._served.expires
+        return None if self.served is None else self.served.expires
 
     @property
     def is_valid(self) -> bool:
@@ -44,10 +44,10 @@ class Keeper:
     async def load(self) -> None:
         """Load the certificate from the source. Raises DnsapiError; the old certificate then stays in use."""
         pair = await self._source.read()
-        if self._served is None or pair.digest != self._served.digest:
+        if self.served is None or pair.digest != self.served.digest:
             expires = pair.expires
             install(self.context, pair)
-            self._served = pair
+            self.served = pair
             self._measures.certificate_reloads.labels("loaded").inc()
             log.info("certificate loaded", expires=expires.isoformat())
         self._measure()
@@ -77,7 +77,7 @@ class Keeper:
                 log.error("certificate not renewed", error=describe(error))  # noqa: TRY400 — no content, no trace
 
     def _measure(self) -> None:
-        served, now = self._served, self._clock.now()
+        served, now = self.served, self._clock.now()
         if served is None:
             return
         self._measures.certificate_days.set((served.expires - now) / DAY)

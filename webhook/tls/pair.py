@@ -61,22 +61,39 @@ def key_fits(certificate: bytes, key: bytes) -> bool:
         return False
 
 
-def server_context() -> ssl.SSLContext:
-    """Return a TLS context for a server, with TLS 1.2 or newer, without a certificate."""
+def server_context(client_authorities: str | None = None) -> ssl.SSLContext:
+    """Return a TLS context for a server, with TLS 1.2 or newer, without a certificate.
+
+    With `client_authorities` (PEM), clients need a certificate from one of them. An empty text admits nobody.
+    """
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.minimum_version = ssl.TLSVersion.TLSv1_2
     context.set_alpn_protocols(["http/1.1"])
+    if client_authorities is not None:
+        _verify_clients(context, client_authorities)
     return context
 
 
-def install(context: ssl.SSLContext, pair: Pair) -> None:
+def _verify_clients(context: ssl.SSLContext, authorities: str) -> None:
+    context.verify_mode = ssl.CERT_REQUIRED
+    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # As in Kubernetes, an authority need not be a root.
+    context.options |= ssl.OP_NO_TICKET  # A resumed session would not be verified again.
+    context.num_tickets = 0
+    try:
+        if authorities:
+            context.load_verify_locations(cadata=authorities.encode("ascii", "ignore").decode())
+    except (ssl.SSLError, ValueError):
+        raise CertificateError("the client authorities are not valid PEM") from None
+
+
+def install(context: ssl.SSLContext, pair: Pair, client_authorities: str | None = None) -> None:
     """Use a new certificate in a TLS context, also while the server runs. Open connections continue.
 
     Each certificate gets a context of its own, and new handshakes are moved to it. A single context stores one
     certificate for each type of key, and could continue to use an old one of another type. If the certificate is wrong,
     CertificateError is raised before anything changes.
     """
-    fresh = server_context()
+    fresh = server_context(client_authorities)
     try:
         _load(fresh, pair)
     except ssl.SSLError:

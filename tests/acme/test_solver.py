@@ -1,0 +1,87 @@
+"""`Present` succeeds only for a live token, and holds up cert-manager only while waiting can help."""
+
+import asyncio
+
+import pytest
+
+from libdnsapi._acme.challenge import CHALLENGES
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from tests.acme.objects import FQDN, OTHER_KEY, call, challenge
+from tests.acme.world import AcmeWorld
+from tests.sources_controller.world import Document
+from webhook.acme.solver import ChallengeRequest
+
+
+@pytest.fixture(autouse=True)
+async def _published(world: AcmeWorld) -> None:
+    world.put(CHALLENGES, challenge())
+    await world.start()
+
+
+async def asked(world: AcmeWorld, **fields: object) -> asyncio.Task:
+    """Return the call, one second after its start."""
+    task = asyncio.create_task(world.solver.failure(ChallengeRequest.model_validate(call(**fields))))
+    await world.settle(1)
+    return task
+
+
+async def late_message(world: AcmeWorld, **fields: object) -> str:
+    task = await asked(world, **fields)
+    assert not task.done()
+    await world.settle(20)
+    return task.result().message
+
+
+async def test_present_succeeds_as_soon_as_the_record_is_programmed(world: AcmeWorld) -> None:
+    task = await asked(world)
+    await world.report("False", "ProviderChangePending")
+    assert not task.done()
+    await world.report()
+    assert task.result() is None
+
+
+async def test_the_status_of_an_earlier_generation_proves_nothing(world: AcmeWorld) -> None:
+    await world.report()
+    await world.change(CHALLENGES, challenge("two", key=OTHER_KEY))
+    assert "has no current status" in await late_message(world, key=OTHER_KEY)
+
+
+async def test_a_record_set_that_is_being_deleted_proves_nothing(world: AcmeWorld) -> None:
+    await world.report()
+    deleting = {"deletionTimestamp": "2026-01-01T00:00:00Z", "finalizers": ["a/b"]}
+    await world.change(RECORD_SETS, {"metadata": world.record_sets()[0]["metadata"] | deleting})
+    assert "is still being deleted" in await late_message(world)
+
+
+@pytest.mark.parametrize("fields", [{"key": OTHER_KEY}, {"dnsName": "team-b.example.com"}])
+async def test_a_call_without_a_challenge_fails(world: AcmeWorld, fields: Document) -> None:
+    await world.report()
+    assert "no open Challenge" in await late_message(world, **fields)
+
+
+@pytest.mark.parametrize("reason", ["ProviderConflict", "RecordSetConflict", "ProviderAccessDenied"])
+async def test_a_problem_of_the_record_set_is_passed_on_at_once(world: AcmeWorld, reason: str) -> None:
+    await world.report("False", reason)
+    message = (await asked(world)).result().message
+    assert message.startswith(f"The TXT record {FQDN} in Zone dns/main is not live.")
+    assert message.endswith(f"says {reason}: because")
+
+
+async def test_a_record_that_resolvers_cannot_reach_is_not_presented(world: AcmeWorld) -> None:
+    await world.report(warnings=[{"reason": "HiddenByDelegation", "message": "because"}])
+    assert "HiddenByDelegation" in (await asked(world)).result().message
+
+
+async def test_a_cname_that_the_issuer_does_not_name_is_explained(world: AcmeWorld) -> None:
+    await world.report()
+    message = (await asked(world, resolvedFQDN="tokens.example.org.")).result().message
+    assert f"at tokens.example.org, but dnsapi publishes it at {FQDN}" in message
+
+
+async def test_a_copied_key_is_refused_and_does_not_stop_the_original(world: AcmeWorld) -> None:
+    await world.report()
+    await world.change(CHALLENGES, challenge(team="apps"))
+    assert (await asked(world)).result() is None
+    await world.change(CHALLENGES, challenge(presented=True))
+    assert "does not allow namespace apps" in (await asked(world)).result().message
+    assert world.recordset_writes() == 1
