@@ -100,17 +100,14 @@ traefik-proxy:
   verbs: [list, watch]
 - apiGroups: [dns.appthrust.io]
   resources: [recordsets]
-  verbs: [get, list, watch, create, update, delete]
+  verbs: [list, watch, create, patch, delete]
 - apiGroups: [dns.appthrust.io]
   resources: [zones]
   verbs: [list, watch]
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [list, watch]
-# Whether cert-manager is installed.
-- apiGroups: [apiextensions.k8s.io]
-  resources: [customresourcedefinitions]
-  verbs: [list, watch]
+{{ include "dnsapi.eventRules" . }}
 {{- end }}
 {{- if include "sources.pipelines" . }}
 {{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "rules" (include "sources.rules" .)) }}

@@ -29,7 +29,7 @@
   verbs: [list, watch]
 - apiGroups: [cert-manager.io]
   resources: [clusterissuers]
-  verbs: [get, list, watch]
+  verbs: [get]
 # The authority of the API server's client certificate. A Role would have to be in kube-system, where many
 # installations may not write.
 - apiGroups: [""]
