@@ -30,7 +30,7 @@ class Measures:
         )
         self.solver_requests = Counter(
             "dnsapi_acme_requests",
-            "Calls of cert-manager by action and result: success, waiting or refused.",
+            "Calls to the solver by action (Present, CleanUp, Discovery) and result (success, waiting, refused).",
             ("action", "result"),
             registry=registry,
         )

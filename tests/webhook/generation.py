@@ -23,6 +23,7 @@ from libdnsapi.api.google.identity import GoogleIdentity
 from libdnsapi.api.meta import JsonObject, KubernetesObject
 from libdnsapi.api.rfc2136.identity import Rfc2136Identity
 from libdnsapi.api.route53.identity import Route53Identity
+from webhook.acme.orders import Order
 
 MODELS: Mapping[str, type[KubernetesObject]] = {
     model.__name__: model
@@ -34,6 +35,7 @@ MODELS: Mapping[str, type[KubernetesObject]] = {
         ZoneUnit,
         ZoneUnitSlice,
         ZoneGrant,
+        Order,
         ZoneHistory,
         AzureIdentity,
         BridgeIdentity,

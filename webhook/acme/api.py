@@ -41,6 +41,7 @@ def solver_application(solver: Solver, allows: Callable[[str], bool], measures: 
         return _refused(HTTPStatus.UNAUTHORIZED, "only the API server may call the solver")
 
     async def discover(_request: web.Request) -> web.Response:
+        measures.solver_requests.labels("Discovery", "success").inc()  # The alert fires when these calls stop.
         return web.json_response(_DISCOVERY)
 
     async def solve(request: web.Request) -> web.Response:
