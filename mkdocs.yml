@@ -43,6 +43,7 @@ nav:
       - Weighted and failover records: how-to/routing.md
       - Routes, Services and Ingresses: how-to/sources.md
       - Traefik and OpenShift: how-to/traefik-openshift.md
+      - Certificates: how-to/certificates.md
       - Keep records: how-to/retain.md
       - Migrate: how-to/migrate.md
       - Import: how-to/import.md
