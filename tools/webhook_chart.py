@@ -1,9 +1,10 @@
 """`python -m tools.webhook_chart [--check]`: the chart's ValidatingWebhookConfiguration, from webhook/configuration.py.
 
 What only an installation knows is put in as template expressions: the Service, the authority, the controllers'
-accounts and the time-out.
+accounts and the time-out. The entry for cert-manager's Orders needs `acme.enabled`.
 """
 
+import re
 import sys
 from pathlib import Path
 from typing import cast
@@ -41,6 +42,7 @@ REPLACEMENTS = {
     f'      caBundle: "{_BUNDLE}"\n': CA_BUNDLE.replace("\n    ", "\n      ").replace("    {{-", "      {{-", 1),
     f"timeoutSeconds: {TIMEOUT_SECONDS}\n": "timeoutSeconds: {{ .Values.timeoutSeconds }}\n",
 }
+ORDER_ENTRY = re.compile(r'^  - name: "order\..*\n(?:    .*\n)+', re.MULTILINE)
 
 _NAMES = [row.group for row in BUILT_IN]
 NOT_BUILT_IN: JsonObject = {
@@ -52,13 +54,13 @@ NOT_BUILT_IN: JsonObject = {
 
 def template() -> str:
     """Return the template's text. Raises ValueError where a replacement no longer fits the configuration."""
-    document = configuration(service_client(_NAMESPACE, _SERVICE), b"", [_ACCOUNTS], name=_NAME)
+    document = configuration(service_client(_NAMESPACE, _SERVICE), b"", [_ACCOUNTS], name=_NAME, acme=True)
     for hook in cast("list[JsonObject]", document["webhooks"]):
         cast("JsonObject", hook["clientConfig"])["caBundle"] = _BUNDLE
         rules = cast("list[dict[str, list[str]]]", hook["rules"])
         if "providers" in rules[0]["resources"] and "CREATE" in rules[0]["operations"]:
             cast("list[JsonObject]", hook["matchConditions"]).append(NOT_BUILT_IN)
-    text = to_yaml(document)
+    text = ORDER_ENTRY.sub(r'  {{- if include "dnsapi.acme" . }}\n\g<0>  {{- end }}\n', to_yaml(document))
     for found, replacement in REPLACEMENTS.items():
         if found not in text:
             raise ValueError(f"the webhook configuration no longer holds {found!r}")

@@ -118,6 +118,7 @@ VALUES: dict[str, dict[str, Any]] = {
         },
     },
     "sources": {"sources": {"enabled": True}},
+    "certificates": {"acme": {"enabled": True}},
     **{row.title: {row.name: {"enabled": True}} for row in BUILT_IN if row.name in OPTIONAL - NEEDED.keys()},
     "two instances of the bridge": {
         "bridge": {

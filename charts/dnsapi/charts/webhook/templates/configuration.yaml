@@ -1096,3 +1096,34 @@ webhooks:
       - "v1"
     matchPolicy: "Equivalent"
     timeoutSeconds: 3
+  {{- if include "dnsapi.acme" . }}
+  - name: "order.validate.acme.dns.appthrust.io"
+    clientConfig:
+      service:
+        namespace: {{ .Release.Namespace }}
+        name: {{ include "dnsapi.fullname" . }}
+        path: "/validate-acme-cert-manager-io-v1-order"
+        port: 443
+      {{- with (include "webhook.caBundle" .) }}
+      caBundle: {{ . }}
+      {{- end }}
+    rules:
+      - apiGroups:
+          - "acme.cert-manager.io"
+        apiVersions:
+          - "v1"
+        operations:
+          - "CREATE"
+        resources:
+          - "orders"
+        scope: "Namespaced"
+    matchConditions:
+      - name: "for-a-cluster-issuer"
+        expression: "has(object.spec.issuerRef.kind) && object.spec.issuerRef.kind == 'ClusterIssuer'"
+    failurePolicy: "Fail"
+    sideEffects: "None"
+    admissionReviewVersions:
+      - "v1"
+    matchPolicy: "Equivalent"
+    timeoutSeconds: {{ .Values.timeoutSeconds }}
+  {{- end }}
