@@ -1,0 +1,33 @@
+"""Whether the API server reaches the ACME solver."""
+
+from collections.abc import Iterator
+
+from kubectl_dns.check.finding import Finding
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError
+from libdnsapi.api.names import GROUP, VERSION
+
+SOLVER_GROUP, SOLVER_VERSION = f"acme.{GROUP}", VERSION
+"""Repeated here, because the solver's models are slow to import."""
+UNAVAILABLE = Finding(
+    "acme-solver",
+    ExplanationResult.FAIL,
+    "the API server cannot reach it, so certificates wait and no namespace can finish deletion. "
+    "If the webhook runs, check that the firewall admits its port (webhook.acmePort, default 9444)",
+    "runbooks/DnsapiAcmeSolverUnavailable.md",
+    f"kubectl describe apiservice {SOLVER_VERSION}.{SOLVER_GROUP}",
+)
+
+
+def findings(cluster: Cluster) -> Iterator[Finding]:
+    """Yield a finding if the solver is installed. Every user may ask for its discovery."""
+    try:
+        cluster.request("GET", f"/apis/{SOLVER_GROUP}/{SOLVER_VERSION}")
+    except RequestError as error:
+        if error.status >= SERVER_FAULT:
+            yield UNAVAILABLE
+        elif error.status != NOT_FOUND:
+            yield Finding(UNAVAILABLE.id, ExplanationResult.UNKNOWN, error.message)
+    else:
+        yield Finding(UNAVAILABLE.id, ExplanationResult.OK, "it answers")
