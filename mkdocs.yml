@@ -77,7 +77,7 @@ nav:
       - Support: reference/support.md
       - CEL: reference/cel.md
       - Interface of a provider: reference/provider-interface.md
-      - Egress and private CAs: reference/network.md
+      - Ports, egress and private CAs: reference/network.md
       - Python package: reference/package.md
   - Comparison: comparison.md
   - Benchmarks: benchmarks.md

@@ -36,7 +36,7 @@ global:
     capabilities:
       drop: [ALL]
   networkPolicy:
-    # Create NetworkPolicies that admit traffic only to the health port and the webhook's port.
+    # Create NetworkPolicies that admit traffic only to the health port and the webhook's ports.
     enabled: true
     # Who may reach the health port, as in a NetworkPolicy: [{namespaceSelector: {…}}]. Empty: everybody. The port
     # serves only health and metrics. Kubelets always reach it.

@@ -67,6 +67,11 @@ def _leader(name: str, pod: str, values: str) -> Series:
     return {f'leader_election_master_status{{{HERE},name="dnsapi-{name}",pod="{pod}"}}': values}
 
 
+def discoveries(pod: str, values: str) -> Series:
+    """Return the API server's discovery requests to one pod of the solver."""
+    return {f'dnsapi_acme_requests_total{{{HERE},pod="{pod}",action="Discovery"}}': values}
+
+
 def of_component(component: str, values: str, namespace: str = "dns-system") -> Series:
     """Return the series by which a component is seen, of a pod that does not lead where it has the value nought."""
     if component == "webhook":
@@ -381,6 +386,21 @@ CASES: dict[str, Case] = {
         {"namespace": "dns-system"},
         "Admission requests take 4m 57s.",
         buckets("dnsapi_webhook_review_duration_seconds", f'{HERE},path="/a"', slow=False),
+    ),
+    "DnsapiAcmeSolverUnavailable": Case(
+        discoveries("a", "0+2x10 20x90"),
+        22,
+        {},
+        "The API server does not reach the ACME solver in dns-system: "
+        "certificates wait, and no namespace can finish deletion.",
+        discoveries("a", "0+2x10 20x90") | discoveries("b", "_x12 0+2x90"),
+    ),
+    "DnsapiAcmeAbsent": Case(
+        _leader("acme", "a", "1x4 stale") | _leader("core", "a", "1x90"),
+        20,
+        {"namespace": "dns-system"},
+        "No pod of the ACME controller in dns-system reports metrics: certificates wait.",
+        _leader("acme", "a", "1x90"),
     ),
     "DnsapiSourcesHeld": Case(
         {f'dnsapi_sources_held{{{HERE},pod="a"}}': "0x10 2x90"},

@@ -54,7 +54,7 @@ def render(helm: Path, tmp_path: Path) -> Render:
 def all_rules(helm: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A file of rules for Prometheus: all alerts, as the chart renders them with every component switched on."""
     folder = tmp_path_factory.mktemp("rules")
-    on = {one: switched(one) for one in OPTIONAL}
+    on = {one: switched(one) for one in (*OPTIONAL, "acme")}
     return rules_file(rendered(helm, folder, {**ALERTS_ON, **on}), folder)
 
 

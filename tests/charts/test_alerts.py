@@ -11,7 +11,7 @@ import yaml
 from e2e.kube import load_documents
 from e2e.pages import commands, words
 from e2e.toolchain.promtool import find_promtool
-from tests.charts.alerts import ABSENT, CASES, HERE, Case, Series, of_component, others_of
+from tests.charts.alerts import ABSENT, CASES, HERE, Case, Series, discoveries, of_component, others_of
 from tests.charts.conftest import ALERTS_ON, CHART, Render, rules_file
 from tests.charts.values import switched
 
@@ -88,6 +88,13 @@ def test_a_component_that_is_away_for_a_short_time_is_not_told(component: str, a
     away = {**others_of(component), **of_component(component, "1x6 stale _x9")}
 
     assert answered(all_rules, tmp_path, question(name, CASES[name], away, fires=False)) == ""
+
+
+def test_a_solver_that_was_never_reached_or_has_gone_is_reported(all_rules: Path, tmp_path: Path) -> None:
+    name = "DnsapiAcmeSolverUnavailable"
+    tests = [question(name, CASES[name], series, fires=True) for series in ({}, discoveries("a", "0+2x5 stale"))]
+
+    assert answered(all_rules, tmp_path, *tests) == ""
 
 
 def test_a_zone_stays_paused_though_another_pod_leads_meanwhile(all_rules: Path, tmp_path: Path) -> None:

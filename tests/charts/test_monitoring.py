@@ -90,7 +90,7 @@ def test_panels_of_the_dashboard_do_not_cover_each_other() -> None:
 
 
 def test_the_rules_reach_the_prometheus_operator_with_links_to_the_pages(render: Render) -> None:
-    documents = render(VALUES["everything set"])
+    documents = render({**VALUES["everything set"], "acme": {"enabled": True}})
     rule = named(documents, "PrometheusRule", "dnsapi")
     rendered = [alert for group in rule["spec"]["groups"] for alert in group["rules"]]
 

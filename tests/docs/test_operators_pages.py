@@ -12,7 +12,7 @@ from tools.values_schema import SETTINGS, component_schema, umbrella_schema
 LOG_LINES = frozenset(
     re.findall(r"^\| \w+ \| `([^`]+)`", (ROOT / "docs/reference/metrics.md").read_text(), re.MULTILINE)
 )
-_HEADS = "|".join(["global", "rbac", "uninstall", "tests", *SETTINGS])
+_HEADS = "|".join(["global", "rbac", "uninstall", "tests", "acme", *SETTINGS])
 _VALUE = re.compile(rf"(?<![\w./-])(?:{_HEADS})(?:\.[A-Za-z][\w-]*)+")
 _NO_VALUES = (".com", ".io", ".json", ".workload.identity", ".yaml")
 """Domains, labels and files whose first part is called as a component or a group of values is."""

@@ -391,3 +391,21 @@ groups:
         annotations:
           summary: "{{ $value }} routes, Services or Ingresses keep their old records, because the new ones are unclear."
           runbook_url: RUNBOOKS/DnsapiSourcesHeld.md
+  - name: dnsapi.acme
+    rules:
+      - alert: DnsapiAcmeSolverUnavailable
+        # The API server asks for discovery every 30 seconds. Its own metrics are often not read in managed clusters.
+        expr: |
+          absent(rate(dnsapi_acme_requests_total{namespace="NAMESPACE",action="Discovery"}[5m]) > 0)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The API server does not reach the ACME solver in NAMESPACE: certificates wait, and no namespace can finish deletion."
+          runbook_url: RUNBOOKS/DnsapiAcmeSolverUnavailable.md
+      - alert: DnsapiAcmeAbsent
+        expr: absent(leader_election_master_status{namespace="NAMESPACE",name=~"dnsapi-(acme|sources)"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No pod of the ACME controller in {{ $labels.namespace }} reports metrics: certificates wait."
+          runbook_url: RUNBOOKS/DnsapiAcmeAbsent.md
