@@ -23,14 +23,17 @@ class PolicyCaches:
     zones: Store[Zone]
     namespaces: Store[Namespace]
 
+    def containing(self, fqdn: str) -> list[Zone]:
+        """Return the Zones whose domain contains a name."""
+        keys = (key for domain in (fqdn, *ancestors(fqdn)) for key in self.zones.by_index(BY_DOMAIN, domain))
+        return [*filter(None, map(self.zones.fitting, keys))]
+
     def place(self, record: ChallengeRecord | Unsolvable) -> PlacedRecord | Unsolvable:
         """Choose the Zone for a record."""
         if isinstance(record, Unsolvable):
             return record
-        domains = (record.fqdn, *ancestors(record.fqdn))
-        zones = (self.zones.fitting(key) for domain in domains for key in self.zones.by_index(BY_DOMAIN, domain))
         namespace = self.namespaces.fitting(ObjectKey("", record.namespace))
-        return place_record(record, [*filter(None, zones)], namespace.metadata.labels if namespace else {})
+        return place_record(record, self.containing(record.fqdn), namespace.metadata.labels if namespace else {})
 
 
 def watch_challenges(manager: Manager, indexers: Indexers[Challenge]) -> Informer[Challenge]:

@@ -12,10 +12,14 @@ from libdnsapi.api.dns.references import LocalRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.meta import ObjectKey, WireModel, unfit_fields
+from libdnsapi.dns._full_names import admits_namespace
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
+from libdnsapi.dns._targets import normalized
 from libdnsapi.dns.names import target_name_problem
-from libdnsapi.dns.policy import NAMESPACE_NOT_ALLOWED, zone_refusal
+from libdnsapi.dns.policy import zone_refusal
 
+MAX_TOKENS = 60
+"""Further Challenges at one name wait. This many fit a record set at every provider, and an answer of 4,096 bytes."""
 _READABLE_LENGTH = 40
 
 
@@ -45,7 +49,14 @@ class ChallengeRecord:
 
     namespace: str
     fqdn: str
-    zone: ObjectKey | None = None
+    zone: LocalRef | None = None
+    is_delegated: bool = False
+    """True if the issuer names the record, as the target of a CNAME."""
+
+    @property
+    def zone_key(self) -> ObjectKey | None:
+        """The key of the Zone that the issuer names."""
+        return self.zone.key(self.namespace) if self.zone else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,11 +79,6 @@ class PlacedRecord:
         return ObjectKey(self.record.namespace, f"{readable}-{hashed(identity)}")
 
 
-def normalized(name: str) -> str:
-    """Return a DNS name in lower case and without the final dot."""
-    return name.lower().removesuffix(".")
-
-
 def record_of(challenge: Challenge) -> ChallengeRecord | Unsolvable:
     """Return the record that a Challenge needs."""
     if not re.fullmatch("[A-Za-z0-9_=-]{1,255}", challenge.spec.key):
@@ -93,21 +99,21 @@ def record_for(namespace: str, dns_name: str, solver: ChallengeSolver) -> Challe
     fqdn = normalized(config.record_name or f"_acme-challenge.{dns_name.removeprefix('*.')}")
     if problem := target_name_problem(fqdn, underscores=True):
         return Unsolvable(f"The name of the TXT record, {fqdn}, {problem}.")
-    return ChallengeRecord(namespace, fqdn, config.zone_ref.key(namespace) if config.zone_ref else None)
+    return ChallengeRecord(namespace, fqdn, config.zone_ref, bool(config.record_name))
 
 
 def place_record(
     record: ChallengeRecord, zones: Sequence[Zone], labels: Mapping[str, str]
 ) -> PlacedRecord | Unsolvable:
     """Choose among the Zones whose domain contains the record. `labels` are those of the record's namespace."""
-    named = [zone for zone in zones if record.zone in {None, zone.key}]
+    named = [zone for zone in zones if record.zone_key in {None, zone.key}]
     places = [PlacedRecord(record, zone) for zone in named if not _zone_problem(zone)]
     if not places:
         return _no_zone(record, named)
     refusals = {
         one.zone.key: zone_refusal(one.zone, record.namespace, labels, one.name, RecordType.TXT) for one in places
     }
-    admitting = [one for one in places if refusals[one.zone.key] != NAMESPACE_NOT_ALLOWED]
+    admitting = [one for one in places if admits_namespace(refusals[one.zone.key])]
     best = max(admitting or places, key=lambda one: len(one.zone.spec.domain_name))
     equal = [str(one.zone.key) for one in admitting if one.zone.spec.domain_name == best.zone.spec.domain_name]
     if len(equal) > 1:
@@ -130,7 +136,7 @@ def _no_zone(record: ChallengeRecord, named: Sequence[Zone]) -> Unsolvable:
     if record.zone is None:
         return Unsolvable(f"No public Zone that is Programmed contains {record.fqdn}.")
     problem = _zone_problem(named[0]) if named else "does not exist or does not contain that name"
-    return Unsolvable(f"Cannot publish {record.fqdn}: Zone {record.zone} (the solver's config.zoneRef) {problem}.")
+    return Unsolvable(f"Cannot publish {record.fqdn}: Zone {record.zone_key} (the solver's config.zoneRef) {problem}.")
 
 
 def _not_allowed(place: PlacedRecord) -> Unsolvable:

@@ -39,12 +39,13 @@ class Target(NamedTuple):
 
 def targets_of(owner: str, type_: str, values: Iterable[str], aliases: Iterable[str] = ()) -> tuple[Target, ...]:
     """Return the targets of a record set. A CNAME leads to a host, unless its name has an underscore (RFC 8552)."""
-    found = [Target(_canonical(name), frozenset({type_})) for name in aliases]
+    found = [Target(normalized(name), frozenset({type_})) for name in aliases]
     if not found and type_ in {"CNAME", "MX", "SRV"}:
         types = _SERVICE if type_ == "CNAME" and "_" in owner else _HOST
-        found = [Target(_canonical(last), types) for value in values for last in value.split()[-1:]]
+        found = [Target(normalized(last), types) for value in values for last in value.split()[-1:]]
     return tuple(dict.fromkeys(each for each in found if each.name))
 
 
-def _canonical(name: str) -> str:
+def normalized(name: str) -> str:
+    """Return a DNS name in lower case and without the final dot."""
     return name.lower().removesuffix(".")

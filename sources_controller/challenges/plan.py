@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from libdnsapi._acme.challenge import CHALLENGES, SOLVER, Challenge
-from libdnsapi._acme.placement import PlacedRecord, Unsolvable
+from libdnsapi._acme.placement import MAX_TOKENS, PlacedRecord, Unsolvable
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL
@@ -13,8 +13,6 @@ from libdnsapi.api.names import ACME_CHALLENGE_LABEL
 FQDN_ANNOTATION = f"{SOLVER.group}/fqdn"
 """On a RecordSet that was made from Challenges: its full name, by which it is found even without its Zone."""
 TTL = 60
-MAX_TOKENS = 60
-"""Further Challenges at one name wait. This many fit a record set at every provider, and an answer of 4,096 bytes."""
 
 
 @dataclass(frozen=True, slots=True)

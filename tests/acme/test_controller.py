@@ -3,10 +3,10 @@
 import pytest
 
 from libdnsapi._acme.challenge import CHALLENGES
+from libdnsapi._acme.placement import MAX_TOKENS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import NAMESPACES, ResourceType
-from sources_controller.challenges.plan import MAX_TOKENS
 from tests.acme.objects import KEY, NAME, NAME_LABEL, OTHER_KEY, challenge, rule, zone
 from tests.acme.world import AcmeWorld
 from tests.sources_controller.world import Document

@@ -1,8 +1,11 @@
 """The solver's port: who may call it, and what it answers."""
 
+import asyncio
 import base64
+import socket
 import ssl
 from collections.abc import AsyncIterator
+from contextlib import ExitStack
 from datetime import timedelta
 from pathlib import Path
 
@@ -133,3 +136,19 @@ async def test_the_api_service_gets_the_authority_once_and_may_be_missing(world:
     spec = world.api.read(API_SERVICES, ObjectKey("", API_SERVICE))["spec"]
     assert spec == {"version": "v1alpha1", "caBundle": base64.b64encode(b"pem").decode()}
     assert world.api.writes().total() == 1
+
+
+async def test_a_resumed_tls_session_is_not_trusted(webhook: Running) -> None:
+    context = client(webhook)
+    context.maximum_version = ssl.TLSVersion.TLSv1_2
+
+    def ask(stack: ExitStack, session: ssl.SSLSession | None = None) -> tuple[bytes, ssl.SSLSocket]:
+        plain = socket.create_connection(("127.0.0.1", webhook.acme_port))
+        tls = stack.enter_context(context.wrap_socket(plain, server_hostname="127.0.0.1", session=session))
+        tls.sendall(f"GET {PATH} HTTP/1.1\r\nHost: localhost\r\n\r\n".encode())
+        return tls.recv().split()[1], tls
+
+    with ExitStack() as stack:
+        first, tls = await asyncio.to_thread(ask, stack)
+        second, tls = await asyncio.to_thread(ask, stack, tls.session)
+        assert (first, tls.session_reused, second) == (b"200", True, b"401")

@@ -85,3 +85,9 @@ async def test_a_copied_key_is_refused_and_does_not_stop_the_original(world: Acm
     await world.change(CHALLENGES, challenge(presented=True))
     assert "does not allow namespace apps" in (await asked(world)).result().message
     assert world.recordset_writes() == 1
+
+
+async def test_a_challenge_that_finds_the_record_set_full_names_the_limit(world: AcmeWorld) -> None:
+    keys = [f"{number:043}" for number in range(60)]
+    await world.change(CHALLENGES, *(challenge(key, key=key) for key in keys))
+    assert "already has 60 tokens" in (await asked(world, key=keys[-1])).result().message

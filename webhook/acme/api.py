@@ -35,7 +35,8 @@ def solver_application(solver: Solver, allows: Callable[[str], bool], measures: 
 
     @web.middleware
     async def authenticate(request: web.Request, handler: Handler) -> web.StreamResponse:
-        certificate = request.get_extra_info("peercert")
+        tls = request.get_extra_info("ssl_object")
+        certificate = tls and not tls.session_reused and tls.getpeercert()  # A resumed session is not verified again.
         if certificate and allows(dict(pair for part in certificate["subject"] for pair in part).get("commonName", "")):
             return await handler(request)
         return _refused(HTTPStatus.UNAUTHORIZED, "only the API server may call the solver")

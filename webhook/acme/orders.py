@@ -10,12 +10,14 @@ from collections.abc import Iterator, Mapping
 from pydantic import Field
 
 from libdnsapi._acme.challenge import CHALLENGES, ChallengeSolver
-from libdnsapi._acme.placement import ChallengeRecord, Unsolvable, normalized, record_for
+from libdnsapi._acme.placement import ChallengeRecord, Unsolvable, record_for
 from libdnsapi.api.meta import KubernetesObject, ResourceType, WireModel
+from libdnsapi.dns._targets import normalized
 from libdnsapi.dns.names import is_address, is_subdomain
 
 ORDERS = ResourceType(CHALLENGES.group, "v1", "Order", "orders")
 CLUSTER_ISSUERS = ResourceType("cert-manager.io", "v1", "ClusterIssuer", "clusterissuers", namespaced=False)
+MAX_NAMES = 500
 
 
 class _OrderSpec(WireModel):
@@ -32,7 +34,7 @@ class Order(KubernetesObject):
     def names(self) -> list[str]:
         """The DNS names that the certificate authority is asked for."""
         common = self.spec.common_name
-        is_domain = "." in common and " " not in common and not is_address(common)
+        is_domain = common and not is_address(common)
         return sorted({normalized(name) for name in (*self.spec.dns_names, *([common] if is_domain else []))})
 
 
@@ -64,10 +66,24 @@ def ordered_records(namespace: str, order: Order, issuer: AcmeIssuer) -> Iterato
     """Yield a record for each name that dnsapi's solver would get. A name that no solver would get is unsolvable."""
     if not any(solver.ours for solver in issuer.solvers):
         return
+    if len(order.spec.dns_names) > MAX_NAMES:
+        yield Unsolvable(f"An Order may have at most {MAX_NAMES} names.")
+        return
     for name in order.names:
         ranks = [solver.rank(name, order.metadata.labels) for solver in issuer.solvers]
         chosen = issuer.solvers[ranks.index(max(ranks))]
         if not any(ranks):
             yield Unsolvable(f"The ClusterIssuer has no solver for {name}.")
         elif chosen.ours:
-            yield record_for(namespace, name, chosen)
+            yield _unless_chosen_freely(record_for(namespace, name, chosen), chosen.selector, issuer)
+
+
+def _unless_chosen_freely(
+    record: ChallengeRecord | Unsolvable, selector: _Selector, issuer: AcmeIssuer
+) -> ChallengeRecord | Unsolvable:
+    """Refuse a `recordName` that a team can choose for any name by the labels of its Certificate."""
+    has_labels = any(solver.selector.match_labels for solver in issuer.solvers)
+    has_names = selector.dns_names or selector.dns_zones
+    if isinstance(record, ChallengeRecord) and record.is_delegated and has_labels and not has_names:
+        return Unsolvable("The ClusterIssuer's solver with config.recordName must select by dnsNames or dnsZones.")
+    return record

@@ -2,10 +2,11 @@
 
 from dataclasses import dataclass
 
-from libdnsapi._acme.placement import PlacedRecord, Unsolvable, normalized
+from libdnsapi._acme.placement import MAX_TOKENS, PlacedRecord, Unsolvable
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.dns._targets import normalized
 
 _IN_PROGRESS = frozenset(
     {
@@ -31,11 +32,14 @@ def obstacle(key: str, resolved: str, place: PlacedRecord, found: RecordSet | No
         return Unsolvable(
             f"cert-manager looks for the TXT record at {normalized(resolved)}, but dnsapi publishes it at {fqdn}. "
             "To delegate by CNAME, the CNAME must exist, and the issuer's solver needs cnameStrategy: Follow "
-            "and the CNAME's target in config.recordName. Otherwise it needs neither."
+            "and the CNAME's target in config.recordName. Without delegation, remove both settings."
         )
     if found is not None and found.metadata.deleting:
         return Underway(f"The previous token at {fqdn} is still being deleted. See {subject}.")
-    if found is None or found.spec.txt is None or key not in found.spec.txt.values:
+    tokens = found.spec.txt.values if found and found.spec.txt else ()
+    if key not in tokens and len(tokens) >= MAX_TOKENS:
+        return Unsolvable(f"{fqdn} already has {MAX_TOKENS} tokens. This one follows when another Challenge ends.")
+    if found is None or key not in tokens:
         return Underway(
             f"The token for {fqdn} is not in {subject} yet. "
             "If this lasts, see the Challenge's Events, and check that dnsapi's sources are running."

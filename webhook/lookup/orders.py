@@ -6,12 +6,14 @@ from libdnsapi._acme.placement import PlacedRecord, Unsolvable
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.runtime.errors import NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from webhook.acme.orders import CLUSTER_ISSUERS, AcmeIssuer, Order, ordered_records
 from webhook.documents import object_at, text_at
 from webhook.lookup.caches import Caches
+from webhook.lookup.neighbours import delegations
 from webhook.review import Review
 from webhook.validators.shape import read
 
@@ -28,16 +30,36 @@ async def unsolvable_names(client: Kubernetes, caches: Caches, review: Review) -
         return (Unsolvable(f"ClusterIssuer {name} does not exist."),)
     records = ordered_records(review.namespace, order, AcmeIssuer.model_validate(issuer))
     places = map(caches.policies.place, records)
-    return tuple(filter(None, (one if isinstance(one, Unsolvable) else _delegated(one, caches) for one in places)))
+    found = (one if isinstance(one, Unsolvable) else _hidden(one, caches) or _contested(one, caches) for one in places)
+    return tuple(filter(None, found))
 
 
-def _delegated(place: PlacedRecord, caches: Caches) -> Unsolvable | None:
-    """Return a reason if a delegation hides the record. A wide rule of a parent Zone gives no names of its children."""
-    above = (
-        one for name in (place.name, *ancestors(place.name)) for one in caches.record_sets.named(place.zone.key, name)
-    )
-    if not any(one.held and one.type is RecordType.NS for one in above):
+def _hidden(place: PlacedRecord, caches: Caches) -> Unsolvable | None:
+    """Return a reason if resolvers would look for the record elsewhere, whatever the Zone's rules allow."""
+
+    def has(name: str, type_: RecordType) -> bool:
+        return any(one.held and one.type is type_ for one in caches.record_sets.named(place.zone.key, name))
+
+    subject = f"Zone {place.zone.key} delegates {place.record.fqdn}"
+    if any(has(name, RecordType.NS) for name in (place.name, *ancestors(place.name))):
+        return Unsolvable(
+            f"{subject} to another zone. The ClusterIssuer needs a solver with that zone in config.zoneRef."
+        )
+    if has(place.name, RecordType.CNAME):
+        return Unsolvable(f"{subject} by CNAME. The ClusterIssuer needs a solver with the target in config.recordName.")
+    return None
+
+
+def _contested(place: PlacedRecord, caches: Caches) -> Unsolvable | None:
+    """Return a reason if a team could have created the chosen Zone for a domain that belongs to others."""
+    if place.record.zone and place.record.zone.namespace:
+        return None
+    parents = (parent for parent, _ in delegations(place.zone, caches.record_sets, caches.zones))
+    agreeing = {zone.key.namespace for zone in (place.zone, *parents)}
+    others = (zone for zone in caches.policies.containing(place.record.fqdn) if zone.key.namespace not in agreeing)
+    if not any(visibility_of(zone) is ZoneVisibility.PUBLIC for zone in others):
         return None
     return Unsolvable(
-        f"Zone {place.zone.key} delegates {place.record.fqdn} to another zone, which must have the record."
+        f"Zones of several namespaces contain {place.record.fqdn}. "
+        "The ClusterIssuer's solver must name one in config.zoneRef, with its namespace."
     )

@@ -7,10 +7,12 @@ from webhook.review import Review
 from webhook.validators.shape import read
 from webhook.validators.snapshot import Snapshot
 
+MAX_REASONS = 3
+
 
 def validate_names(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
-    """Give each reason once. cert-manager shows them on the CertificateRequest, and tries again."""
+    """Give the first reasons. cert-manager shows them on the CertificateRequest, and tries again."""
     if isinstance(unfit := read(Order, review.object, bulky=review.bulky), tuple):
         return AdmissionAnswer(unfit)
     problems = tuple(Problem("", one.message) for one in dict.fromkeys(snapshot.unsolvable))
-    return AdmissionAnswer(problems, refusal=AdmissionRefusal.FORBIDDEN)
+    return AdmissionAnswer(problems[:MAX_REASONS], refusal=AdmissionRefusal.FORBIDDEN)
