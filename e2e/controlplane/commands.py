@@ -12,6 +12,9 @@ omitStages: [RequestReceived]
 rules: [{level: Metadata}]
 """
 
+PROXY_CLIENT = "front-proxy-client"
+"""The common name with which the API server calls an APIService."""
+
 # What dnsapi's promises need: namespaces end, owned objects are collected, service accounts exist.
 CONTROLLERS = ",".join(
     (
@@ -76,6 +79,13 @@ def apiserver(binaries: Binaries, directory: Path, ports: Ports, *, audit: bool,
         "--service-account-issuer=https://kubernetes.default.svc",
         f"--service-account-key-file={_pki(directory, 'service-accounts.pub')}",
         f"--service-account-signing-key-file={_pki(directory, 'service-accounts.key')}",
+        f"--requestheader-client-ca-file={_pki(directory, 'front-proxy/ca.crt')}",
+        f"--requestheader-allowed-names={PROXY_CLIENT}",
+        "--requestheader-username-headers=X-Remote-User",
+        "--requestheader-group-headers=X-Remote-Group",
+        "--requestheader-extra-headers-prefix=X-Remote-Extra-",
+        f"--proxy-client-cert-file={_pki(directory, 'front-proxy/client.crt')}",
+        f"--proxy-client-key-file={_pki(directory, 'front-proxy/client.key')}",
         "--event-ttl=1h",
         "--shutdown-delay-duration=0s",
         f"--watch-cache={str(watch_cache).lower()}",

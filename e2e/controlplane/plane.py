@@ -141,6 +141,7 @@ class ControlPlane:
     def _write_credentials(self) -> None:
         pki = self.directory / "pki"
         authority = Authority(pki, "dnsapi local control plane")
+        Authority(pki / "front-proxy", "dnsapi local front proxy").issue("client", commands.PROXY_CLIENT)
         write_signing_key(pki)
         names = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
         authority.issue("server", "kube-apiserver", hosts=(*LOCAL_HOSTS, *names))
