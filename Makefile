@@ -33,7 +33,7 @@ SIMULATION := simulation-others simulation-seeds
 SEEDS := no_story_breaks_a_promise and not route53
 # The parts of `make test`, longest first; its end prints their times. Some mostly wait for servers, and the others use
 # the processor meanwhile.
-WAITING := e2e apiserver dns-servers acceptance gitops faults upgrade-later kubernetes-versions upgrade-first
+WAITING := e2e apiserver dns-servers acceptance gitops certificates faults upgrade-later kubernetes-versions upgrade-first
 COMPUTING := unit-others $(SIMULATION) unit-route53 alerts long charts-others unit-plugin types drift contracts
 PARTS = $(PY) -m tools.parts --make "$(MAKE)"
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
@@ -69,10 +69,14 @@ $(VENV): pyproject.toml uv.lock | $(UV)
 
 # ---- the stack on this machine --------------------------------------------------------------------------------------
 
-.PHONY: demo up down status binaries programs promtool
+.PHONY: demo demo-certificate up down status binaries programs promtool
 demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart example; KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
 	$(call say,demo: manifests in and records out)
 	@$(PY) -m e2e.stack demo $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(KEEP),--keep)
+
+demo-certificate: $(VENV) ## a team gets a wildcard certificate from a local CA, and another is refused; KEEP=1 leaves it running
+	$(call say,demo: a certificate without cloud keys)
+	@$(PY) -m e2e.certificates.demo $(if $(KEEP),--keep)
 
 up: $(VENV) ## the same stack without the example; .local/env says where everything is
 	$(call say,local stack up)
@@ -81,23 +85,25 @@ up: $(VENV) ## the same stack without the example; .local/env says where everyth
 down: $(VENV) ## end what up or demo started, and nothing else
 	$(call say,local stack down)
 	@$(PY) -m e2e.stack down
+	@if [ -e .local/demo-certificate/env ]; then $(PY) -m e2e.stack down --directory .local/demo-certificate; fi
 
 status: $(VENV) ## what of the local stack runs
 	@$(PY) -m e2e.stack status
 
-binaries: programs promtool ## find or get the control plane programs, helm, promtool and DNS servers, fetch the kinds of other projects
+binaries: programs promtool ## find or get the control plane programs, helm, promtool, DNS servers and Pebble, fetch the kinds of other projects
 
 promtool: $(VENV)
 	$(call say,promtool)
 	@$(PY) -m e2e.toolchain.promtool
 
 programs: $(VENV)
-	$(call say,control plane programs$(COMMA) helm and DNS servers)
+	$(call say,control plane programs$(COMMA) helm$(COMMA) DNS servers and Pebble)
 	@$(PY) -m e2e.controlplane binaries
 	@$(PY) -m e2e.toolchain.helm
 	@$(PY) -m e2e.toolchain.helm --oldest
 	@$(PY) -m e2e.foreign
 	@$(PY) -m e2e.nameservers
+	@$(PY) -m e2e.toolchain.pebble
 
 # ---- checks ---------------------------------------------------------------------------------------------------------
 
@@ -236,6 +242,19 @@ interop-gitops: $(VENV) ## the same with their programs: KUSTOMIZE_CONTROLLER=PA
 	$(call say,Flux: $(or $(KUSTOMIZE_CONTROLLER),played); Argo CD: $(or $(ARGO_SYNC),played))
 	@$(GITOPS)
 
+.PHONY: certificates interop-certificates
+CERTIFICATES = mkdir -p .local && DNSAPI_AUDIT=1 $(GUARDED) $(PY) -m e2e.stack run --directory .local/certificates -- \
+  $(PY) -m pytest -q $(E2E_ARGS) e2e/certificates && $(PY) -m e2e.leaks .local/certificates
+certificates: $(VENV) ## Pebble issues certificates through the solver, with the requests of cert-manager
+	$(call say,certificates$(COMMA) with the requests of cert-manager)
+	@unset CERT_MANAGER; $(CERTIFICATES)
+	@$(if $(E2E_ARGS),echo "rights: only a run of all tests tells",$(PY) -m e2e.rights .local/certificates)
+
+interop-certificates: $(VENV) ## the same with its controller: CERT_MANAGER=PATH, and CERT_MANAGER_CRDS=PATH (a file or folder)
+	@test -n "$(CERT_MANAGER)" -a -n "$(CERT_MANAGER_CRDS)" || { echo "error: name its controller and its CRDs: make interop-certificates CERT_MANAGER=PATH CERT_MANAGER_CRDS=PATH" >&2; exit 1; }
+	$(call say,certificates with $(CERT_MANAGER))
+	@$(CERTIFICATES)
+
 .PHONY: live
 live: $(VENV) ## test PROVIDER=name in the real zone ZONE=domain with IDENTITY=file; without these, at its emulator
 	@exec $(PY) -m e2e.live "$(PROVIDER)" $(call given,ZONE,zone) $(call given,IDENTITY,identity) \
@@ -341,6 +360,10 @@ bench-takeover: $(VENV) ## 1,250 and 5,000 records are taken over by ExternalDNS
 bench-protection: $(VENV) ## 1,250 and 5,000 RecordSets of a protected Zone are deleted and applied again, in memory; JSON lines
 	@$(PY) -m benchmarks.protection
 
+.PHONY: bench-certificates
+bench-certificates: $(VENV) ## 200 renewals in a protected Zone at Route 53; MODEL=all-at-once, no-self-check or default (45 minutes); JSON lines
+	@$(PY) -m benchmarks.certificates $(call given,MODEL,model) $(call given,INSYNC,insync) $(call given,SLEEP,sleep)
+
 bench-files: $(VENV) ## CPU and memory of `kubectl dns import` for N and 10 N records in each format; JSON lines
 	@$(PY) -m benchmarks.imports --records $(N)
 
@@ -386,5 +409,5 @@ generate: $(VENV) ## write the generated files (CRDs, reference, chart parts) an
 	@set -e; for generator in $(GENERATORS); do $(PY) -m $$generator; done
 
 clean: ## remove the environment, caches of tools and .local (after down)
-	@if [ -x $(PY) ]; then $(PY) -m e2e.stack down; $(PY) -m e2e.stack down --directory .local/e2e; $(PY) -m e2e.stack down --directory .local/soak; $(PY) -m e2e.stack down --directory .local/green; fi
+	@if [ -x $(PY) ]; then $(PY) -m e2e.stack down; $(PY) -m e2e.stack down --directory .local/e2e; $(PY) -m e2e.stack down --directory .local/soak; $(PY) -m e2e.stack down --directory .local/green; $(PY) -m e2e.stack down --directory .local/demo-certificate; fi
 	rm -rf .venv .local .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis dist site

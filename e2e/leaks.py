@@ -12,7 +12,7 @@ from pathlib import Path
 import yaml
 
 from e2e.stack.layout import ACCOUNT_ID, DUMMY_CREDENTIALS, Layout
-from e2e.stack.services import SERVICES
+from e2e.stack.services import ACME, SERVICES
 
 _SHOWN = 60
 PATTERNS: Mapping[str, str] = {
@@ -45,7 +45,7 @@ def leaks(directory: Path) -> list[str]:
 
 def logs_of(layout: Layout) -> list[Path]:
     """Return the logs of all services, those of further replicas too."""
-    own = [layout.log(service.name) for service in SERVICES]
+    own = [layout.log(service.name) for service in (*SERVICES, ACME)]
     return [log for one in own for log in sorted(one.parent.glob(f"{one.stem}*{one.suffix}"))]
 
 
@@ -55,7 +55,7 @@ def _lines(log: Path, patterns: Mapping[str, str]) -> Iterable[str]:
 
 def _tokens(layout: Layout) -> dict[str, str]:
     """Return the services' own tokens as patterns."""
-    files = [layout.kubeconfig(service.name) for service in SERVICES]
+    files = [layout.kubeconfig(service.name) for service in (*SERVICES, ACME)]
     users = [yaml.safe_load(file.read_text())["users"][0]["user"] for file in files if file.exists()]
     return {f"token {index}": re.escape(user["token"]) for index, user in enumerate(users) if user.get("token")}
 

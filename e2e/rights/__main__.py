@@ -4,10 +4,11 @@ import json
 import sys
 from pathlib import Path
 
+from e2e.kube import Document
 from e2e.rights.audit import requests
-from e2e.rights.grants import granted
+from e2e.rights.grants import Right, granted
 from e2e.rights.verdict import BY_CHANCE, ELSEWHERE, compare
-from e2e.stack import charts
+from e2e.stack import acme, charts
 from e2e.stack.layout import SYSTEM_NAMESPACE
 
 
@@ -21,17 +22,28 @@ def main(arguments: list[str]) -> int:
     if not log.exists():
         sys.stderr.write(f"error: there is no {log}: run the suite with DNSAPI_AUDIT=1\n")
         return 2
-    values = directory / "values.json"
-    rights = granted(charts.render(json.loads(values.read_text()), values).documents, SYSTEM_NAMESPACE)
+    rights, elsewhere = _expected(directory)
     with log.open() as lines:
         seen = requests(lines, SYSTEM_NAMESPACE)
-    verdict = compare(rights, seen)
+    verdict = compare(rights, seen, elsewhere)
     for line in verdict.lines:
         print(line)
     if not verdict.lines:
-        excused = len(ELSEWHERE) + len(BY_CHANCE)
+        excused = sum(str(right) in elsewhere | BY_CHANCE for right in rights)
         print(f"{len(rights)} rights: each was used, or one of {excused} exceptions says why it is there")
     return 1 if verdict.lines else 0
+
+
+def _expected(directory: Path) -> tuple[set[Right], dict[str, str]]:
+    """Return the rights that a run must use, and the exceptions. For certificates, these are the added rights."""
+    values = json.loads((directory / "values.json").read_text())
+    if acme.is_enabled(values):
+        return _granted(values, directory) - _granted(acme.switched(values, on=False), directory), {}
+    return _granted(values, directory), ELSEWHERE
+
+
+def _granted(values: Document, directory: Path) -> set[Right]:
+    return granted(charts.render(values, directory / "audited.json").documents, SYSTEM_NAMESPACE)
 
 
 if __name__ == "__main__":

@@ -37,6 +37,15 @@ class Rendered:
         """Return the webhook configurations, with the Service replaced by `https://<address>/<path>`."""
         return [_at_url(document, address) for document in self._of("ValidatingWebhookConfiguration")]
 
+    def api_service(self, port: int) -> list[Document]:
+        """Return a Service for this machine, and the APIService, which calls that Service at `port`."""
+        (found,) = self._of("APIService")
+        reference = found["spec"]["service"]
+        reference["port"] = port
+        metadata = {key: reference[key] for key in ("namespace", "name")}
+        spec = {"type": "ExternalName", "externalName": "localhost"}
+        return [{"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}, found]
+
     def arguments(self, component: str) -> list[str]:
         """Return the command line of a component's container."""
         return [str(argument) for argument in self._container(component).get("args", [])]

@@ -34,6 +34,8 @@ CORE = Service("core", "core_controller")
 ROUTE53 = Service("route53", "route53_controller", uses_aws=True)
 WEBHOOK = Service("webhook", "webhook")
 SERVICES = (CORE, ROUTE53, WEBHOOK)
+ACME = Service("sources", "core_controller", own_name="acme")
+"""The controller for Challenges. It runs only in stacks for certificates."""
 
 
 @dataclass(frozen=True)
@@ -83,8 +85,9 @@ class Runner:
         """Return the command line: the chart's, with local addresses and files in place of the pod's."""
         local = {"--health-host": "127.0.0.1", "--health-port": str(self.ports.health[service.name])}
         if service is WEBHOOK:
+            local["--address"] = f"127.0.0.1:{self.ports.webhook}"
+        if service is WEBHOOK and "--self-signed" not in self.chart_arguments[service.name]:
             local |= {
-                "--address": f"127.0.0.1:{self.ports.webhook}",
                 "--tls-cert-file": str(self.layout.tls / "webhook" / "tls.crt"),
                 "--tls-key-file": str(self.layout.tls / "webhook" / "tls.key"),
             }
