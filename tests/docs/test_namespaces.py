@@ -11,7 +11,7 @@ from tests.docs.test_links import ROOT
 HOW_TO = ROOT / "docs" / "how-to"
 PAGES = [ROOT / "README.md", ROOT / "docs" / "providers" / "route53.md", *sorted(HOW_TO.glob("*.md"))]
 SAID = ("-n", "--namespace", "-A", "--all-namespaces")
-CLUSTER_WIDE = {("kubectl", "auth"), ("kubectl", "delete", "crd")}
+CLUSTER_WIDE = {("kubectl", "auth"), ("kubectl", "delete", "crd"), ("kubectl", "delete", "apiservice")}
 CLUSTER_WIDE |= {("kubectl", "dns", "import"), ("kubectl", "dns", "export")}  # with NAMESPACE/ZONE
 CLUSTER_WIDE |= {("kubectl", "dns", "migrate"), ("kubectl", "dns", "restore")}
 CLUSTER_WIDE |= {("kubectl", "dns", verb) for verb in ("history", "undo", "keep")}  # with a full name or NAMESPACE/ZONE
