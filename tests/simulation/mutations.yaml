@@ -1157,3 +1157,29 @@
   old: pipeline.policy != "sync"
   new: 'False'
   provider: sources-pipelines
+
+# The tokens of Challenges
+- rule: No label or edit makes a record an ACME token
+  function: core.plan.ownership:_has_only_had_tokens
+  old: facts.own_places
+  new: ()
+  provider: protected
+  story: test_a_record_that_is_labelled_and_edited_into_a_token_stays_protected
+- rule: Another client's ACME token is no drift
+  function: engine.plan.evidence.ownership:own_records
+  old: state.item.acme_tokens
+  new: 'False'
+  provider: challenges
+  story: test_a_strangers_token_in_place_of_ours_is_no_drift
+- rule: ACME tokens are not held in a Zone without protection
+  function: engine.plan.sending.holds:guarded
+  old: item.acme_tokens
+  new: 'False'
+  provider: challenges
+  story: test_a_wave_of_renewals_is_neither_delayed_nor_held
+- rule: ACME tokens at delegated names have no delay
+  function: core.plan.delays:gets_delay
+  old: ' or item.acme_tokens'
+  new: ''
+  provider: challenges
+  story: test_a_wave_of_renewals_is_neither_delayed_nor_held

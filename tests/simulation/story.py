@@ -9,6 +9,7 @@ from operator import attrgetter
 from traceback import extract_tb
 from typing import Any
 
+from tests.simulation.challenges.simulation import ChallengeSimulation
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
@@ -60,6 +61,8 @@ class Story:
 
     @property
     def _world(self) -> type[Simulation]:
+        if "teams" in self.options:
+            return ChallengeSimulation
         return SourcesSimulation if "pipeline" in self.options else Simulation
 
     def begin(self) -> Simulation:

@@ -1,10 +1,13 @@
 """The promises about ACME tokens. It judges by values; the other kinds of story judge core and the engine in detail."""
 
 from base64 import urlsafe_b64encode
+from collections.abc import Container
 from hashlib import sha256
 
+from libdnsapi.engine.adapter import Guard
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.judge import BrokenPromiseError
-from tests.simulation.judge.objects import Document
+from tests.simulation.judge.objects import PREPARATION, Document
 from tests.simulation.world.records import Key, Records
 from tests.simulation.world.zone import Write, Zone
 
@@ -16,26 +19,45 @@ def token(word: str) -> str:
 
 
 def _texts(records: Records) -> set[Text]:
-    return {(each.key, each.value) for each in records.values()}
+    return {(each.key, each.value) for each in records.values() if each.key.type == "TXT"}
 
 
 class TokenJudge:
     """`wanted` has the tokens of the Challenges that count now, `asked` also those of earlier ones."""
 
-    def __init__(self, zone: Zone) -> None:
-        self._zone = zone
+    def __init__(self, zone: Zone, guard: Guard) -> None:
+        self._zone, self._guard = zone, guard
+        self._reads: list[tuple[float, Container[str] | None, set[Text]]] = []
         self.wanted, self.asked = dict[str, Text](), set[Text]()
+        self.objects = self.wanted.keys()
+        self.record_sets, self._has_other_records = set[str](), False
         self._findings: list[tuple[str, str]] = []
 
     def broken(self, promise: str, what: str) -> None:
         self._findings.append((promise, f"at {self._zone.now:.2f} s, {what}"))
 
-    def written(self, write: Write) -> None:
-        if write.ours and (touched := (_texts(write.before) ^ _texts(write.after)) - self.asked):
-            self.broken("Strangers are safe", f"a value of no Challenge was written or deleted: {min(touched)}")
+    def read(self, shown: Records, names: Container[str] | None) -> None:
+        self._reads.append((self._zone.now, names, _texts(shown)))
 
-    def object_changed(self, kind: str, _: str, document: Document) -> None:
-        if kind == "Zone" and (found := {"heldDeletions", "waitingDeletions"} & document.get("status", {}).keys()):
+    def written(self, write: Write) -> None:
+        for text in sorted((_texts(write.before) ^ _texts(write.after)) - self.asked) if write.ours else ():
+            if not Excuse.WRITTEN_AFTER_READ.covers(self._guard is Guard.NONE and self._changed_unseen(text, write)):
+                self.broken("Strangers are safe", f"a value of no Challenge was written or deleted: {text}")
+
+    def _changed_unseen(self, text: Text, write: Write) -> bool:
+        """Return True if a value came or went after a read of its name right before the call."""
+        recent = (each for each in self._reads if 0 <= write.sent_at - each[0] <= PREPARATION)
+        reads = [shown for _, names, shown in recent if names is None or text[0].name in names]
+        return bool(reads) and text in reads[-1] ^ _texts(write.before)
+
+    def object_changed(self, kind: str, event: str, document: Document) -> None:
+        found = {"heldDeletions", "waitingDeletions"} & document.get("status", {}).keys()
+        if kind == "RecordSet" and document["spec"]["type"] != "TXT":
+            self._has_other_records = True
+        elif kind == "RecordSet":
+            note = self.record_sets.discard if event == "DELETED" else self.record_sets.add
+            note("{namespace}/{name}".format(**document["metadata"]))
+        elif kind == "Zone" and found and not self._has_other_records:
             self.broken("It ends", f"tokens have led to {min(found)}")
 
     def check(self) -> None:
