@@ -1,8 +1,10 @@
-"""Whether the API server reaches the ACME solver."""
+"""Whether the API server reaches the ACME solver, and whether the controller for Challenges runs."""
 
 from collections.abc import Iterator
+from datetime import UTC, datetime
 
 from kubectl_dns.check.finding import Finding
+from kubectl_dns.check.leaders import SOURCES, leader
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError
@@ -10,6 +12,8 @@ from libdnsapi.api.names import GROUP, VERSION
 
 SOLVER_GROUP, SOLVER_VERSION = f"acme.{GROUP}", VERSION
 """Repeated here, because the solver's models are slow to import."""
+CONTROLLER = "dnsapi-acme"
+"""The controller's Lease if it runs without the sources."""
 UNAVAILABLE = Finding(
     "acme-solver",
     ExplanationResult.FAIL,
@@ -21,7 +25,7 @@ UNAVAILABLE = Finding(
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
-    """Yield a finding if the solver is installed. Every user may ask for its discovery."""
+    """Yield findings if the solver is installed. Every user may ask for its discovery."""
     try:
         cluster.request("GET", f"/apis/{SOLVER_GROUP}/{SOLVER_VERSION}")
     except RequestError as error:
@@ -31,3 +35,13 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
             yield Finding(UNAVAILABLE.id, ExplanationResult.UNKNOWN, error.message)
     else:
         yield Finding(UNAVAILABLE.id, ExplanationResult.OK, "it answers")
+        yield _controller(cluster)
+
+
+def _controller(cluster: Cluster) -> Finding:
+    try:
+        listed = cluster.list("leases", group="coordination.k8s.io/v1")
+    except RequestError as error:
+        return Finding(CONTROLLER, ExplanationResult.UNKNOWN, error.message)
+    leases = [one for one in listed if one["metadata"]["name"] in {CONTROLLER, SOURCES}]
+    return leader(CONTROLLER, leases, datetime.now(UTC), "runbooks/DnsapiAcmeAbsent.md")

@@ -56,7 +56,7 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
         found = _chosen([(history, plan(history, question, around)) for history in histories], name)
         found.notes += list(check.notes(cluster, found, around.gone))
     if since is None and not found.is_relevant:
-        hint = "It has only what dnsapi wrote, within its bounds on age and size."
+        hint = "It has only what dnsapi wrote, within its bounds on age and size. ACME tokens are never undone."
         explain = f"If the name is not live, see: kubectl dns explain {name}"
         raise CommandError(f"the history has no change of {name}", hint, explain, code=ExitCode.NO)
     if deleted_from and found.is_complete and not _is_known(subject, histories[0], around):

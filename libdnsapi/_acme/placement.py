@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from pydantic import ConfigDict, ValidationError
 
@@ -41,6 +41,8 @@ class Unsolvable:
     """Why nothing is published, in words for the team."""
 
     message: str
+    refused: "PlacedRecord | None" = field(default=None, compare=False)
+    """Where the record would be if the Zone's rules allowed it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,9 +135,14 @@ def _zone_problem(zone: Zone) -> str:
 
 
 def _no_zone(record: ChallengeRecord, named: Sequence[Zone]) -> Unsolvable:
+    hint = (
+        "config.recordName must be a full name"
+        if record.is_delegated
+        else "Delegation by CNAME needs config.recordName"
+    )
     if record.zone is None:
-        return Unsolvable(f"No public Zone that is Programmed contains {record.fqdn}.")
-    problem = _zone_problem(named[0]) if named else "does not exist or does not contain that name"
+        return Unsolvable(f"No public Zone that is Programmed contains {record.fqdn}. {hint}.")
+    problem = _zone_problem(named[0]) if named else f"does not exist or does not contain that name. {hint}"
     return Unsolvable(f"Cannot publish {record.fqdn}: Zone {record.zone_key} (the solver's config.zoneRef) {problem}.")
 
 
@@ -145,5 +152,6 @@ def _not_allowed(place: PlacedRecord) -> Unsolvable:
         f"Zone {place.zone.key} does not allow namespace {namespace} the TXT record {place.record.fqdn}. "
         "Ask the Zone's owner for this rule in spec.allowedRecordSets: "
         f"{{namespaces: {{selector: {{matchLabels: {{kubernetes.io/metadata.name: '{namespace}'}}}}}}, "
-        f"records: [{{name: {{pattern: '{pattern}'}}, types: [TXT]}}]}}"
+        f"records: [{{name: {{pattern: '{pattern}'}}, types: [TXT]}}]}}",
+        place,
     )

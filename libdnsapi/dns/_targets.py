@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import NamedTuple
 
+from libdnsapi.api._deletion_delay import is_acme_challenge
 from libdnsapi.dns.visibility import ancestors
 
 TypesAt = Callable[[str], Collection[str]]
@@ -39,6 +40,8 @@ class Target(NamedTuple):
 
 def targets_of(owner: str, type_: str, values: Iterable[str], aliases: Iterable[str] = ()) -> tuple[Target, ...]:
     """Return the targets of a record set. A CNAME leads to a host, unless its name has an underscore (RFC 8552)."""
+    if is_acme_challenge(owner, "TXT"):  # The target of a delegated challenge is empty between renewals.
+        return ()
     found = [Target(normalized(name), frozenset({type_})) for name in aliases]
     if not found and type_ in {"CNAME", "MX", "SRV"}:
         types = _SERVICE if type_ == "CNAME" and "_" in owner else _HOST

@@ -79,6 +79,8 @@ BY_TEAM_B = order(NAME, f"*.{NAME}", team="team-b")
         (None, [], order(NAME, team="team-b", issuerRef={"name": "acme"}), "admitted"),
         (MAIN, [DELEGATION], order(f"www.{NAME}"), "to another zone"),
         (MAIN, [CNAME], order(NAME), "by CNAME"),
+        (MAIN, [CNAME], BY_TEAM_B, "by CNAME"),
+        (MAIN | {"recordName": "shop.team-a"}, [], order(NAME), "config.recordName must be a full name"),
         (None, [zone_of_team_b(NAME, status={})], BY_TEAM_B, "does not allow namespace team-b"),
         (None, [zone_of_team_b(NAME, status={})], order(NAME), "admitted"),
         (None, [zone_of_team_b(NAME)], BY_TEAM_B, "Zones of several namespaces"),

@@ -6,6 +6,7 @@ import pytest
 
 from libdnsapi._acme.challenge import CHALLENGES
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
 from tests.acme.objects import FQDN, OTHER_KEY, call, challenge
 from tests.acme.world import AcmeWorld
 from tests.sources_controller.world import Document
@@ -73,9 +74,9 @@ async def test_a_record_that_resolvers_cannot_reach_is_not_presented(world: Acme
 
 
 async def test_a_cname_that_the_issuer_does_not_name_is_explained(world: AcmeWorld) -> None:
-    await world.report()
+    await world.delete(ZONES, "dns", "main")
     message = (await asked(world, resolvedFQDN="tokens.example.org.")).result().message
-    assert f"at tokens.example.org, but dnsapi publishes it at {FQDN}" in message
+    assert f"at tokens.example.org, but the issuer asks for {FQDN}" in message
 
 
 async def test_a_copied_key_is_refused_and_does_not_stop_the_original(world: AcmeWorld) -> None:

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from libdnsapi._acme.placement import MAX_TOKENS, PlacedRecord, Unsolvable
+from libdnsapi._acme.placement import MAX_TOKENS, ChallengeRecord, PlacedRecord, Unsolvable
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.reasons import Reason, WarningReason
@@ -25,15 +25,20 @@ class Underway:
     message: str
 
 
-def obstacle(key: str, resolved: str, place: PlacedRecord, found: RecordSet | None) -> Underway | Unsolvable | None:
-    """Return None if a key is live at the name that cert-manager has resolved. `found` is the place's RecordSet."""
+def expected_at(record: ChallengeRecord | Unsolvable, resolved: str) -> ChallengeRecord | Unsolvable:
+    """Return the record if cert-manager has resolved the same name."""
+    if isinstance(record, Unsolvable) or normalized(resolved) == record.fqdn:
+        return record
+    return Unsolvable(
+        f"cert-manager looks for the TXT record at {normalized(resolved)}, but the issuer asks for {record.fqdn}. "
+        "To delegate by CNAME, the CNAME must exist, and the issuer's solver needs cnameStrategy: Follow "
+        "and the CNAME's target in config.recordName. Without delegation, remove both settings."
+    )
+
+
+def obstacle(key: str, place: PlacedRecord, found: RecordSet | None) -> Underway | Unsolvable | None:
+    """Return None if a key is live. `found` is the place's RecordSet."""
     fqdn, subject = place.record.fqdn, f"RecordSet {place.key}"
-    if normalized(resolved) != fqdn:
-        return Unsolvable(
-            f"cert-manager looks for the TXT record at {normalized(resolved)}, but dnsapi publishes it at {fqdn}. "
-            "To delegate by CNAME, the CNAME must exist, and the issuer's solver needs cnameStrategy: Follow "
-            "and the CNAME's target in config.recordName. Without delegation, remove both settings."
-        )
     if found is not None and found.metadata.deleting:
         return Underway(f"The previous token at {fqdn} is still being deleted. See {subject}.")
     tokens = found.spec.txt.values if found and found.spec.txt else ()

@@ -13,7 +13,7 @@ from libdnsapi._acme.placement import Unsolvable, record_of
 from libdnsapi.api.meta import WireModel
 from libdnsapi.runtime.clock import bounded
 from libdnsapi.runtime.manager import Manager
-from webhook.acme.progress import Underway, obstacle
+from webhook.acme.progress import Underway, expected_at, obstacle
 
 LONGEST_WAIT = timedelta(seconds=20)
 """A call occupies one of cert-manager's five workers. It repeats a failed call after 5 s, and then ever less often."""
@@ -71,7 +71,7 @@ class Solver:
         )
 
     def _obstacle_of(self, challenge: Challenge, request: ChallengeRequest) -> Underway | Unsolvable | None:
-        place = self._policies.place(record_of(challenge))
+        place = self._policies.place(expected_at(record_of(challenge), request.resolved_fqdn))
         if isinstance(place, Unsolvable):
             return place
-        return obstacle(request.key, request.resolved_fqdn, place, self._record_sets.fitting(place.key))
+        return obstacle(request.key, place, self._record_sets.fitting(place.key))

@@ -30,8 +30,14 @@ async def unsolvable_names(client: Kubernetes, caches: Caches, review: Review) -
         return (Unsolvable(f"ClusterIssuer {name} does not exist."),)
     records = ordered_records(review.namespace, order, AcmeIssuer.model_validate(issuer))
     places = map(caches.policies.place, records)
-    found = (one if isinstance(one, Unsolvable) else _hidden(one, caches) or _contested(one, caches) for one in places)
-    return tuple(filter(None, found))
+    return tuple(reason for place in places if (reason := _reason(place, caches)))
+
+
+def _reason(place: PlacedRecord | Unsolvable, caches: Caches) -> Unsolvable | None:
+    """Name a delegation before a missing rule, because that rule would not help."""
+    if isinstance(place, Unsolvable):
+        return (place.refused and _hidden(place.refused, caches)) or place
+    return _hidden(place, caches) or _contested(place, caches)
 
 
 def _hidden(place: PlacedRecord, caches: Caches) -> Unsolvable | None:
@@ -46,7 +52,10 @@ def _hidden(place: PlacedRecord, caches: Caches) -> Unsolvable | None:
             f"{subject} to another zone. The ClusterIssuer needs a solver with that zone in config.zoneRef."
         )
     if has(place.name, RecordType.CNAME):
-        return Unsolvable(f"{subject} by CNAME. The ClusterIssuer needs a solver with the target in config.recordName.")
+        return Unsolvable(
+            f"{subject} by CNAME. The ClusterIssuer needs a solver with cnameStrategy: Follow "
+            "and the target in config.recordName."
+        )
     return None
 
 

@@ -1,6 +1,8 @@
 """The line of the ACME solver in `kubectl dns check`."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from http import HTTPStatus
 from typing import cast
 
@@ -17,6 +19,13 @@ class Discovery:
     """A cluster that answers the solver's discovery with this status."""
 
     status: int
+    leader: str = "dnsapi-acme"
+
+    def list(self, plural: str, group: str) -> Sequence[object]:
+        """Return the one Lease that is held."""
+        assert (plural, group) == ("leases", "coordination.k8s.io/v1")
+        spec = {"holderIdentity": "pod_1", "renewTime": datetime.now(UTC).isoformat(), "leaseDurationSeconds": 3600}
+        return [{"metadata": {"namespace": "dns-system", "name": self.leader}, "spec": spec}]
 
     def request(self, method: str, path: str) -> ClusterAnswer:
         """Answer or refuse."""
@@ -26,9 +35,16 @@ class Discovery:
         return ClusterAnswer({})
 
 
-@pytest.mark.parametrize(("status", "results"), [(404, []), (200, ["ok"]), (503, ["fail"]), (403, ["unknown"])])
+@pytest.mark.parametrize(("status", "results"), [(404, []), (200, ["ok", "ok"]), (503, ["fail"]), (403, ["unknown"])])
 def test_only_an_installed_solver_has_a_line(status: int, results: list[str]) -> None:
     assert [one.result for one in solver.findings(cast("Cluster", Discovery(status)))] == results
+
+
+@pytest.mark.parametrize(("leader", "result"), [("dnsapi-sources", "ok"), ("dnsapi-core", "fail")])
+def test_a_solver_needs_a_controller_that_leads(leader: str, result: str) -> None:
+    _, found = solver.findings(cast("Cluster", Discovery(200, leader)))
+
+    assert (found.id, found.result) == ("dnsapi-acme", result)
 
 
 def test_an_unavailable_solver_is_reported_with_its_effect_and_the_usual_cause() -> None:

@@ -45,3 +45,8 @@ def test_a_change_concerns_only_the_names_that_point_there_now() -> None:
         index.put(PUBLIC.key, name, {target})
 
     assert list(index.of(HOST)) == list(index.of("*.example.com")) == [(PUBLIC.key, "www")]
+
+
+def test_a_delegated_acme_challenge_needs_no_record_at_its_target() -> None:
+    assert targets_of("_acme-challenge.shop", "CNAME", [HOST]) == ()
+    assert targets_of("_dmarc.shop", "CNAME", [HOST]) != ()
