@@ -112,3 +112,51 @@ def test_commands_bring_no_token_back_and_delete_none() -> None:
         assert "TXT" not in ended.out + ended.err
         assert unwanted(found) == "it has the tokens of a Challenge"
         assert not waiting([found | {"metadata": found["metadata"] | {"deletionTimestamp": since}, "status": {}}])
+
+
+def test_a_token_with_a_raised_ttl_and_a_lost_answer_stays_ours_during_a_pause() -> None:
+    with ChallengeSimulation("bridge") as s:
+        s.bridge.raise_ttls(300)
+        s.provider.lose_answer()
+        s.cert_manager.begin(ONE, "acme")
+        s.time.wait(10)
+        s.owner.pause()
+        s.cert_manager.begin(TWO, "acme")
+        s.cert_manager.finish(ONE)
+        s.time.wait(120)
+        s.owner.resume()
+
+
+def test_a_deletion_that_breaks_off_leaves_no_earlier_token() -> None:
+    with ChallengeSimulation("bridge") as s:
+        for challenge in WAVE[:3]:
+            begin(s, challenge)
+        s.owner.pause()
+        for challenge in WAVE[:3]:
+            s.time.wait(20)
+            s.cert_manager.finish(challenge)
+        s.time.wait(20)
+        s.bridge.break_write(after=1)
+        s.owner.resume()
+        s.time.wait(60)
+
+
+def test_a_token_that_a_stranger_joins_after_a_lost_answer_stays_ours_during_a_pause() -> None:
+    with ChallengeSimulation("rfc2136") as s:
+        s.provider.lose_answer()
+        s.cert_manager.begin(ONE, "acme")
+        s.time.wait(10)
+        s.stranger.write("add", "acme", "TXT", value=THEIRS)
+        s.owner.pause()
+        s.time.wait(120)
+        s.owner.resume()
+
+
+def test_the_event_of_a_deletion_does_not_show_the_value_that_stays() -> None:
+    with ChallengeSimulation("rfc2136", protected=True) as s:
+        begin(s, ONE)
+        s.stranger.write("add", "acme", "TXT", value=THEIRS)
+        s.cert_manager.finish(ONE)
+        s.time.wait(120)
+        said = [one.note for one in s.world.events if "Old:" in one.note][-1]
+        assert (token(ONE)[:10] in said, THEIRS[:10] in said) == (True, False)

@@ -5,9 +5,11 @@ from collections.abc import Collection, Iterator
 from tests.simulation.authors.author import PAUSES, Author
 from tests.simulation.challenges.judge import token
 from tests.simulation.story import Step, step
+from tests.simulation.world.providers import PROVIDERS
 
 NAMES = ("_acme-challenge", "_acme-challenge", "acme", "acme", "shop.acme")
 PROCESSES = ("sources", "core", "engine")
+RENEWING = ("bridge", "route53", "bridge", *PROVIDERS)
 
 
 class ChallengesAuthor(Author):
@@ -38,5 +40,43 @@ class ChallengesAuthor(Author):
             (1, step("machine.fail_write", one(*PROCESSES), applied=after)),
             (2, step("machine.delay_watch", "sources", one("Challenge", "RecordSet"), one(1, 10, 100))),
             (1, step("provider.lose_answer")),
+            (2, step("provider.lag", one(2, 20))),
             (1, step("provider.lose_call", one("write", "read"))),
+        )
+
+
+class RenewalsAuthor(ChallengesAuthor):
+    """Many Challenges follow each other quickly at one name. No stranger excuses a token that waits or stays."""
+
+    def __init__(self, seed: int) -> None:
+        super().__init__(seed)
+        self._provider = RENEWING[seed % len(RENEWING)]
+
+    def steps(self, challenges: Collection[str]) -> Iterator[Step]:
+        one = self.one
+        if self._provider == "bridge":
+            yield step("bridge.raise_ttls", one(0, 300))
+        if self._provider == "route53" and one(False, True):
+            yield step("owner.share")
+        for number in range(20):
+            yield from (self._fault() for _ in range(one(0, 1, 1)))
+            team = one("team-a", "team-a", "team-a", "team-b")
+            yield step("cert_manager.finish", *[*challenges][: one(0, 1, 2, 60)])
+            yield from (step("cert_manager.begin", f"{team}/c{number}-{n}", "acme") for n in range(one(0, 1, 1, 2, 9)))
+            yield step("time.wait", one(0.3, 1, 3, 10, 40, 120))
+        yield from (step("owner.resume"), step("owner.allow", ".*"), step("time.wait", 200))
+        # Refused content is sent again only much later, or after an edit.
+        yield from (step("cert_manager.begin", f"{team}/last", "acme") for team in ("team-a", "team-b"))
+
+    def _fault(self) -> Step:
+        one, is_bridge = self.one, self._provider == "bridge"
+        return self.pick(
+            (8, super()._fault()),
+            (2, step("provider.lose_answer")),
+            (1, step("provider.refuse", "acme", one(5, 200))),
+            (1, step("provider.apply_late", one(2, 20))),
+            (1, step(one("owner.pause", "owner.resume", "owner.resume"))),
+            (1, step("owner.allow", one("www", ".*", ".*"))),
+            (3 * is_bridge, step("bridge.break_write", after=one(1, 2))),
+            (1 * is_bridge, step("bridge.ignore_writes", one(5, 100))),
         )

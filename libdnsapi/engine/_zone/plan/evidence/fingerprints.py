@@ -138,7 +138,10 @@ def _of_item(affected: Affected, group: ChangeGroup, dialect: Dialect) -> Iterat
     elif before is not None:
         yield replaced(dialect.digest(before))
         if alters(dialect) and not affected.overwrites:
-            yield from (_hash(_OLD_VALUE, _value_digest(before, value, dialect)) for value in before.values)
+            is_written = any(each.digest for each in group.affected if each.set_key == affected.set_key)
+            theirs = () if after is None or is_written else after.values  # what a deletion leaves
+            ours = (value for value in before.values if value not in theirs)
+            yield from (_hash(_OLD_VALUE, _value_digest(before, value, dialect)) for value in ours)
     if after is not None and affected.digest:
         yield from _values(after, dialect)
 

@@ -14,8 +14,8 @@ def needs_its_changes(state: RecordState) -> bool:
     """Return True if no status can replace the item's finished changes as a proof."""
     if state.evidence.unseen:
         return True
-    has_ids = state.observed is not None and bool(state.observed.handles)
-    return has_ids and state.evidence.is_finished and ownership(state).kind is Ownership.THEIRS_WITH_OURS
+    has_parts = state.item.acme_tokens or (state.observed is not None and bool(state.observed.handles))
+    return has_parts and state.evidence.is_finished and ownership(state).kind is Ownership.THEIRS_WITH_OURS
 
 
 def store_proofs(states: Iterable[RecordState], work: ZoneWork) -> None:
@@ -38,7 +38,8 @@ def _with_proof(state: RecordState, result: RecordOutcome) -> RecordOutcome:
     digest = state.dialect.digest(own) if own else ""
     # Elsewhere the mark also covers drift. That must not count as ours if the zone becomes shared.
     is_proven = state.is_shared or state.item.restored is not None or digest in state.evidence.all_contents
-    mark = state.mark_for(digest) if own and (is_proven or state.item.was_unattended) else _as_written(state)
+    has_no_drift = state.item.was_unattended or state.item.acme_tokens
+    mark = state.mark_for(digest) if own and (is_proven or has_no_drift) else _as_written(state)
     return replace(result, mark=mark, data=state.dialect.record_set_data(own) if own else None)
 
 

@@ -11,7 +11,7 @@ from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.descriptions import difference, shown
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
-from libdnsapi.engine._zone.model.record_sets import picked
+from libdnsapi.engine._zone.model.record_sets import others, picked
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 
@@ -43,7 +43,10 @@ def set_changes(group: ChangeGroup) -> Iterator[SetChange]:
     writers = {each.set_key: each for each in items if each.digest or group.puts_back}
     leavers = {each.set_key: each for each in items if not (each.digest or group.puts_back)}
     for key in {**old, **new}:
-        yield SetChange(key, old.get(key), new.get(key), writers.get(key.set_key), leavers.get(key.set_key))
+        change = SetChange(key, old.get(key), new.get(key), writers.get(key.set_key), leavers.get(key.set_key))
+        if change.old and change.new and change.leaver and not change.writer:
+            change = change._replace(old=others(change.old, [change.new]), new=None)
+        yield change
 
 
 def _without(record_set: RecordSet, handles: Container[str]) -> RecordSet:
