@@ -160,3 +160,13 @@ def test_the_event_of_a_deletion_does_not_show_the_value_that_stays() -> None:
         s.time.wait(120)
         said = [one.note for one in s.world.events if "Old:" in one.note][-1]
         assert (token(ONE)[:10] in said, THEIRS[:10] in said) == (True, False)
+
+
+def test_a_finished_token_is_found_among_many_beside_those_of_strangers() -> None:
+    with ChallengeSimulation("rfc2136") as s:
+        for number in range(12):
+            s.cert_manager.begin(f"team-a/c{number}", "acme")
+        begin(s, ONE)
+        for word in "abcd":
+            s.stranger.write("add", "acme", "TXT", value=token(word))
+        s.cert_manager.finish(ONE)

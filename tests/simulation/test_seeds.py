@@ -38,6 +38,7 @@ SEEDS = dict.fromkeys(KINDS, range(3)) | {
     "protected-restores": [200002],
     "protected-shared": [201001],
     "protected-old": [300002],
+    "challenges-alone": range(2),
 }
 """Kinds with the same author tell much the same story for the same seed, so the larger ones have their own."""
 
@@ -49,7 +50,7 @@ def test_no_story_breaks_a_promise(kind: str) -> None:
     assert found.counts["stories"] == len(SEEDS[kind])
     assert found.counts["crashes"]
     assert bool(found.counts["deferred reads"]) == kind.endswith("-budget")
-    assert found.counts["strangers' writes"]
+    assert bool(found.counts["strangers' writes"]) != kind.endswith("-alone")
 
 
 @pytest.mark.parametrize("mutation", MUTATIONS, ids=lambda each: each.rule)

@@ -3,6 +3,7 @@
 Such clients add their token to what they find. That is no drift: theirs must stay, and ours must still go.
 """
 
+from collections.abc import Iterator
 from dataclasses import replace
 from itertools import combinations, islice
 
@@ -11,8 +12,8 @@ from libdnsapi.engine._zone.plan.evidence.fingerprints import is_made_of
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import RecordSet
 
-MOST_PARTS = 255
-"""Limits the search for earlier tokens. It covers all parts of eight values."""
+MOST_VALUES = 8
+"""Limits the search for earlier tokens. It covers all parts of this many values."""
 
 
 def own_tokens(state: RecordState, observed: RecordSet) -> RecordSet | None:
@@ -25,12 +26,21 @@ def own_tokens(state: RecordState, observed: RecordSet) -> RecordSet | None:
     own = {place for place in places if observed.values[place] in desired.values}
     if prints := state.evidence.written | state.evidence.unapplied_deletions:
         own |= {place for place in places if place in own or is_made_of(picked(observed, [place]), prints, dialect)}
-    for part in islice((part for size in reversed(places) for part in combinations(places, size + 1)), MOST_PARTS):
-        if len(own) == len(places):
+    for part in islice(_parts(set(places), set(own)), 1 << MOST_VALUES):
+        if len(own) == len(places) or not written:
             break
         found = picked(observed, part)
-        if any(dialect.digest(replace(found, ttl=ttl)) in written for ttl in {found.ttl, desired.ttl}):
+        if digests := written & {dialect.digest(replace(found, ttl=ttl)) for ttl in {found.ttl, desired.ttl}}:
             own.update(part)
+            written -= digests
     if len(own) == len(places):
         return observed
     return picked(observed, sorted(own)) if own else None
+
+
+def _parts(places: set[int], own: set[int]) -> Iterator[list[int]]:
+    """Yield what one write may have had, the largest first. In a large set, each part has all known tokens."""
+    fixed = own if len(places) > MOST_VALUES else set()
+    free = sorted(places - fixed)
+    for size in range(len(free), 0, -1):
+        yield from (sorted(fixed.union(part)) for part in combinations(free, size))
