@@ -2,11 +2,13 @@
 
 import pytest
 
+from tests.simulation.challenges.simulation import ChallengeSimulation
 from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 from tests.simulation.test_bridge_stories import WWW
+from tests.simulation.test_challenge_stories import ONE, TWO, begin, tokens
 from tests.simulation.test_restore_stories import restore_a_record_set_that_core_had_not_seen
 
 
@@ -167,3 +169,18 @@ def test_a_value_that_a_stranger_deletes_during_a_lost_edit_is_not_put_back_at_t
         s.tenants.edit("team-a/mail-srv", series=3, size=1, ttl=300)
         s.provider.lose_call("write")
         s.time.wait(40)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the bridge does not report its unanswered put-back")
+def test_a_late_put_back_of_the_bridge_leaves_no_token() -> None:
+    with ChallengeSimulation("bridge") as s:
+        s.cert_manager.begin(ONE, "acme")
+        begin(s, TWO)
+        s.bridge.break_write(after=1)
+        s.cert_manager.begin("team-a/three", "acme")
+        s.cert_manager.finish(ONE, TWO)
+        while len(tokens(s)) == 2 and s.world.zone.now < 200:
+            s.time.wait(0.02)
+        s.provider.apply_late(10)
+        s.cert_manager.begin("team-a/four", "acme")
+        s.time.wait(60)

@@ -50,7 +50,7 @@ def test_no_story_breaks_a_promise(kind: str) -> None:
     assert found.counts["stories"] == len(SEEDS[kind])
     assert found.counts["crashes"]
     assert bool(found.counts["deferred reads"]) == kind.endswith("-budget")
-    assert bool(found.counts["strangers' writes"]) != kind.endswith("-alone")
+    assert found.counts["strangers' writes"]
 
 
 @pytest.mark.parametrize("mutation", MUTATIONS, ids=lambda each: each.rule)
