@@ -7,6 +7,7 @@ Models: `default` has cert-manager's 5 workers, 60 Challenges at a time, and a w
 import argparse
 import time
 from collections import Counter
+from itertools import count
 
 from benchmarks import machine, rig
 from e2e.certificates import objects
@@ -27,12 +28,14 @@ def renew(site: Site) -> JsonObject:
     emulator, zone = site.stack.emulator, objects.address(*objects.example("Zone"))
     names = [f"app{number}.team-a.{objects.DOMAIN}" for number in range(RENEWALS)]
     wanted = [objects.certificate("team-a", site.issuer, name) for name in names]
-    status_fields = set[str]()
+    status_fields, looks = set[str](), count()
 
     def is_done() -> bool:
         status_fields.update(site.kube.get(*zone)["status"])
         while wanted and objects.issued_names(site.kube, wanted[0]):
             del wanted[0]
+        if next(looks) % 10 == 0:
+            rig.progress(f"{RENEWALS - len(wanted)} issued, {len(emulator.log())} batches")
         return not wanted and not any(map(site.tokens, names))
 
     emulator.reset_counters()

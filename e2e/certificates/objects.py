@@ -89,6 +89,6 @@ def call(kube: Kube, body: Document) -> str:
     return "" if response["success"] else str(response["status"]["message"] or "refused without a message")
 
 
-def set_status(kube: Kube, challenge: Document, **status: object) -> None:
-    """Change fields of a Challenge's status."""
-    kube.request("PATCH", f"{kube.path(*address(challenge))}/status", {"status": status}, content_type=MERGE)
+def set_status(kube: Kube, document: Document, **status: object) -> None:
+    """Change fields of an object's status."""
+    kube.request("PATCH", f"{kube.path(*address(document))}/status", {"status": status}, content_type=MERGE)

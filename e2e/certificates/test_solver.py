@@ -3,8 +3,11 @@
 
 import http.client
 import json
+import os
 import secrets
+import shutil
 import ssl
+import subprocess
 from base64 import b64decode
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
@@ -20,6 +23,7 @@ from e2e.kube import Document, Kube, KubeError
 from e2e.polling import eventually
 from e2e.stack import acme, demo
 from e2e.stack.providers import azure, bridge, cloudflare, google
+from e2e.suite.manifests import a_record
 
 
 @pytest.fixture
@@ -42,6 +46,39 @@ def test_a_copied_key_publishes_nothing_and_keeps_no_token(site: Site, caller: K
         eventually(lambda: not site.tokens(name), what="the end of the token")
         _await_refusal(caller, same_name)
     site.await_clean(name, victim)
+
+
+def test_a_record_set_over_the_quota_is_an_event_on_the_challenge(site: Site) -> None:
+    none = {"count/recordsets.dns.appthrust.io": "0"}
+    metadata = {"namespace": "dns-platform", "name": "no-records"}
+    quota = site.kube.create(
+        {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": metadata, "spec": {"hard": none}}
+    )
+    set_status(site.kube, quota, hard=none, used=none)  # the stack has no quota controller
+
+    def is_in_force() -> bool:
+        try:
+            site.kube.apply(a_record("dns-platform", "probe", "apps"), dry_run=True)
+        except KubeError as error:
+            return "exceeded quota" in error.message
+        return False
+
+    def notes() -> str:
+        events = site.kube.list("events.k8s.io/v1", "Event", "dns-platform")
+        return " ".join(one["note"] for one in events if one["regarding"]["kind"] == "Challenge")
+
+    eventually(is_in_force, what="the quota")
+    with _processing(site, _challenge(site, "dns-platform", DOMAIN)):
+        eventually(notes, lambda said: "exceeded quota" in said, what="an Event")
+    site.kube.delete(*address(quota))
+
+
+def test_kubectl_get_recordset_still_means_record_sets(site: Site, tmp_path: Path) -> None:
+    if shutil.which("kubectl") is None and "GITHUB_ACTIONS" not in os.environ:
+        pytest.skip("kubectl is not installed")
+    command = ["kubectl", f"--kubeconfig={site.kube.kubeconfig}", f"--cache-dir={tmp_path}", "get", "recordset", "none"]
+    answer = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — a fixed command
+    assert answer.stderr == 'Error from server (NotFound): recordsets.dns.appthrust.io "none" not found\n'
 
 
 def test_a_team_may_not_call_the_solver(site: Site, tmp_path: Path) -> None:
