@@ -242,9 +242,7 @@ def _named(entries: list[Document], name: str) -> Document:
 
 
 def _ssl_context(cluster: Document, user: Document) -> ssl.SSLContext:
-    context = ssl.create_default_context()
-    if authority := _content(cluster, "certificate-authority"):
-        context = ssl.create_default_context(cadata=authority.decode())
+    context = ssl.create_default_context(cadata=_content(cluster, "certificate-authority").decode() or None)
     certificate, key = _content(user, "client-certificate"), _content(user, "client-key")
     if certificate and key:
         with tempfile.NamedTemporaryFile() as file:  # the ssl module takes client certificates from files only
