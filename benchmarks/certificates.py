@@ -35,7 +35,7 @@ def renew(site: Site) -> JsonObject:
         while wanted and objects.issued_names(site.kube, wanted[0]):
             del wanted[0]
         if next(looks) % 10 == 0:
-            rig.progress(f"{RENEWALS - len(wanted)} issued, {len(emulator.log())} batches")
+            rig.progress(f"at least {RENEWALS - len(wanted)} issued, {len(emulator.log())} batches")
         return not wanted and not any(map(site.tokens, names))
 
     emulator.reset_counters()
