@@ -141,4 +141,24 @@ async def test_a_full_record_set_keeps_its_tokens_and_takes_the_next_when_one_go
     await world.change(CHALLENGES, *(challenge(key, key=key) for key in keys))
     assert world.tokens() == [[*keys[:-1], KEY]]
     await world.change(CHALLENGES, challenge(state="valid"))
+    await world.settle(10)
     assert world.tokens() == [keys]
+
+
+async def test_a_wave_is_written_together_and_its_tokens_go_at_intervals_or_with_its_end(world: AcmeWorld) -> None:
+    async def set_state(numbers: range, state: str) -> None:
+        await world.change(CHALLENGES, *(challenge(f"c{n}", dns_name=f"c{n}.{NAME}", state=state) for n in numbers))
+
+    await world.start()
+    await world.settle(180 - world.clock.monotonic() % 180)
+    await set_state(range(30), "pending")
+    assert len(world.tokens()) == 10
+    await world.settle(10)
+    await set_state(range(5), "valid")
+    await world.settle(150)
+    assert len(world.tokens()) == 30
+    await world.settle(30)
+    assert len(world.tokens()) == 25
+    await set_state(range(5, 30), "valid")
+    await world.settle(10)
+    assert world.tokens() == []
