@@ -15,7 +15,7 @@ from e2e.toolchain.ways import UnreachableError
 
 _CLIENTS = {"micromamba": "MAMBA_EXE", "mamba": "MAMBA_EXE", "conda": "CONDA_EXE"}
 """Programs that install packages, and the variables in which a shell that was set up for them has their paths."""
-_OPTIONS = ("--yes", "--download-only", "--no-deps", "--override-channels", "--channel", "conda-forge")
+_OPTIONS = ("--yes", "--override-channels", "--channel", "conda-forge")
 _PATIENCE = {"REMOTE_CONNECT_TIMEOUT_SECS": "5", "REMOTE_MAX_RETRIES": "1"}
 _UNREACHABLE = re.compile(r"Download error|HTTPError|ConnectionError|SSLError|ProxyError")
 
@@ -57,23 +57,28 @@ def client() -> str | None:
     return None
 
 
-@cache
-def _unpacked(package: str, versions: str) -> Path:
-    """Return a folder with the content of a package; it lasts as long as this process."""
+def install(package: str, versions: str, environment: Path, *options: str) -> None:
+    """Install a package into a folder. Raises ProgramError."""
     say(f"downloading {package}{versions} from conda-forge (the first time only)")
     folder = _workshop()
-    packages, environment = folder / "packages", folder / "environment"
     history = environment / "conda-meta" / "history"  # makes it an environment, though one that no client lists
     history.parent.mkdir(parents=True, exist_ok=True)
     history.touch()
-    command = [str(client()), "install", *_OPTIONS, "--prefix", str(environment), f"{package}{versions}"]
+    command = [str(client()), "install", *_OPTIONS, *options, "--prefix", str(environment), f"{package}{versions}"]
     patience = {f"{prefix}_{name}": value for name, value in _PATIENCE.items() for prefix in ("CONDA", "MAMBA")}
-    variables = dict(os.environ) | patience | {"CONDA_PKGS_DIRS": str(packages)}
+    variables = dict(os.environ) | patience | {"CONDA_PKGS_DIRS": str(folder / "packages")}
     try:
         run(f"{package} from conda-forge", command, cwd=folder, env=variables, log=folder / "log")
     except ProgramError as error:
         raise (UnreachableError if _UNREACHABLE.search(str(error)) else ProgramError)(str(error)) from None
-    index = next(packages.rglob(f"{package}-*/info/index.json"))
+
+
+@cache
+def _unpacked(package: str, versions: str) -> Path:
+    """Return a folder with the content of a package; it lasts as long as this process."""
+    folder = _workshop()
+    install(package, versions, folder / "environment", "--download-only", "--no-deps")
+    index = next((folder / "packages").rglob(f"{package}-*/info/index.json"))
     return index.parents[1].rename(folder / digest((), package, versions))
 
 

@@ -12,6 +12,7 @@ from e2e.stack.layout import ROOT
 from e2e.toolchain import conda
 from e2e.toolchain.conda import CondaPackage
 from e2e.toolchain.progress import ProgramError
+from e2e.toolchain.python import optimized
 from e2e.toolchain.ways import UnreachableError
 
 INSTALL = """
@@ -82,6 +83,23 @@ def test_a_network_that_is_away_is_told_from_a_package_that_is_not_there(
         API.get()
     assert type(failure.value) is expected
     assert not API.target.exists()
+
+
+def test_an_optimized_python_is_not_replaced(tmp_path: Path) -> None:
+    client(tmp_path, "true")
+    assert optimized("3.11", "'--enable-shared' '--enable-optimizations'") is None
+    assert not (tmp_path / "asked").exists()
+
+
+def test_a_slow_python_stays_until_its_replacement_was_installed_once(tmp_path: Path, cache: Path) -> None:
+    client(tmp_path, "exit 1")
+    assert optimized("3.11", "") is None
+
+    client(tmp_path, "true")
+    assert optimized("3.11", "") == optimized("3.11", "") == cache / "conda/python-3.11/environment/bin/python"
+    _, asked = (tmp_path / "asked").read_text().splitlines()
+    assert asked.endswith("python=3.11")
+    assert "--no-deps" not in asked
 
 
 WORK = """
