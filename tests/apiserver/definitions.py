@@ -3,9 +3,22 @@
 from e2e.kube import Kube
 from e2e.stack import charts, installation
 
+_installed: set[tuple[str, str]] = set()
+"""The uid and resource version of each of our CRDs, as they were last applied."""
+
 
 def install(kube: Kube, namespaces: tuple[str, ...] = ()) -> None:
-    """Apply every CRD and wait until it is served; create namespaces."""
-    installation.definitions(kube, charts.custom_resource_definitions())
+    """Apply every CRD and wait until it is served, unless none has changed since the last time; create namespaces."""
+    if not _installed or not _installed <= set(_versions(kube).values()):
+        documents = charts.custom_resource_definitions()
+        installation.definitions(kube, documents)
+        versions = _versions(kube)
+        _installed.clear()
+        _installed.update(versions[one["metadata"]["name"]] for one in documents)
     for namespace in namespaces:
         kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
+
+
+def _versions(kube: Kube) -> dict[str, tuple[str, str]]:
+    found = [one["metadata"] for one in kube.list("apiextensions.k8s.io/v1", "CustomResourceDefinition")]
+    return {one["name"]: (one["uid"], one["resourceVersion"]) for one in found}

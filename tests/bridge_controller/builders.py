@@ -42,7 +42,7 @@ def adapter(
     options = {"instance": "home", "identity_namespaces": ("platform",), "webhook_url": NO_SERVER, **settings}
     secrets = IdentitySecrets({}, "the webhook provider")
     context = AdapterContext(secrets, clock or JumpingClock(), CollectorRegistry(), lambda: None, doubt)
-    return BridgeIdentities(BridgeSettings(**options, _cli_parse_args=False), context, transport)
+    return BridgeIdentities(BridgeSettings(**options), context, transport)
 
 
 def provider_with_zone(**switches: object) -> World:

@@ -92,7 +92,7 @@ async def google(key: str = "", tls: SSLContext | None = None, **settings: objec
     context = AdapterContext(known, clock, CollectorRegistry(), lambda: None, doubted.append)
     async with serving(world) as url, serving(world, tls=tls) as secure:
         options = controller_options(url) | {"impersonation_url": controller_options(secure)["impersonation_url"]}
-        adapter = GoogleIdentities(GoogleSettings(**(options | settings), _cli_parse_args=False), context)
+        adapter = GoogleIdentities(GoogleSettings(**(options | settings)), context)
         adapter.budget(f"{PROJECT} platform", "platform/account", Limits(PLENTY, PLENTY))
         found = Google(world, url, clock, adapter, doubted)
         try:

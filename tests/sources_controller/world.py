@@ -56,9 +56,7 @@ class World:
         self.api.clock = clock
 
     async def start(self, *, settled: bool = True) -> None:
-        runtime = RuntimeSettings(
-            _cli_parse_args=[], health_host="127.0.0.1", health_port=0, leader_elect=False, log_level="error"
-        )
+        runtime = RuntimeSettings(health_host="127.0.0.1", health_port=0, leader_elect=False, log_level="error")
         self.manager = Manager("dnsapi-sources", self.api, runtime, clock=self.clock)
         add_sources(self.manager, self.settings)
         self._task = asyncio.create_task(self.manager.run())

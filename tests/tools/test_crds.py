@@ -10,6 +10,7 @@ from tools.generated import drift, run
 from tools.kinds import KINDS, Kind
 
 Schema = dict[str, Any]
+FILES = crds.files()
 
 
 def schemas(schema: Schema) -> Iterator[Schema]:
@@ -27,12 +28,12 @@ def versions(kind: Kind) -> Schema:
 
 
 def test_the_committed_files_are_what_the_models_say() -> None:
-    assert drift(crds.files(), owned=[crds.FOLDER]) == []
+    assert drift(FILES, owned=[crds.FOLDER]) == []
 
 
-@pytest.mark.parametrize("path", crds.files())
+@pytest.mark.parametrize("path", FILES)
 def test_a_file_is_plain_yaml_for_helm_and_kubectl_alike(path: Path) -> None:
-    text = crds.files()[path]
+    text = FILES[path]
 
     assert "{{" not in text
     annotations = yaml.safe_load(text)["metadata"]["annotations"]
@@ -104,7 +105,7 @@ def test_writing_brings_files_up_to_date_and_removes_stale_ones(tmp_path: Path) 
 
 
 def test_only_groups_below_k8s_io_carry_a_word_on_their_approval() -> None:
-    texts = [yaml.safe_load(text) for text in crds.files().values()]
+    texts = [yaml.safe_load(text) for text in FILES.values()]
 
     approved = {one["spec"]["group"] for one in texts if "api-approved.kubernetes.io" in one["metadata"]["annotations"]}
 

@@ -118,7 +118,7 @@ class World:
 
     def restart(self) -> None:
         """Begin again with empty caches, as a new process does."""
-        manager = Manager("test", self.api, RuntimeSettings(_cli_parse_args=[]), clock=self.clock)
+        manager = Manager("test", self.api, RuntimeSettings(), clock=self.clock)
         self.caches = zoneunit_caches(manager)
         self.dirty = DirtyNames()
         self.queue = Queue()

@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Callable
 from functools import cache
-from unittest.mock import AsyncMock
 
 from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
@@ -69,9 +68,13 @@ class Process:
     async def _run(self, connection: Connection, delay: float) -> None:
         await asyncio.sleep(delay)
         manager = self._manager = Manager(self._route, connection, _core_settings(), clock=self._network.clock)
-        manager.recorder, manager.health.start = self._events, AsyncMock()
+        manager.recorder, manager.health.start = self._events, _open_no_port
         self._assemble(manager)
         await manager.run()
+
+
+async def _open_no_port() -> None:
+    """The virtual event loop has no sockets."""
 
 
 def assemble_core(manager: Manager) -> None:
