@@ -24,6 +24,10 @@ COLLECTING_END = timedelta(seconds=1)
 """Collecting ends if nothing new has come for this long."""
 COLLECTING_EDITS_END = timedelta(seconds=0.2)
 """The same if the batch has an edit. Core has collected many edits already, and writes their slices together."""
+COLLECTING_TOKENS = timedelta(minutes=4)
+"""For this long after a batch, one with only ACME tokens is collected. In a wave of renewals, they come in bursts."""
+COLLECTING_TOKENS_END = timedelta(seconds=2)
+"""That ends if nothing new has come for this long."""
 COLLECTING_SHIFT = timedelta(seconds=2)
 """How long a change that moves traffic waits for those of other members. One apply writes its objects one by one."""
 BETWEEN_EDITS = timedelta(seconds=2)

@@ -170,3 +170,15 @@ def test_a_finished_token_is_found_among_many_beside_those_of_strangers() -> Non
         for word in "abcd":
             s.stranger.write("add", "acme", "TXT", value=token(word))
         s.cert_manager.finish(ONE)
+
+
+def test_tokens_that_come_one_by_one_are_sent_together_and_delay_no_other_record() -> None:
+    with ChallengeSimulation("rfc2136") as s:
+        publish(s, "first")
+        for number, challenge in enumerate(WAVE):
+            s.cert_manager.begin(challenge, f"n{number}.acme")
+            s.time.wait(1)
+        assert answers(s, "n0.acme", "TXT") == []
+        s.tenants.edit("team-a/first-a", series=3, size=1, ttl=300)
+        s.time.wait(1)
+        assert all(answers(s, f"n{number}.acme", "TXT") for number in range(len(WAVE)))

@@ -24,7 +24,12 @@ from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine._zone.plan.sending.batches import first, in_order, pack
 from libdnsapi.engine._zone.plan.sending.halving import next_changes
 from libdnsapi.engine._zone.plan.sending.holds import guarded, items_of, report_waiting
-from libdnsapi.engine._zone.plan.sending.pacing import collected_shifts, collected_until, small_changes
+from libdnsapi.engine._zone.plan.sending.pacing import (
+    collected_shifts,
+    collected_tokens,
+    collected_until,
+    small_changes,
+)
 from libdnsapi.engine._zone.plan.sending.replaced import store_replaced, with_old_contents
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import before_call
 from libdnsapi.engine.adapter import Allowance
@@ -78,7 +83,8 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
         batch = tuple(with_old_contents(batch, work.state, snapshot))
     if queue and not batch:
         report_waiting(queue, snapshot, work, WaitCause.QUEUE)
-    due_at = collected_until(queue, observation.sent_at, snapshot.arrived_at)
+    sent_at = observation.sent_at
+    due_at = collected_tokens(queue, snapshot, sent_at) or collected_until(queue, sent_at, snapshot.arrived_at)
     if due_at is not None and due_at > snapshot.now:
         work.wake_at = earliest(due_at, work.wake_at)
     elif batch:

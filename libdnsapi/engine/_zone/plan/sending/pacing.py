@@ -14,6 +14,8 @@ from libdnsapi.engine._pacing_limits import (
     COLLECTING_EDITS_END,
     COLLECTING_END,
     COLLECTING_SHIFT,
+    COLLECTING_TOKENS,
+    COLLECTING_TOKENS_END,
     IMMINENT,
     LONGEST_HOLD,
     OVERDUE,
@@ -46,6 +48,16 @@ def collected_until(
     longest, end = (COLLECTING_EDITS, COLLECTING_EDITS_END) if has_edit else (COLLECTING, COLLECTING_END)
     until = sent_at + min(min(waiting.values()) * A_CHANGE, longest)
     return until if arrived_at is None else min(until, arrived_at + end)
+
+
+def collected_tokens(
+    groups: Sequence[ChangeGroup], snapshot: ZoneSnapshot, sent_at: datetime | None
+) -> datetime | None:
+    """Return until when the waiting changes are collected if all are ACME tokens. Any other change takes them along."""
+    items = (snapshot.items.get(affected.key) for group in groups for affected in group.affected)
+    if not (groups and sent_at and snapshot.arrived_at and all(item and item.acme_tokens for item in items)):
+        return None
+    return min(sent_at + COLLECTING_TOKENS, snapshot.arrived_at + COLLECTING_TOKENS_END)
 
 
 def collected_shifts(groups: Sequence[ChangeGroup], observation: Observation, now: datetime) -> dict[str, datetime]:
