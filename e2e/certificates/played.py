@@ -19,7 +19,7 @@ from e2e.certificates.objects import ACME_API, API, address
 from e2e.certificates.pebble import Account, Pebble
 from e2e.kube import Document, Kube
 
-_KINDS = {"ClusterIssuer": API, "Issuer": API, "Order": ACME_API, "Challenge": ACME_API}
+_KINDS = {"CertificateRequest": API, "ClusterIssuer": API, "Issuer": API, "Order": ACME_API, "Challenge": ACME_API}
 _MOST_THREADS = 1000
 
 

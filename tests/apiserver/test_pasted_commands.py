@@ -16,8 +16,10 @@ from pathlib import Path
 import pytest
 import yaml
 
+from e2e.certificates import played
 from e2e.kube import MERGE, Document, Kube
 from e2e.pages import commands, manifests, pasted, words
+from e2e.stack import installation
 from tests.apiserver.definitions import install
 from tests.apiserver.documented import runs_on_an_api_server
 
@@ -88,6 +90,8 @@ def typed(command: str, desk: Path) -> subprocess.CompletedProcess[str]:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
 def test_a_command_finds_what_it_is_about_from_another_namespace(page: Path, kube: Kube, desk: Path) -> None:
+    if page.stem == "certificates":
+        installation.definitions(kube, played.definitions())
     for line in runnable(page):
         programmed(kube)
         answer = typed(line, desk)

@@ -14,6 +14,8 @@ from tests.charts.conftest import CHART, Render, RenderError
 from tests.charts.values import COMPONENTS, NEEDED, PROVIDERS, VALUES, of_kind, pods
 
 FOREIGN = {"apiVersion": "v2", "name": "platform", "type": "application", "version": "1.0.0"}
+SEPARABLE = {name: values for name, values in VALUES.items() if "acme" not in values}
+"""Only the umbrella has `acme.enabled`."""
 
 
 @pytest.fixture(params=COMPONENTS)
@@ -38,7 +40,7 @@ def in_files(values: dict[str, Any], component: str) -> dict[str, Any]:
     return {"global": values["global"], **own} if "global" in values else own
 
 
-@pytest.mark.parametrize("values", VALUES.values(), ids=VALUES.keys())
+@pytest.mark.parametrize("values", SEPARABLE.values(), ids=SEPARABLE.keys())
 def test_it_is_what_the_umbrella_makes_of_it(render: Render, alone: Path, values: dict[str, Any]) -> None:
     whole = {**values, alone.name: {**NEEDED.get(alone.name, {}), **values.get(alone.name, {}), "enabled": True}}
     expected = of_component(render(whole), alone.name)
