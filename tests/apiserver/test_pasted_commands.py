@@ -17,6 +17,7 @@ import pytest
 import yaml
 
 from e2e.certificates import played
+from e2e.certificates.objects import ACME_API
 from e2e.kube import MERGE, Document, Kube
 from e2e.pages import commands, manifests, pasted, words
 from e2e.stack import installation
@@ -92,6 +93,7 @@ def typed(command: str, desk: Path) -> subprocess.CompletedProcess[str]:
 def test_a_command_finds_what_it_is_about_from_another_namespace(page: Path, kube: Kube, desk: Path) -> None:
     if page.stem == "certificates":
         installation.definitions(kube, played.definitions())
+        kube.apply({"apiVersion": ACME_API, "kind": "Challenge", "metadata": {"namespace": "team-a", "name": "www"}})
     for line in runnable(page):
         programmed(kube)
         answer = typed(line, desk)
