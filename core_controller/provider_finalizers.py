@@ -27,13 +27,13 @@ class KnownProviders:
     """The providers of a cluster."""
 
     prefixes: set[str] = field(default_factory=set)
-    """The prefixes of their finalizers."""
+    """The prefixes of the known providers' finalizers."""
     identities: dict[str, set[str]] = field(default_factory=dict)
     """The identity kinds of outside providers, by API group. An empty set stands for all kinds of the group."""
 
     @property
     def finalizers(self) -> frozenset[str]:
-        """All their finalizers."""
+        """The finalizers of all known providers."""
         return frozenset(prefix + ending for prefix in self.prefixes for ending in ENDINGS)
 
 

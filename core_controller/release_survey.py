@@ -68,7 +68,7 @@ class Held:
 
 @dataclass(frozen=True, slots=True)
 class Survey:
-    """What a release finds."""
+    """The objects whose finalizers `release` would remove, and the DNS data that would stay at the providers."""
 
     blocked: list[Held] = field(default_factory=list)
     """The objects to release, in order."""
@@ -155,7 +155,7 @@ def parsed(model: type[T], found: Iterable[RawObject]) -> tuple[list[T], list[Ob
 
 
 async def survey(client: Kubernetes, namespaces: Namespaces, discover: Discovery) -> Survey:
-    """Return what has our finalizers in these namespaces, in the order of release, and what stays at the providers."""
+    """Find the objects with dnsapi's finalizers in these namespaces, and the data that stays at the providers."""
     found = Survey()
     objects = [one for resource in RELEASED for one in await _with_finalizers(client, resource, namespaces)]
     try:

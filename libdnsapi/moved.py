@@ -42,7 +42,7 @@ class Finder:
     """An import finder for moved names. It runs before the file finders, which would load a moved package twice."""
 
     def __init__(self, moved: Mapping[str, str]) -> None:
-        """Store a table such as MOVED."""
+        """Store a mapping from old to new import paths, such as `MOVED`."""
         self._moved = moved
         self._left: dict[str, dict[str, str]] = {}
         for old, new in moved.items():

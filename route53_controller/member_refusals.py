@@ -12,7 +12,7 @@ from route53_controller.aws.codes import masked
 from route53_controller.aws.wire.routing import routing_of
 
 PUNCTUATION = re.compile(r"[',\[\]]")
-"""With these characters, an identifier can end a sentence early or join it with the next one."""
+"""The characters of a set identifier that make Route 53's error messages ambiguous to parse."""
 _IDENTIFIER = re.compile(r""", set-identifier='(?P<quoted>[^']*)'|, SetIdentifier (?P<rest>.*)""")
 
 

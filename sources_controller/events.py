@@ -80,13 +80,16 @@ class SourceEvents:
         return source in self._last_warnings and not self._says(source, *self._last_warnings[source])
 
     def awaits_live(self, source: SourceKey, record_set: ObjectKey) -> bool:
-        """Return True if an object's Events would mislead without the news that this RecordSet is live."""
+        """Return True if a source object needs an Event that this RecordSet is live, to correct earlier Events."""
         return record_set in self._not_live.get(source, ()) or self.has_recovered(source)
 
     def emit(
         self, source: SourceKey, finding: SourceFinding, action: str, stands: Callable[[], bool] = lambda: True
     ) -> None:
-        """Emit one Event if `stands` is true, even if it was reported before. A patient one waits first."""
+        """Emit an Event, even a repeated one, if `stands` returns True.
+
+        With `finding.patient`, wait before checking.
+        """
         regarding = self._lookup(source)
         if regarding is None:
             return

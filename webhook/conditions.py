@@ -47,7 +47,7 @@ NOT_WITH_NAMESPACE: JsonObject = {
     "expression": "!(request.userInfo.username in "
     "['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])",
 }
-"""For objects that no controller of ours deletes with their namespace, which must not wait for the webhook."""
+"""A match condition that skips the webhook when Kubernetes deletes an object together with its namespace."""
 FOR_CLUSTER_ISSUER: JsonObject = {
     "name": "for-a-cluster-issuer",
     "expression": "has(object.spec.issuerRef.kind) && object.spec.issuerRef.kind == 'ClusterIssuer'",

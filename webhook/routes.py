@@ -53,7 +53,7 @@ DELETIONS = frozenset({Operation.DELETE})
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AdmissionEntry:
-    """One path with its kind and rules. An operation without a rule is allowed.
+    """The admission rules of one kind, by operation. An operation without a rule is allowed.
 
     With `ledger`, a change of spec or annotations is checked, even if the object is being deleted. With `warns`, a
     request passes if it cannot be checked, and the entry also sees changed annotations. `logged` has the operations

@@ -33,7 +33,7 @@ class Offer:
 
 
 def offer_of(zone: Zone | None) -> Offer | None:
-    """Return what a Zone offers, or None if it takes no new RecordSets of other namespaces."""
+    """Return a Zone's rules for other namespaces, or None if it accepts no new RecordSets from them."""
     if zone is None or zone.metadata.deleting or not zone.spec.allowed_record_sets:
         return None
     accepted = find_condition(zone.status.conditions, ConditionType.ACCEPTED)

@@ -1,4 +1,4 @@
-"""Marks the names of delayed items when something changes that they wait for, other than their own entries."""
+"""Queues the names of delayed deletions when a change outside their own status entries affects them."""
 
 from collections.abc import Callable
 

@@ -20,7 +20,7 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 
 
 class DelegationChecks:
-    """Compares what a plan assumes about delegations with live objects, which also go into the caches."""
+    """Checks a plan's delegations against live objects, and updates the caches with those objects."""
 
     def __init__(self, client: Kubernetes, caches: CoreCaches, ledgers: Ledgers) -> None:
         """Store the sources of live objects."""

@@ -45,7 +45,7 @@ class LateFinalizers:
             self._deleted[change.key] = old
 
     def deleted(self, key: ObjectKey) -> RecordSet | None:
-        """Return the claim with this key if its finalizer came too late."""
+        """Return the RecordSet with this key if it was deleted just as core added its finalizer."""
         self._forget_old()
         return self._deleted.get(key)
 
@@ -62,7 +62,7 @@ def _is_admitted(old: RecordSet, new: RecordSet) -> bool:
 
 
 def _leaves_only_its_own_record(claim: RecordSet) -> bool:
-    """Return whether a claim went with its finalizer in place, and neither adopts a record nor wants one to stay."""
+    """Return True if a RecordSet vanished despite its finalizer, and asked for neither adoption nor retention."""
     metadata = claim.metadata
     policy = metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)
     is_plain = claim.spec.adoption is None and policy in (DELETE, IMMEDIATE)

@@ -49,7 +49,7 @@ class Neighbours:
                 self._below(state.zone, state.name)
 
     def zone(self, change: Change[Zone]) -> None:
-        """Mark the names in parent Zones that belong to a Zone which appears, goes, or gets other name servers."""
+        """Queue the affected names in parent Zones when a child Zone is created, deleted or gets new name servers."""
         old, new = change.old, change.new
         if _shown(old) == _shown(new):
             return
@@ -78,7 +78,7 @@ def _published(claim: RecordSet | None) -> _PublishedName | None:
 
 
 def _shown(zone: Zone | None) -> tuple[object, ...]:
-    """Return what the warnings in other Zones depend on."""
+    """Return the properties of a Zone on which warnings in other Zones depend."""
     return () if zone is None else (served(zone), is_gone(zone), visibility_of(zone))
 
 

@@ -37,7 +37,7 @@ class ChangedNames:
 
 
 class DirtyNames:
-    """What changed in each unit since its last pass; used from one event loop.
+    """The DNS names that changed in each ZoneUnit since its last pass. Use it from one event loop only.
 
     The queue carries keys of units, and this has the names. Many events about one name cost one decision. Names that
     fail again and again go to the end. All of it is lost with the process, so every unit starts with a full pass.
@@ -59,7 +59,7 @@ class DirtyNames:
         self._units[unit] = ChangedNames(dict.fromkeys(names), is_rest=True)
 
     def mark_waiting(self, unit: ObjectKey, names: Iterable[str]) -> None:
-        """Mark names for the next event or timer. Among the rest, many of them would make passes without end."""
+        """Keep names for the next event or timer. Marking them as changed could cause endless passes."""
         self._waiting.setdefault(unit, {}).update(dict.fromkeys(names))
 
     def has_waiting(self, unit: ObjectKey) -> bool:

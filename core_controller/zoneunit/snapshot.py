@@ -34,7 +34,7 @@ _NOT_PUBLISHED = frozenset(
 
 @dataclass(frozen=True, slots=True)
 class PublishedClaim:
-    """A RecordSet as `libdnsapi.dns.visibility` sees it: what it asks for, not what the provider has."""
+    """Presents a RecordSet's requested content, not the provider's, to `libdnsapi.dns.visibility`."""
 
     claim: RecordSet
     resolved: tuple[str, ...] = ()
@@ -167,7 +167,7 @@ class ParentClaim:
 
     key: ObjectKey
     claim: RecordSet | None
-    """None if only its delayed item is left."""
+    """The delegating RecordSet, or None if only its ledger item is left and waits for deletion."""
     zone: Zone
     """The parent Zone."""
     placed: tuple[PlacedItem, ...]
@@ -175,7 +175,7 @@ class ParentClaim:
 
 @dataclass(frozen=True, slots=True)
 class ClaimFacts:
-    """One claim of the unit, and what is needed to decide about it."""
+    """One RecordSet of the Zone, with the facts that the planner needs to decide about it."""
 
     claim: RecordSet
     namespace_labels: Mapping[str, str] | None
@@ -188,7 +188,7 @@ class ClaimFacts:
     """What resolvers see of the claim and of its neighbours."""
     namespace_deleting: bool = False
     child: ChildZone | None = None
-    """None without `ns.fromZone`, without the parent Zone, or if the claim may not name that child."""
+    """The Zone that `ns.fromZone` names. None if the field or the parent Zone is missing, or the child is forbidden."""
     has_lost_zone: bool = False
     """The claim delegates to a Zone whose hosted zone is gone."""
     comes_back: bool = False
@@ -196,7 +196,7 @@ class ClaimFacts:
 
     @property
     def own_places(self) -> tuple[PlacedItem, ...]:
-        """The places of its item, without those of an earlier claim with this key and another record set."""
+        """The RecordSet's ledger items, without those of an earlier namesake that had another record set."""
         return tuple(place for place in self.placed if place.item is not None and is_item_of(place.item, self.claim))
 
     @property
@@ -206,7 +206,7 @@ class ClaimFacts:
 
     @property
     def neighbour(self) -> PublishedClaim:
-        """The claim as its neighbours see it."""
+        """The RecordSet in the form that the visibility checks of other records use."""
         return PublishedClaim(self.claim)
 
 
@@ -231,7 +231,7 @@ class DelayedItems:
     names: Mapping[ObjectKey, str] = field(default_factory=dict)
     """The owner name of each."""
     namespaces: Mapping[str, int] = field(default_factory=dict)
-    """How many of their records are not deleted yet, by namespace."""
+    """The number of delayed items whose records are not deleted yet, by namespace."""
     summary: WaitingDeletions | None = None
 
 
@@ -250,16 +250,16 @@ class ObjectUsage:
     finalizers: tuple[str, ...] = ()
     deleting: bool = False
     owner_uid: str = ""
-    """Of a slice: the uid of the ZoneUnit that owns it."""
+    """The UID of the owning ZoneUnit, if this object is a slice."""
     from_backup: bool = False
-    """True if it was restored, and its items are not marked yet."""
+    """True if the ledger object comes from a backup, and core has not yet marked its items as restored."""
     orphans: tuple[ObjectKey, ...] = ()
     """The sorted keys of its items without a claim."""
     has_unconfirmed: bool = False
-    """True if it has items whose claims or deletions come from a backup."""
+    """True if the ledger object has items whose RecordSets or deletions come from a backup."""
     delays: DelayedItems = field(default_factory=DelayedItems)
     has_reserved: bool = False
-    """True if it has records that the Zone's owner has kept for their namespaces."""
+    """True if the ledger object has records that the Zone's owner has kept for their namespaces."""
 
 
 def full_namespaces(rooms: Iterable[ObjectUsage]) -> frozenset[str]:
@@ -327,7 +327,7 @@ class UnitSnapshot:
     renews: bool = False
     """True if this pass adds the fields that an earlier release did not write to settled statuses."""
     zone_unwritable: str = ""
-    """The same as `unwritable` for the Zone's finalizer; empty if it could be written."""
+    """Why the Zone's finalizer could not be written; empty if the write did not fail."""
     removed: frozenset[str] = frozenset()
     """The uids of the objects that are deleted because their CRD is."""
     current_namespaces: frozenset[str] = frozenset()
@@ -335,7 +335,7 @@ class UnitSnapshot:
 
     @property
     def protection(self) -> Protection | None:
-        """The Zone's protection. It lasts until the ledger has lost it too."""
+        """The Zone's protection settings, or else the copy that the ledger still has."""
         asked = self.zone.spec.protection if self.zone is not None else None
         return asked or (self.unit.spec.zone.protection if self.unit is not None else None)
 

@@ -127,7 +127,7 @@ class ClaimStatuses:
         self._bulks = Bulks()
         self._slow: set[str] = set()
         self._parked: dict[str, dict[ObjectKey, None]] = {}
-        """By slow namespace, in their order: claims that wait for the end of another write."""
+        """For each slow namespace, in order: the RecordSets whose status waits for another write to finish."""
         self._pending = PendingStatuses()
         self._writing: dict[ObjectKey, WriteRecordSetStatus] = {}
         self._due_at: dict[ObjectKey, float] = {}
@@ -286,7 +286,7 @@ def _as_long_as(before: Condition | None, condition: Condition) -> Condition:
 
 
 def emit(recorder: EventRecorder, events: Sequence[EmitEvent], claims: Store[C]) -> None:
-    """Emit events; one that waits is emitted later only if its claim still has the condition."""
+    """Emit Events. A delayed Event is emitted only if its object still has the condition by then."""
     for event in events:
         written = Event(
             regarding=event.regarding,

@@ -5,7 +5,7 @@ from heapq import heapify, heappop, heappush
 
 
 class NameTimers:
-    """At most one time for each owner name of a unit. The first pass of a process sets all of them again."""
+    """Keeps at most one timer for each DNS name of a ZoneUnit. After a restart, the first pass sets them again."""
 
     def __init__(self) -> None:
         """Start without timers."""

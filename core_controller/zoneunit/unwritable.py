@@ -60,7 +60,7 @@ class UnwritableClaims:
         self._failures: OrderedDict[tuple[str, ObjectKey], _Failure] = OrderedDict()
 
     def note(self, resource: ResourceType, key: ObjectKey, error: DnsapiError, uid: str = "") -> None:
-        """Remember that something of a claim could not be written; `uid` is empty if it is not known.
+        """Remember that a write for a Zone or RecordSet failed. `uid` is empty if it is unknown.
 
         An outage of the API server does not count against a claim.
         """

@@ -49,7 +49,7 @@ class Rooms:
         self._set(change.key, ref, _room(ref, change))
 
     def note_slice(self, change: Change[ZoneUnitSlice]) -> None:
-        """Note a changed slice. It never changes its ZoneUnit, so the old object tells where a removed one was."""
+        """Update the usage of a slice that was created, changed or deleted."""
         ref = LedgerRef(change.key, is_slice=True)
         known = change.new or change.old
         if known is not None:

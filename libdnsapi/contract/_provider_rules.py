@@ -20,7 +20,7 @@ P = TypeVar("P", RecordSetOptions, ZoneClassParameters)
 
 
 def new_payload_problems(spec: Spec, stored: Spec) -> Iterator[Problem]:
-    """Yield what the provider would refuse, unless the stored spec has it too."""
+    """Yield the problems for which the provider would refuse a spec, except those that the stored spec has too."""
     if _lacks_health_check(spec) and not _lacks_health_check(stored):
         yield Problem("spec.options.healthCheckID", "is required: Route 53 refuses a Primary without it or an alias")
     for tag in sorted(_tags(spec).items() - _tags(stored).items()):
@@ -39,7 +39,10 @@ def payload_advice(spec: Spec) -> Iterator[str]:
 
 
 def _cloudfront_advice(options: RecordSetOptions) -> Iterator[str]:
-    """Only warn: other tools write this value, and a record that has it must stay adoptable."""
+    """Warn about `evaluateTargetHealth` on a CloudFront alias.
+
+    This is no error, because other tools write the value and their records must stay adoptable.
+    """
     if (alias := options.alias) is not None and alias.evaluate_target_health:
         zone = alias_zone(alias.dns_name, alias.hosted_zone_id)
         if zone is not None and not zone.health_can_be_evaluated:

@@ -4,10 +4,10 @@ from libdnsapi.contract.cel.engine import Environment
 from libdnsapi.contract.targets import Target
 
 OBJECT = Environment(("self",))
-"""For validation rules and disableValidations of one object. `self` is the whole object."""
+"""The CEL variables of validation rules and disableValidations. `self` is the whole object."""
 
 PAIR = Environment(("self", "other", "zone", "provider", "toVersion"))
-"""For zoneUnit rules: two items with the same owner name, the Zone, the Provider and its storage version."""
+"""The CEL variables of zoneUnit rules, which compare two items with the same DNS name."""
 
 _CONTEXT: dict[Target, tuple[str, ...]] = {
     Target.ZONE_CLASS: ("zoneClass",),
@@ -18,4 +18,4 @@ CONVERSION: dict[Target, Environment] = {
     target: Environment(("self", "target", "provider", "fromVersion", "toVersion", *context), omit=True)
     for target, context in _CONTEXT.items()
 }
-"""For conversions: the payload, and only that context which exists when the expression runs."""
+"""The CEL variables of conversions, by target. `self` is the payload."""

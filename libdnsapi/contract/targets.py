@@ -43,7 +43,7 @@ SECTIONS: dict[Target, str] = {Target.ZONE_CLASS: "zoneClass", Target.ZONE: "zon
 
 
 class Section(NamedTuple):
-    """What one version declares for one target, in the same form for all three."""
+    """The schemas, rules, reasons and conversion that a Provider version declares for one kind of object."""
 
     schemas: dict[str, JsonObject]
     rules: tuple[ValidationRule, ...]

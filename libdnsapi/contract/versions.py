@@ -19,7 +19,7 @@ from libdnsapi.dns.validations import ZoneUnitValidation
 
 @dataclass(frozen=True, slots=True)
 class TargetContract:
-    """What one version declares for one target, compiled. `flaws` names the unusable schemas."""
+    """A Provider version's compiled schemas and rules for one kind of object. `flaws` names unusable schemas."""
 
     schemas: dict[str, PayloadSchema]
     flaws: dict[str, str]

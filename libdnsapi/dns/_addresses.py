@@ -1,4 +1,4 @@
-"""The types that tell clients where to connect. Whoever has one of them at a name can take the others' clients."""
+"""Ownership of a name's A, AAAA, HTTPS and SVCB records. Each of these types can divert the clients of the others."""
 
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
@@ -36,5 +36,5 @@ def shared_name(name: str, rival: "NameClaim") -> str:
 
 
 def _namespace(owner: "NameClaim") -> str:
-    """Return the namespace that an owner counts for: that of its successors, if it is being handed over."""
+    """Return an owner's namespace, or its successors' namespace while the record is being handed over."""
     return getattr(owner, "successor_namespace", owner.key.namespace)

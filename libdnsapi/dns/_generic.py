@@ -18,9 +18,9 @@ from libdnsapi.dns.names import is_address, target_name_problem
 MAX_CHARACTERS = 150_000
 """A DNS message has at most 65,535 octets, and an octet takes two hex digits. Parsing more would only waste time."""
 _NAME_FIELDS = ("target", "replacement")
-"""What dnspython calls the name in a value. No type has more than one."""
+"""The attributes in which dnspython stores a value's DNS name. No record type has more than one."""
 _QUOTED = re.compile(r'"(?:[^"\\]|\\.)*+(")?')
-"""Also matches a string that is not closed. Otherwise the search would start again at each quote in it."""
+"""Matches a quoted string, even an unclosed one, so that the search does not restart at each quote inside."""
 _ESCAPE = re.compile(r"\\(.)")
 _UNQUOTED = {
     '"': "has a quote that is not closed",

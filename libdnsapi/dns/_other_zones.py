@@ -1,4 +1,4 @@
-"""What a Zone sees of other Zones. Public and private Zones have different clients and do not see each other."""
+"""Decides which other Zones matter to a Zone. Public and private Zones have different clients and ignore each other."""
 
 from collections.abc import Iterable
 from enum import Enum

@@ -8,7 +8,7 @@ _ESCAPES = {octet: f"\\{octet:03}" for octet in (*range(0x20), *range(0x7F, 0x10
 _STRING = re.compile(r'"((?:[^"\\]|\\.)*+)"', re.DOTALL)
 _STRINGS = re.compile(rf"\s*+(?:{_STRING.pattern}\s*+)++", re.DOTALL)
 _ENDPOINT_STRINGS = re.compile(_STRINGS.pattern)
-"""In a DNSEndpoint, a backslash does not escape a line break."""
+"""Matches the quoted strings of a DNSEndpoint, where a backslash does not escape a line break."""
 _ESCAPE = re.compile(r"\\(?:(?P<decimal>\d{3})|(?P<plain>.))", re.DOTALL)
 _ENDPOINT_ESCAPE = re.compile(r"\\(?:(?P<octal>[0-3][0-7]{2})|(?P<decimal>[0-9]{3})|(?P<plain>.))", re.DOTALL)
 

@@ -21,7 +21,7 @@ class TenantReader:
     """Other Zones below this one that a message may mention."""
 
     def may_know(self, record: Published) -> bool:
-        """Return True if they may see who owns a record set of the Zone."""
+        """Return True if this tenant may see who owns a record set of the Zone."""
         return record.key.namespace == self.namespace or self._takes(self.zone, record.name, record)
 
     def may_know_zone(self, zone: OtherZone, record: Published) -> bool:

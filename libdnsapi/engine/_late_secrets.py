@@ -16,7 +16,7 @@ from libdnsapi.runtime.reconciler import Reconciler, Result
 
 @dataclass(frozen=True, slots=True)
 class AfterSecrets:
-    """Without this wait, the Secret would seem to be missing, and a healthy Zone would stop being Programmed."""
+    """Delays a zone's reconcile until Secrets are cached, so that a healthy Zone stays Programmed at startup."""
 
     units: Reconciler[ObjectKey]
     stores: Stores

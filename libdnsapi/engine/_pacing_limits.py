@@ -23,11 +23,11 @@ COLLECTING_EDITS = timedelta(seconds=1.5)
 COLLECTING_END = timedelta(seconds=1)
 """Collecting ends if nothing new has come for this long."""
 COLLECTING_EDITS_END = timedelta(seconds=0.2)
-"""The same if the batch has an edit. Core has collected many edits already, and writes their slices together."""
+"""A batch with an edit is sent if no change has arrived for this long. Core has already collected the edits."""
 COLLECTING_TOKENS = timedelta(minutes=4)
-"""For this long after a batch, one with only ACME tokens is collected. In a wave of renewals, they come in bursts."""
+"""For this long after a batch, changes of only ACME tokens are collected, because renewals come in bursts."""
 COLLECTING_TOKENS_END = timedelta(seconds=2)
-"""That ends if nothing new has come for this long."""
+"""A batch of only ACME tokens is sent if no change has arrived for this long."""
 COLLECTING_SHIFT = timedelta(seconds=2)
 """How long a change that moves traffic waits for those of other members. One apply writes its objects one by one."""
 BETWEEN_EDITS = timedelta(seconds=2)
@@ -39,7 +39,7 @@ LONGEST_HOLD = timedelta(seconds=2)
 BACKLOG = 2
 """A zone whose polls are late makes this many before its next batch; before an edit, only with as many pending."""
 CHANGES_PER_READ = 4
-"""It also makes one read, and one more for each such number of complete changes that are not verified."""
+"""A zone with late polls makes one read before its next batch, plus one per this many unverified changes."""
 NEWS = timedelta(seconds=1)
 """Not used. It stays because it is a released name."""
 

@@ -17,7 +17,7 @@ class Scoped(Protocol):
         ...
 
     def served(self, other: Any) -> str:  # noqa: ANN401 — as above
-        """Return which identities it serves, and how this other one differs."""
+        """Describe the identities that this controller serves, and how `other` differs from them."""
         ...
 
 

@@ -76,7 +76,7 @@ class Traits:
     adjusts_ttl: bool = False
     """The provider may store another TTL than it gets. The record set is still ours, and has a warning."""
     best_effort: bool = False
-    """Without any error, a list may lack records and a write may be ignored.
+    """True if the provider may omit records from a list, or ignore a write, without reporting an error.
 
     The engine then believes an absence only after two lists, and a change only when a list shows it.
     """
@@ -206,7 +206,7 @@ class ProviderZone:
     private: bool = field(default=False, kw_only=True)
     networks: tuple[Network, ...] = field(default=(), kw_only=True)
     name: str = field(default="", kw_only=True)
-    """With `Traits.names_zones`: its name within the account. It never changes, and never looks like an id."""
+    """With `Traits.names_zones`: the zone's name in its account. The name never changes and never looks like an id."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -52,7 +52,7 @@ class Cause(StrEnum):
     MALFORMED = "Malformed"
     """The content is wrong. Only an edit can solve this."""
     OTHER = "Other"
-    """It may succeed later, on its own or after somebody else acts."""
+    """The refused change may succeed later, on its own or after somebody else acts."""
     DENIED = "Denied"
     """The credentials do not allow this change."""
     UNPROVEN = "Unproven"

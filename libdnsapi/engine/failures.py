@@ -16,7 +16,7 @@ class Recovery(StrEnum):
     SOON = "Soon"
     """The failure usually ends within seconds. Try again after a short wait."""
     LATER = "Later"
-    """It needs more time, or somebody must raise a quota, grant a permission or remove a record.
+    """The call can succeed later, or after somebody raises a quota, grants a permission or removes a record.
 
     The wait between tries grows up to the drift interval.
     """

@@ -8,11 +8,11 @@ class ControllerNames:
     """Names that clusters store. They must never change."""
 
     process: str
-    """The name of its lease and field manager, and the reporter of its Events, such as dnsapi-route53."""
+    """The controller's name as Lease, field manager and reporter of Events, such as dnsapi-route53."""
     group: str
-    """The prefix of its finalizers, such as route53.dns.appthrust.io."""
+    """The prefix of the controller's finalizers, such as route53.dns.appthrust.io."""
     metrics: str
-    """The prefix of its metrics, such as route53."""
+    """The prefix of the controller's metrics, such as route53."""
 
     @property
     def unit_finalizer(self) -> str:

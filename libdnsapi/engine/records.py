@@ -17,7 +17,7 @@ PartT = TypeVar("PartT")
 
 
 class RecordOperation(IntEnum):
-    """What happens to a record. In this order, an old type never blocks a new one."""
+    """An operation on one record. Deletions sort first, so that an old type never blocks a new one."""
 
     DELETE = 0
     UPDATE = 1

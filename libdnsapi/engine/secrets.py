@@ -66,7 +66,7 @@ class IdentitySecrets:
     """The Secrets of identities. The last usable values are kept for the cleanup until the identity is gone."""
 
     def __init__(self, informers: Mapping[str, Informer[CredentialSecret]], provider: str) -> None:
-        """Use these caches, one for each configured namespace. `provider` is its name in messages."""
+        """Use one Secret cache for each configured namespace. `provider` is the provider's name in messages."""
         self._informers = informers
         self._provider = provider
         self._kept: dict[ObjectKey, _LastGood] = {}

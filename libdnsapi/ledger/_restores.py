@@ -51,7 +51,7 @@ def content_of(item: JsonObject) -> JsonObject:
 
 
 def as_restored(item: JsonObject, now: datetime) -> JsonObject:
-    """Return an item that publishes nothing. No RecordSet has generation 0, so no result of it counts for one."""
+    """Return an item marked as restored, which publishes nothing. Its generation 0 matches no RecordSet."""
     earlier = item.get("restored")
     content = RestoredItem.model_validate(earlier).content if earlier else content_of(item)
     restored = RestoredItem(at=now, content=content, confirmed=False)

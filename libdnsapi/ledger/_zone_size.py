@@ -41,7 +41,7 @@ def short_hash(key: ObjectKey) -> str:
 
 
 def record_hash(name: str, type_: str, set_identifier: str) -> str:
-    """Return what identifies a record set, whichever RecordSet owns it. `name` is the full name."""
+    """Return a hash that identifies a record set, whichever RecordSet owns it. `name` is the full DNS name."""
     return short_hash(ObjectKey(name, f"{type_} {set_identifier}"))
 
 

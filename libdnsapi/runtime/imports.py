@@ -41,7 +41,7 @@ def imports(extra: str, without: Collection[str] = ()) -> Iterator[None]:
 
 @contextmanager
 def _hidden(packages: Collection[str]) -> Iterator[None]:
-    """Make imports of these packages fail, unless they are loaded. That is what None means in `sys.modules`."""
+    """Temporarily make imports of these packages fail, unless they are already loaded."""
     hidden = set(packages) - set(sys.modules)
     sys.modules.update(dict.fromkeys(hidden))  # type: ignore[arg-type]
     try:

@@ -35,7 +35,7 @@ class CacheView:
     size_bytes: int
     """The size of the stored JSON. None if the cache stores only digests."""
     state: str
-    """The state of its reflector: empty, listed or watching."""
+    """The state of the cache's reflector: empty, listed or watching."""
     resource_version: str
     last_event_seconds: float
     """The time since the API server last sent anything."""

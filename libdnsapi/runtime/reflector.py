@@ -40,7 +40,7 @@ log = structlog.get_logger(__name__)
 
 
 class State(Enum):
-    """What the reflector has now."""
+    """The reflector's stage in its cycle of list and watch."""
 
     EMPTY = auto()
     """There is no resource version to watch from. The next step is a list."""

@@ -8,6 +8,6 @@ import ssl
 
 
 def add_private_cas(context: ssl.SSLContext) -> None:
-    """Make an SDK's context also trust what aiohttp trusts, if one of the variables is set."""
+    """Add the CAs of `SSL_CERT_FILE` or `SSL_CERT_DIR` to an SDK's TLS context, if either variable is set."""
     if os.environ.get("SSL_CERT_FILE") or os.environ.get("SSL_CERT_DIR"):
         context.set_default_verify_paths()

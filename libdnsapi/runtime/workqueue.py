@@ -40,11 +40,14 @@ class QueueView:
     delayed: int
     retried: int
     waiting_seconds: dict[str, float]
-    """The time since they were added, longest first. Includes keys that are added again while a worker handles them."""
+    """How long each queued key has waited, longest first.
+
+    Includes keys that were added again while a worker has them.
+    """
     working_seconds: dict[str, float]
     """The time since a worker took them, longest first."""
     due_in_seconds: dict[str, float]
-    """The time until they are added, shortest first."""
+    """The time until each delayed key is queued, shortest first."""
     failures: dict[str, int]
     """The number of retries since the last success, highest first."""
 

@@ -38,7 +38,7 @@ __all__ = ["FakeKubernetes", "Fault", "SentRequest", "Verb", "refused"]
 
 @dataclass
 class FakeKubernetes:
-    """The server. `requests` lists all requests, `writes()` those that changed or tried to change something."""
+    """An API server in memory. `requests` lists all requests, and `writes()` all attempted writes."""
 
     clock: Clock = field(default_factory=SystemClock)
     field_manager: str = "tests"
@@ -244,7 +244,7 @@ class FakeKubernetes:
         subresource: str = "",
         dry_run: bool = False,
     ) -> bytes:
-        """Apply: merge, and drop what the previous apply had and this one lacks."""
+        """Imitate server-side apply: merge the body, and drop the fields that only the previous apply had."""
         old = self._objects.get(resource, {}).get(key)
         if old is None and not subresource:
             return await self._apply_new(resource, key, body, dry_run=dry_run)

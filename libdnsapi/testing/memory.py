@@ -84,7 +84,7 @@ class MemoryZone:
 
 
 class MemoryProvider(Service):
-    """One account. It refuses changes that its guard detects as stale, and a CNAME beside other types."""
+    """A provider account in memory. It refuses changes that its guard finds stale, and a CNAME beside other types."""
 
     def __init__(self, traits: Traits) -> None:
         """Start without zones."""

@@ -1,4 +1,4 @@
-"""Kubernetes objects as JSON: their parts, and what requests and watches show of them. Pure."""
+"""Reads and edits Kubernetes objects as JSON, for the API server in memory. Pure."""
 
 from dataclasses import dataclass
 

@@ -33,7 +33,7 @@ _KEYWORDS = re.compile(r"^/subscriptions/([^/]+)/resourceGroups/([^/]+)/provider
 
 
 class AzureDialect(ZoneFileDialect):
-    """The dialect of public and private zones. The service refuses what only public ones have."""
+    """The dialect of Azure's public and private zones. The service refuses public-only features in private zones."""
 
     words = Terms(provider="Azure", zone="zone", event="Azure", account="resource group", network="virtual network")
     traits = Traits(guard=Guard.CONTENT, creates_zones=True, stores_tokens=True)

@@ -16,7 +16,7 @@ class ClassParameters(ClosedModel):
 
 
 class ZoneAdoption(ClosedModel):
-    """Zone.spec.adoption. It has one of the two ids."""
+    """A Zone's `spec.adoption` at Azure, with either `resourceID` or `zoneID`."""
 
     resource_id: str = Field(default="", alias="resourceID")
     zone_id: str = Field(default="", alias="zoneID")

@@ -26,7 +26,7 @@ FIELDS = {
 """The fields of one record, in the order of zone files."""
 PRIVATE_TYPES = tuple(type_ for type_ in FIELDS if type_ not in {"CAA", "NS"})
 MOST_VALUES = 20
-"""Of one record set. A public TXT may have 400, which is also the limit of a RecordSet."""
+"""The maximum number of values in a record set. A public TXT may have 400, which is also a RecordSet's limit."""
 ALIAS_TTL = 60
 """Azure requires a TTL, but may replace it with that of the target."""
 _NAMES = frozenset({"cname", "exchange", "nsdname", "ptrdname", "target"})
@@ -51,7 +51,7 @@ class ListedSet(RecordSet):
     etag: str = ""
     metadata: Mapping[str, str] | None = field(default=None, compare=False, repr=False)
     stored_ttl: int | None = field(default=None, compare=False)
-    """Also for an alias, whose TTL is no content."""
+    """The TTL that Azure stores. It is also set for an alias, whose TTL is not compared."""
 
 
 def alias_of(record_set: RecordSet) -> str:

@@ -44,7 +44,7 @@ class ZoneWriter:
             raise self._unanswered
 
     async def _in_order(self, change: NameChange) -> None:
-        """Delete what is in the way, then write, then delete the rest. So a name is empty only around a CNAME."""
+        """Delete conflicting types, write, then delete the rest. Only a change to or from CNAME leaves a gap."""
         old = {each.key: _listed(each) for each in change.before}
         going = [each for key, each in old.items() if all(key != new.key for new in change.after)]
         in_the_way = [each for each in going if any(dns_excludes(each.key.type, new.key.type) for new in change.after)]

@@ -20,7 +20,10 @@ Body = dict[str, list[Entry]]
 
 
 def refusals(batch: Batch, view: ZoneView, accepted: DomainFilter) -> Iterator[Refusal]:
-    """Yield what must not be sent. An edit of the identity or the provider can mend these, so they are tried again."""
+    """Yield a refusal for each change that must not be sent.
+
+    These changes are retried, because an edit of the identity or the provider can remove the cause.
+    """
     for change in batch:
         if (domain := view.spec.domain_of(change.name)) != view.zone.domain:
             yield Refusal(change.name, "", Cause.OTHER, f"the name belongs to the zone {domain}", conflict=True)
@@ -89,7 +92,7 @@ class Replacement:
     """What is updated, or in the way."""
     new: Entries
     calls: Sequence[Body]
-    """The bodies, in their order."""
+    """The request bodies of the replacement, in the order of sending."""
 
 
 def calls(batch: Batch, view: ZoneView, adjusted: Entries) -> tuple[Body, list[Replacement]]:

@@ -1,4 +1,4 @@
-"""What the bridge can write, and what it promises: the engine's `Dialect`. Pure."""
+"""The bridge's `Dialect`: the record sets that it can write, and its traits. Pure."""
 
 from dataclasses import replace
 
@@ -37,7 +37,7 @@ class BridgeDialect(ZoneFileDialect):
         return record_set
 
     def adoption(self, payload: JsonObject) -> Adoption:
-        """Also read `keepTTL`."""
+        """Parse `spec.adoption`, including the bridge's field `keepTTL`."""
         return replace(super().adoption(payload), keeps_ttl=payload.get("keepTTL") is True)
 
 

@@ -42,7 +42,7 @@ def read_entries(content: bytes) -> Entries:
 
 
 def record_set_of(key: RecordKey, entries: Sequence[Entry], txt: TxtForm) -> RecordSet:
-    """Merge the entries of one name and type. A TTL of 0 means that the provider has or tells none."""
+    """Merge the entries of one name and type into a record set. A TTL of 0 means that the provider reports none."""
     values = sorted({value_of(key.type, target, txt) for entry in entries for target in entry.targets or ()})
     ttl = min((entry.ttl for entry in entries if entry.ttl and entry.ttl > 0), default=None)
     return RecordSet(key, ttl, tuple(values), foreign=_why_foreign(key, entries, values))

@@ -24,7 +24,7 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
     """The engine's `IdentityAdapter`. All identities share the one provider in the pod."""
 
     def __init__(self, settings: BridgeSettings, context: AdapterContext, transport: Transport | None = None) -> None:
-        """Call nobody yet."""
+        """Store the settings, without calling the webhook provider."""
         self._settings, self._clock, self._doubt = settings, context.clock, context.doubt
         self._unlisted: dict[ObjectKey, set[str]] = {}
         """For each identity: the domains whose witnesses its last check did not find."""
@@ -38,7 +38,7 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
         return identity.spec.instance == self._settings.instance
 
     def served(self, other: BridgeIdentity) -> str:
-        """Say which identities these are."""
+        """Describe the identities that this instance serves, and how `other` differs from them."""
         return f"those with spec.instance {self._settings.instance}, and this one has {other.spec.instance}"
 
     def refusal(self, identity: BridgeIdentity) -> Verdict | None:

@@ -75,7 +75,7 @@ class Writer:
             return {}  # the write stands, and the engine reads it back too
 
     async def _put_back(self, begun: Sequence[Replacement], failed: Replacement | None) -> list[Replacement]:
-        """Restore what these changes have removed for nothing, and return those that are undone.
+        """Put back the records that failed replacements have removed, and return the undone replacements.
 
         The engine would do it too, but only after half a minute if a call was ignored or unanswered, without the
         provider's own settings, and not for a record set that still has some values.

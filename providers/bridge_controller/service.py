@@ -25,7 +25,7 @@ class BridgeService(Service):
     caller: str
     """The identity's name for the metrics."""
     listed: Callable[[str, bool], None]
-    """Is told after each list whether it showed the zone of this domain."""
+    """Called after each list with a domain, and with whether the list showed that domain's zone."""
 
     async def account(self) -> str:
         """Return the instance."""

@@ -30,7 +30,7 @@ class _Call:
     method: str
     path: str
     failure: Failure
-    """What an error status means. After BATCH_REFUSED the engine reads what was applied, and halves the rest."""
+    """The failure for an HTTP error. After BATCH_REFUSED, the engine reads the result and halves the unapplied rest."""
 
 
 _NEGOTIATE = _Call("Negotiate", "GET", "/", Failure.UNAVAILABLE)
@@ -51,7 +51,7 @@ class Listing:
 
 
 class Webhook:
-    """One provider. It gets one call at a time, as from ExternalDNS: many providers are not safe for more.
+    """A webhook provider's client. Like ExternalDNS, it makes one call at a time, as many providers require.
 
     `caller` is always the identity's name for the metrics.
     """
@@ -92,7 +92,7 @@ class Webhook:
         return self.latest
 
     async def adjusted(self, caller: str, entries: Sequence[Entry]) -> Entries:
-        """Return what the provider would make of these entries. This changes nothing."""
+        """Return these entries as the provider would adjust them, without changing any record."""
         async with self._turn:
             return await self._call(_ADJUST, caller, entries, read_entries)
 

@@ -115,7 +115,7 @@ class CloudflareDialect(ZoneFileDialect):
         return (sum(len(record_set.values) for record_set in record_sets),)
 
     def shown(self, record_set: RecordSet) -> str:
-        """Return the values for people, and what is special about them."""
+        """Return a record set's values for messages, with its Cloudflare settings in parentheses."""
         values, special = ", ".join(record_set.values), ", ".join(_special(record_set))
         return f"{values} ({special})" if special else values
 

@@ -150,7 +150,7 @@ async def _accounts_of_zones(api: RestClient, *, all_pages: bool) -> dict[str, A
 
 
 async def _verified(api: RestClient, account_id: str) -> Token:
-    """Return what Cloudflare says of a token, whether it belongs to a user or to an account."""
+    """Verify the API token at Cloudflare, first as a user's token and then as an account's."""
     refusals = []
     for owner in ("/user", f"/accounts/{account_id}"):
         try:

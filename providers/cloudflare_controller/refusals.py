@@ -1,4 +1,4 @@
-"""What Cloudflare's error codes mean: one table. Pure.
+"""Translates Cloudflare's error codes into failures and advice. Pure.
 
 There is no complete official list. This table comes from the published API schema, the documentation and reports of
 users. An unknown code counts by its HTTP status, and the call is tried again later: its cause may pass. Our messages
@@ -21,7 +21,7 @@ QUOTA = 81045
 _ZONE_UNKNOWN = frozenset({1001, 7000, 7003})
 _BAD_TOKEN = frozenset({1000, 6003, 6111, 9103, 9106})
 _NO_CAUSE = 10000
-"""Its message is only "Authentication error"."""
+"""The error code for which Cloudflare gives no cause but "Authentication error"."""
 _DENIED = frozenset({9109, _NO_CAUSE, 10001})
 _NO_NEW_ZONE = {
     1061: (Failure.CONFLICT, "a zone of this name exists already, perhaps one that is partial, secondary or moved"),
@@ -117,7 +117,7 @@ def _advice(codes: set[int], *, in_zone: bool) -> str:
 def batch_error(
     status: int, problems: Sequence[ApiProblem], find: Callable[[str], RecordKey | None], only: RecordKey | None
 ) -> ServiceError:
-    """Return what a refused batch means.
+    """Return the ServiceError for a batch that Cloudflare refused.
 
     `find` returns the record set that a JSON pointer into the request leads to; `only` is the one record set of the
     batch, None where it has several.

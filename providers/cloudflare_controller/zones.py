@@ -10,7 +10,7 @@ from libdnsapi.engine.adapter import ProviderZone
 
 
 class Account(msgspec.Struct, frozen=True):
-    """An account as it is listed. A zone shows only its id and name."""
+    """An account in Cloudflare's API. Within a zone object, it has only an id and a name."""
 
     id: str = ""
     name: str | None = None
@@ -18,7 +18,7 @@ class Account(msgspec.Struct, frozen=True):
 
 
 class ApiZone(msgspec.Struct, frozen=True):
-    """One zone as it is listed; fields that nobody reads are left out."""
+    """A zone in Cloudflare's API, with only the fields that dnsapi reads."""
 
     id: str
     name: str
@@ -30,7 +30,7 @@ class ApiZone(msgspec.Struct, frozen=True):
 
 @dataclass(frozen=True, slots=True)
 class CloudflareZone(ProviderZone):
-    """A zone with what `Zone.status.provider.data` shows of it."""
+    """A zone with its status and type at Cloudflare, which `Zone.status.provider.data` shows."""
 
     status: str = ""
     type: str = ""

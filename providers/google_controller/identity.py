@@ -29,7 +29,7 @@ class GoogleIdentities(RestIdentities[GoogleIdentity]):
     rest_seconds = 10.0
 
     def __init__(self, settings: GoogleSettings, context: AdapterContext) -> None:
-        """Call nobody yet."""
+        """Store the settings, without calling Google."""
         super().__init__(settings, context)
         self._google = settings
 

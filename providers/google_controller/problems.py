@@ -23,7 +23,7 @@ class Problem(msgspec.Struct, frozen=True):
 
     @property
     def code(self) -> str:
-        """The reason, if it is safe to show."""
+        """Google's reason for the error if it is safe to show, otherwise `unknown`."""
         return self.reason if re.fullmatch("[A-Za-z_]{1,64}", self.reason) else "unknown"
 
 

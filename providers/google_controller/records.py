@@ -21,7 +21,7 @@ class ApiRecordSet(msgspec.Struct, frozen=True, rename="camel"):
     routing_policy: dict[str, object] | None = None
 
     def read(self) -> RecordSet:
-        """Return it with the listed spelling and order of its values, which a deletion must repeat."""
+        """Convert to the engine's record set. Values keep their spelling and order, which a deletion must repeat."""
         foreign = "" if self.routing_policy is None else "a routing policy"
         key = RecordKey(sys.intern(canonical(self.name)), sys.intern(self.type))
         return RecordSet(key, self.ttl, self.rrdatas, foreign=foreign)

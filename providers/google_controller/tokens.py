@@ -58,7 +58,7 @@ def read_key(text: str, secret: str) -> Key:
 
 
 class _HttpsAdapter(HTTPAdapter):
-    """Also trusts private CAs. The option `verify` would replace the public ones."""
+    """An HTTPS adapter that trusts private and public CAs. The option `verify` would replace the public ones."""
 
     def build_connection_pool_key_attributes(self, request: PreparedRequest, verify: Any, cert: Any = None) -> Any:  # noqa: ANN401 — the library's types are private
         host, pool = super().build_connection_pool_key_attributes(request, verify, cert)

@@ -66,7 +66,7 @@ class AllowedServers:
 
 
 def as_address(host: str) -> IPv4Address | IPv6Address | None:
-    """Return the address that a connection to this host goes to, or None for a name."""
+    """Parse a host as an IP address, unwrapping IPv4-mapped addresses. Return None for a host name."""
     try:
         address = ip_address(host)
     except ValueError:

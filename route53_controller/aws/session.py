@@ -58,7 +58,7 @@ class _Fixed:
 
 
 class _HttpSession(AIOHTTPSession):  # type: ignore[misc]  # the SDK has no types
-    """Also trusts private CAs. The SDK's option `ca_bundle` would replace the public ones."""
+    """An HTTP session that trusts private and public CAs. The SDK's `ca_bundle` would replace the public ones."""
 
     def _get_ssl_context(self) -> ssl.SSLContext:
         context: ssl.SSLContext = super()._get_ssl_context()

@@ -18,7 +18,7 @@ from libdnsapi.engine.identity.adapter import CheckedCredentials
 from route53_controller.aws.api import HostedZone
 
 _LONGEST_NAME = 255
-"""What the status can hold. Only a name with escapes is longer, and no Zone can have one."""
+"""The longest zone name that fits the status. Only names with escapes are longer, and no Zone can have those."""
 
 
 class IdentityClient(Protocol):

@@ -72,5 +72,5 @@ def _published_name(found: RecordSet | None) -> tuple[str, ...]:
 
 
 def _deciding(zone: Zone | None) -> object:
-    """Return what decides whether a Zone gets a challenge's record. The rest of its status changes often."""
+    """Return the fields that decide whether a Zone gets a challenge's record. Other status fields change too often."""
     return zone and (zone.spec, zone.metadata.deleting, visibility_of(zone))

@@ -30,7 +30,7 @@ class CloudflareWish:
         return cls(yes_or_no(get(PROXIED)), (get(COMMENT) or "").strip(), tuple(dict.fromkeys(filter(None, tags))))
 
     def over(self, other: "CloudflareWish") -> "CloudflareWish":
-        """Return these settings, with unset ones taken from the other."""
+        """Return these Cloudflare settings, with `other` as the default for unset fields."""
         proxied = other.proxied if self.proxied is None else self.proxied
         return CloudflareWish(proxied, self.comment or other.comment, self.tags or other.tags)
 

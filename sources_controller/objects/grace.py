@@ -23,7 +23,7 @@ class End:
 
     @property
     def is_over(self) -> bool:
-        """Whether it has ended."""
+        """True if no grace time is left."""
         return self.left <= timedelta()
 
 

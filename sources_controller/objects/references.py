@@ -31,7 +31,7 @@ log = structlog.get_logger(__name__)
 
 @dataclass(frozen=True, slots=True)
 class ReferencePlace:
-    """A kind in one namespace: what one informer covers. The namespace is empty for cluster-scoped kinds."""
+    """The kind and namespace that one informer watches. The namespace is empty for cluster-scoped kinds."""
 
     resource: ResourceType
     namespace: str

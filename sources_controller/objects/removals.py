@@ -12,7 +12,7 @@ from libdnsapi.runtime.store import Change
 
 
 class RemovalCheck:
-    """For one kind. A CRD is large, so one read serves all deletions that were seen before it."""
+    """Checks whether objects were deleted with their CRD. One read of the large CRD covers all earlier deletions."""
 
     def __init__(self, client: Kubernetes) -> None:
         """Count the first list as a deletion, because it can lack objects too."""

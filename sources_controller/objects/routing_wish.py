@@ -60,7 +60,7 @@ class RoutingWish:
         return cls(identifier, tuple((name, text) for name, text in settings if text or name == _MULTIVALUE), prefix)
 
     def over(self, other: "RoutingWish") -> "RoutingWish":
-        """Return these settings, with unset ones taken from the other."""
+        """Return these routing settings, with `other` as the default for unset fields."""
         if not self.identifier and not self.settings:
             return other
         settings = dict(other.settings) | dict(self.settings)
@@ -73,7 +73,7 @@ class RoutingWish:
 
     @property
     def is_geoproximity(self) -> bool:
-        """Whether it asks for the one policy of ExternalDNS that is not supported."""
+        """True if the settings ask for geoproximity routing, which dnsapi does not support."""
         return any(name in _UNSUPPORTED for name, _ in self.settings)
 
     def options(self) -> JsonObject:

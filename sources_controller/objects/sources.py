@@ -81,7 +81,7 @@ class SourceWatches:
         self._pipelines_changed.append(look)
 
     def pipelines_changed(self) -> None:
-        """Notify those listeners."""
+        """Notify the listeners that the pipelines have changed."""
         for look in self._pipelines_changed:
             look()
 

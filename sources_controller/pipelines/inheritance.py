@@ -33,7 +33,7 @@ class WantedZones:
     home: str
     by_domain: Mapping[str, Sequence[FoundZone]]
     same_account: Mapping[str, bool]
-    """By a pipeline's label: whether its identity has the account of this one's."""
+    """For each pipeline's label: whether that pipeline's identity uses the same account as this pipeline's."""
 
     def served_by(self, zone: Zone) -> FoundZone | None:
         """Return the wanted zone for which a pipeline of the same tenant has made this Zone."""
@@ -63,7 +63,7 @@ class WantedZones:
 
 
 def duplicates(zones: Iterable[Zone]) -> frozenset[ObjectKey]:
-    """Return those of one pipeline's Zones that the provider's controller refuses, because another has their zone."""
+    """Return a pipeline's Zones that are refused because another of its Zones manages the same provider zone."""
     first: dict[str, Zone] = {}
     ranked = sorted(zones, key=lambda one: (has_conflict(one), seniority(one.metadata.creation_timestamp, one.key)))
     later = (one for one in ranked if first.setdefault(repr((one.spec.domain_name, _identity(one))), one) is not one)

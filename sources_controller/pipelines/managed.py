@@ -173,7 +173,7 @@ def _zone_annotations(source: PipelineObject) -> JsonObject:
 
 
 def _zone_class(spec: PipelineSpec, identity: str, parameters: JsonObject) -> JsonObject:
-    """Return a class that only adopts, and keeps what it has adopted."""
+    """Return the spec of a ZoneClass that only adopts zones and never deletes them."""
     return {
         "provider": {"name": PROVIDERS[spec.type], "version": VERSION},
         "controllerName": ACCOUNT_TYPES[spec.type].controller_name(spec),

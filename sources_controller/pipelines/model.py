@@ -110,9 +110,9 @@ class Pipeline:
     namespace_handover: bool = False
     reading: Reading = field(default=DEFAULT, kw_only=True)
     duplicates: frozenset[ObjectKey] = frozenset()
-    """Its Zones that can publish nothing, because another of its Zones has their zone at the provider."""
+    """The pipeline's Zones that publish nothing, because another of its Zones manages the same provider zone."""
     replaced: tuple[tuple[ObjectKey, str], ...] = ()
-    """Its former Zones whose zone was created anew, each with the new id."""
+    """The pipeline's former Zones whose provider zone was recreated, each with the new zone id."""
     _positions: dict[str, list[int]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
@@ -122,17 +122,17 @@ class Pipeline:
 
     @property
     def kind(self) -> str:
-        """The kind of its object."""
+        """The pipeline's kind: DNSProvider or ClusterDNSProvider."""
         return pipeline_resource(self.key).kind
 
     @property
     def full_name(self) -> str:
-        """Its name in annotations and metrics: kind and key."""
+        """The pipeline's kind and key, as annotations and metrics show them."""
         return pipeline_name(self.key)
 
     @property
     def label(self) -> str:
-        """Its name in labels: a hash of its full name."""
+        """A hash of the pipeline's full name, for use in labels."""
         return hashed(self.full_name)
 
     @property
@@ -142,7 +142,10 @@ class Pipeline:
 
     @property
     def lists_omitted(self) -> bool:
-        """Whether its status says what it leaves out. `kubectl dns migrate status` needs that after the switch too."""
+        """True if the pipeline's status lists omissions.
+
+        `kubectl dns migrate status` needs them after the switch too.
+        """
         return self.preview or self.take_over is not None
 
     def deletion_delay(self, zone: ObjectKey) -> timedelta:
@@ -170,7 +173,10 @@ class Pipeline:
         return may_be_alias and not types.isdisjoint(ALIAS_TYPES)
 
     def publishes(self, type_: RecordType) -> bool:
-        """Whether it publishes a type. Those with `rdata` must be listed, so that no upgrade starts to publish them."""
+        """Return True if the pipeline publishes a type.
+
+        `rdata` types are opt-in, so no upgrade starts to publish them.
+        """
         return not type_.has_rdata or type_ in self.rdata_types
 
     def leads_into(self, zone: TargetZone, name: str) -> bool:
@@ -217,7 +223,7 @@ class PipelineTable:
         return tuple(sorted(usable, key=lambda one: one.key))
 
     def readings(self, namespace: str, name: str) -> list[Reading]:
-        """Return the readings of the pipelines that a host name can go to; at least one."""
+        """Return the rules for reading sources of each pipeline that could publish a host name; never an empty list."""
         return _readings(self.candidates(namespace), (name,))
 
     def reading_of(self, key: ObjectKey | None) -> Reading:
@@ -225,7 +231,7 @@ class PipelineTable:
         return self.pipelines[key].reading if key is not None and key in self.pipelines else DEFAULT
 
     def in_use(self, evaluation: SourceEvaluation) -> list[SourceEvaluation]:
-        """Return an object's results for the pipelines that it can go to."""
+        """Return a source object's evaluations for the pipelines that could publish it."""
         if not evaluation.variants:
             return [evaluation]
         readers = [one for one in self.pipelines.values() if one.reads(evaluation.source, evaluation.metadata)]

@@ -1,4 +1,4 @@
-"""What a managed pipeline does with its Zone when the zone at the provider is created anew. Pure.
+"""Updates a managed pipeline's Zone when the provider's zone is recreated with a new id. Pure.
 
 Only a person gives a Zone the new id, because that publishes all its RecordSets, also those that no object asks for.
 The identity lists the old id until its next discovery, so only the provider's controller can judge the new one.
@@ -39,7 +39,7 @@ def corrections(zone: Zone, pipeline: Pipeline, found: FoundZone) -> Iterator[Ma
 
 
 def _may_be_newer(zone: Zone, found: FoundZone) -> bool:
-    """Return True if a Zone names another zone, and is not refused for it. Azure's ids ignore case."""
+    """Return True if a Zone adopts another id than `found`, and that adoption is not refused. Ids ignore case."""
     reasons = {one.reason for one in zone.status.conditions if one.observed_generation == zone.metadata.generation}
     if not zone.spec.adoption or not found.adoption or str(zone.spec.adoption).lower() == str(found.adoption).lower():
         return False

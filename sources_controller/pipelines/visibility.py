@@ -1,4 +1,4 @@
-"""Public and private Zones: which of them a pipeline wants, and what a Zone is. Pure."""
+"""Decides whether a Zone is public or private, and which of the two a pipeline wants. Pure."""
 
 from enum import StrEnum
 

@@ -8,7 +8,7 @@ from sources_controller.pipelines.model import Pipeline, TargetZone
 
 @dataclass(frozen=True, slots=True)
 class ZoneChoice:
-    """The `chosen` Zones get the name. The `undecided` ones get nothing new, and keep what they have."""
+    """The Zones for a DNS name. The `chosen` Zones publish it; the `undecided` Zones only keep existing records."""
 
     chosen: tuple[TargetZone, ...]
     undecided: tuple[TargetZone, ...] = ()

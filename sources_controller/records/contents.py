@@ -54,7 +54,7 @@ class Content:
 
     @property
     def key(self) -> SetKey:
-        """Its type and set identifier."""
+        """The record type and set identifier of this content."""
         return SetKey(self.type, self.identifier)
 
 

@@ -35,7 +35,7 @@ def waiting_heirs(
 
 
 def _may_follow(endpoint: SourceEndpoint, old: RecordSet, table: PipelineTable) -> bool:
-    """Return False if a filter leaves an endpoint out, or it goes to another pipeline."""
+    """Return False if an endpoint is filtered out, or belongs to another pipeline than the old RecordSet."""
     if endpoint.withheld is not None and endpoint.withheld.reason == LEFT_OUT_BY_FILTER:
         return False
     found = route(endpoint, table)

@@ -25,7 +25,7 @@ _NOT_IN_NAMES = re.compile(r"[^a-z0-9.-]+")
 _NOT_IN_WORDS = re.compile(r"[^a-z0-9]+")
 _WORD_LENGTH = 24
 _VARIANTS = ("", "|2", "|3", "|4")
-"""The usual name and the spare ones. They differ in the hash, so that nobody gives a copy such a name by accident."""
+"""The hash inputs for a RecordSet's usual and spare object names. Hashing keeps users from picking one by accident."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -27,7 +27,7 @@ _HEAD_START = timedelta(seconds=30)
 
 @dataclass(slots=True)
 class Parents:
-    """The further Zones that get a name, the TTLs that they wait for, and what to report."""
+    """The parent Zones that also publish a name, the TTLs that they wait for, and the findings to report."""
 
     zones: list[TargetZone] = field(default_factory=list)
     waits: set[Wait] = field(default_factory=set)

@@ -75,7 +75,7 @@ class DesiredRecordSet:
     annotations: dict[str, str]
     spec: JsonObject
     refusal: SourceFinding | None = None
-    """If set, it is not written, as if the API server had refused it."""
+    """Why this RecordSet must not be written, or None. It is treated like a refusal by the API server."""
 
     @property
     def type(self) -> RecordType:
@@ -89,7 +89,7 @@ class DesiredRecordSet:
 
     @property
     def shown(self) -> str:
-        """Its name in messages."""
+        """The record set's name in messages."""
         return self.set_key.at(str(self.spec["name"]))
 
     def body(self) -> JsonObject:

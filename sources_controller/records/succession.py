@@ -169,7 +169,7 @@ def _policy(spec: JsonObject) -> tuple[str | None, object]:
 
 
 def _of_same_visibility(old: RecordSet, wanted: list[DesiredRecordSet]) -> list[DesiredRecordSet]:
-    """Return those of one pipeline's RecordSets that answer the same clients as the old one; all if none does."""
+    """Return the wanted RecordSets whose Zones are as public or private as the old one's, or all if there are none."""
     visibility = {zone.key: zone.visibility for zone in wanted[0].pipeline.zones}
     return [one for one in wanted if visibility.get(one.zone) == visibility.get(old.zone_key)] or wanted
 

@@ -17,7 +17,7 @@ from sources_controller.records.published import comes_from, pipeline_key, set_k
 from sources_controller.records.recordsets import Desired
 
 Held = tuple[SourceKey, WithheldCause]
-"""An object, and why it does not get what it asks for."""
+"""A source object, and the reason why its requested records are withheld."""
 
 
 def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set[Held]:

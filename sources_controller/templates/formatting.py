@@ -74,12 +74,12 @@ def print_all(values: list[Value], budget: RenderBudget) -> str:
 
 
 def print_line(values: list[Value], budget: RenderBudget) -> str:
-    """Return what Go's Sprintln does."""
+    """Format values like Go's `Sprintln`."""
     return bounded(" ".join(plain(value, budget) for value in values) + "\n", budget)
 
 
 def print_format(layout: str, values: list[Value], budget: RenderBudget) -> str:
-    """Return what Go's Sprintf does; raises EvaluationError where verbs and values do not fit each other."""
+    """Format values like Go's `Sprintf`. Raises EvaluationError if the verbs and values do not match."""
     parts: list[str] = []
     at, size = 0, 0
     remaining = list(values)

@@ -72,7 +72,7 @@ class Command:
 
     @property
     def offset(self) -> int:
-        """Its offset in the source."""
+        """The command's offset in the template's text."""
         return self.operands[0].offset
 
 

@@ -41,7 +41,7 @@ def _reason(place: PlacedRecord | Unsolvable, caches: Caches) -> Unsolvable | No
 
 
 def _hidden(place: PlacedRecord, caches: Caches) -> Unsolvable | None:
-    """Return a reason if resolvers would look for the record elsewhere, whatever the Zone's rules allow."""
+    """Return why resolvers would not find a challenge's record in this Zone, or None if they would."""
 
     def has(name: str, type_: RecordType) -> bool:
         return any(one.held and one.type is type_ for one in caches.record_sets.named(place.zone.key, name))

@@ -45,7 +45,7 @@ def trim_unit(document: JsonObject) -> None:
 
 
 def trim_pipeline(document: JsonObject) -> None:
-    """Keep a pipeline's owner id and what it selects."""
+    """Trim a pipeline to its type, its owner id and its filters."""
     spec = object_at(document, "spec")
     document["spec"] = {name: spec[name] for name in ("type", "registry", *SELECTING) if name in spec}
     _drop_extras(document)

@@ -44,7 +44,7 @@ class TrustPublisher:
             await self._publish_for_solver(bundle)
 
     async def _publish_for_solver(self, bundle: str) -> None:
-        """Only log a failure, because admission must not depend on the solver."""
+        """Write the CA bundle into the solver's APIService. A failure is only logged, so admission keeps working."""
         key = ObjectKey("", self._api_service)
         try:
             document = orjson.loads(await self._client.get(API_SERVICES, key))

@@ -36,7 +36,7 @@ class AnyIdentity(Identity):
 
     @property
     def account(self) -> str:
-        """Empty: only the provider's own model knows the account."""
+        """An empty string, because only the provider's own model knows the identity's account."""
         return ""
 
 

@@ -1,4 +1,4 @@
-"""What a user is told at the deletion of a Zone or RecordSet. While the webhook is down, every deletion passes."""
+"""Refusals and warnings for the deletion of a Zone or RecordSet. While the webhook is down, every deletion passes."""
 
 from collections.abc import Iterator
 

@@ -66,7 +66,7 @@ def config_problems(spec: PipelineSpec) -> Iterator[Problem]:
 
 
 def _type_problems(spec: PipelineSpec, config: Mapping[str, str]) -> Iterator[Problem]:
-    """Refuse a choice of public or private zones that this type would ignore, and what its identity lacks."""
+    """Yield problems for visibility keys that the pipeline's type ignores, and for missing identity settings."""
     described = DESCRIBED.get(spec.type)
     choices = {type_.visibility_key for type_ in DESCRIBED.values()} | ({"aws-zone-type"} if described else set())
     for key in sorted(config.keys() & choices - {described.visibility_key if described else ""}):

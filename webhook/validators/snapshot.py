@@ -73,7 +73,7 @@ class KnownPipeline:
 
     @property
     def kind(self) -> str:
-        """The kind of its object."""
+        """The pipeline's kind: DNSProvider or ClusterDNSProvider."""
         return pipeline_resource(self.key).kind
 
     @property

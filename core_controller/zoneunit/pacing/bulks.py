@@ -63,7 +63,7 @@ class _Namespace:
     bucket: TokenBucket = field(default_factory=lambda: TokenBucket(A_SECOND_IN_ALL_ZONES, IN_ALL_ZONES))
     changed_at: float = 0.0
     joined_at: float = -inf
-    """When one of its claims last joined a bulk."""
+    """When a RecordSet of this namespace last joined a bulk change."""
 
 
 class Bulks:

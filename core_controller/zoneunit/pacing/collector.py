@@ -30,9 +30,9 @@ class _Series:
 
     latest: deque[float] = field(default_factory=lambda: deque(maxlen=AT_ONCE))
     waiting: dict[ObjectKey, tuple[float, set[str]]] = field(default_factory=dict)
-    """By unit, the oldest first: since when, and which owner names."""
+    """For each waiting ZoneUnit, oldest first: when its wait began, and the collected DNS names."""
     shared_at: float = -inf
-    """When a unit last had its turn while others went on waiting."""
+    """When one ZoneUnit's names were last passed on while other ZoneUnits kept waiting."""
 
 
 class Collector:

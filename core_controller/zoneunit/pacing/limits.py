@@ -20,7 +20,7 @@ EDITS_END = timedelta(seconds=0.15)
 LONGEST_EDIT_DELAY = timedelta(seconds=2)
 """If a namespace edits more than `AT_ONCE` names in this time, its further edits are collected, at most this long."""
 SLOWED_EDITS = timedelta(seconds=10)
-"""Collecting goes on while as many come in this time. Separate writes would slow a busy API server even more."""
+"""Core keeps collecting edits while more than `AT_ONCE` arrive in this time, to spare a busy API server."""
 
 # New RecordSets
 

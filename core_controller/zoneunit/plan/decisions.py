@@ -1,4 +1,4 @@
-"""What is decided about one claim, and the verdicts and finalizer changes that several decisions share."""
+"""The decision about one RecordSet, and the conditions and finalizer changes that such decisions share."""
 
 from dataclasses import dataclass, replace
 from datetime import timedelta
@@ -29,7 +29,7 @@ class ClaimDecision:
     place: PlacedItem | None = None
     finalizers: SetFinalizers | None = None
     owner: ObjectKey | None = None
-    """In a conflict: the claim that owns the name."""
+    """The RecordSet that owns the name, if there is a conflict."""
     unseen: bool = False
     """The claim had an item, and its ledger object is missing: the Programmed condition stays as it is."""
     programmed: Verdict | None = None

@@ -1,4 +1,4 @@
-"""Decides when a waiting item is due, and when core must look at it again."""
+"""Decides when a delayed deletion is due, and when core must check it again."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
@@ -26,7 +26,10 @@ def is_unwanted(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
 
 
 def is_paused(snapshot: UnitSnapshot) -> bool:
-    """Return True if the provider would not delete now. It must not find a request when it goes on."""
+    """Return True if the Zone is paused, or its ledger is missing or under review.
+
+    Core then requests no deletion, because the provider would send it as soon as it resumes.
+    """
     zone, unit = snapshot.zone, snapshot.unit
     if unit is None or is_in_review(unit):
         return True

@@ -180,7 +180,7 @@ def _record_set_text(claim: RecordSet, condition: Condition, domain: str | None)
 
 
 def _without_identity(snapshot: UnitSnapshot, message: str) -> str:
-    """Remove the identity's name: whoever may read a RecordSet's Events need not know it."""
+    """Remove the identity's name from a message, because readers of a RecordSet's Events need not know it."""
     identity = _identity(snapshot)
     return message if identity is None else _name_of(identity).sub("", message)
 

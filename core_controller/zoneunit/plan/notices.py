@@ -111,7 +111,7 @@ def _full_name(snapshot: UnitSnapshot, conditions: Sequence[Condition], claim: R
 
 
 def _delegation(facts: ClaimFacts) -> Delegation | None:
-    """Return what is known of a delegation. It is abandoned only if it was served with the same name servers before.
+    """Return the state of a delegation. It is abandoned only if the same name servers served it before.
 
     While the Zone below exists but is not accepted, or is being deleted, the last answer stays.
     """

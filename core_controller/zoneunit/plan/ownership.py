@@ -32,7 +32,7 @@ class ItemOwner:
 
     @property
     def key(self) -> ObjectKey:
-        """The key of its RecordSet."""
+        """The namespace and name of the item's RecordSet."""
         return self.item.key
 
     @property

@@ -53,7 +53,7 @@ Decided = list[tuple[NameGroup, ClaimDecision]]
 
 
 def plan(snapshot: UnitSnapshot) -> UnitPlan:
-    """Return what this pass does. Equal input gives an equal plan; a settled unit gives an empty one."""
+    """Plan one pass over a ZoneUnit. The plan is deterministic, and empty if nothing needs to change."""
     released, snapshot = tuple(releases(snapshot)), without_removed(snapshot)
     core = _core_verdict(snapshot)
     verdicts = _zone_verdicts(snapshot, core)

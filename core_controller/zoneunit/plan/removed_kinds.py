@@ -33,7 +33,10 @@ def without_removed(snapshot: UnitSnapshot) -> UnitSnapshot:
 
 
 def _is_missing(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
-    """In a Zone that somebody did delete, the item would go with the ledger. There the record is retained instead."""
+    """Return True if a RecordSet is being removed with its CRD, and nobody deleted its Zone or ledger.
+
+    In a deleted Zone the item would be lost with the ledger, so the record is retained instead.
+    """
     return snapshot.is_removed(facts.claim) and not any(
         each is not None and each.metadata.deleting and not snapshot.is_removed(each)
         for each in (snapshot.zone, snapshot.unit)

@@ -21,7 +21,7 @@ from libdnsapi.api.reasons import Reason
 
 _DELETION = ("deletion_due_at", "waiting_since", "skips_delay", "replaced_by", "deletion_revoked_at")
 _RESERVED = {**dict.fromkeys(_DELETION), "kept": True, "reserved": True, "returned": True, "allowed": False}
-"""With `returned`, only the last published content is ours, as during the delay."""
+"""The fields of a reserved item. `returned` limits its ownership to the last published content."""
 
 
 def keep_delayed(name: NameState, group: NameGroup) -> NameGroup:

@@ -1,4 +1,4 @@
-"""What happens to the record set of a deleted RecordSet: it is deleted, or retained on request.
+"""Decides whether the record of a deleted RecordSet is deleted or retained.
 
 It is retained if the claim asks for that and the Zone's owner permits it, or if the Zone lists the claim's uid. Nobody
 owns a retained record set: no policy and no quota applies to it, and only the owner of the hosted zone can remove it.

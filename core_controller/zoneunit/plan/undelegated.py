@@ -11,7 +11,7 @@ from libdnsapi.dns.advice import Advice
 
 
 def current_reports(parent: Zone | None) -> tuple[ChildReport, ...]:
-    """Return what a Zone reports about the Zones below it. Nothing while its zone may be gone."""
+    """Return a Zone's reports about its child Zones, or nothing unless the Zone is Programmed."""
     if parent is None or not has_condition(parent, ConditionType.PROGRAMMED):
         return ()
     return parent.status.child_zones or ()

@@ -1,4 +1,4 @@
-"""The ZoneUnit and its slices as objects: created for an accepted Zone, kept up to date, and deleted with it.
+"""Plans the creation, updates and deletion of a Zone's ZoneUnit and slices.
 
 The order of a deletion: the claims with an item and the waiting records go first, then the delegations with
 `ns.fromZone`, then the ZoneUnit's deletion is requested, then the provider cleans up, then core releases the slices,
@@ -178,7 +178,7 @@ def deletion_actions(snapshot: UnitSnapshot) -> tuple[Action, ...]:
 
 
 def _provider_holds(finalizers: tuple[str, ...]) -> bool:
-    """Return whether a provider controller still has to clean up what a ledger object stands for."""
+    """Return True if one of these finalizers belongs to a provider's controller."""
     return any(f.endswith(PROVIDER_FINALIZER_SUFFIX) and f != ZONEUNIT_FINALIZER for f in finalizers)
 
 

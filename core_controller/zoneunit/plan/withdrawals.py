@@ -52,7 +52,7 @@ def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> 
 
 
 def withdrawn(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
-    """Return the item with its deletion requested. In a protected Zone it tells the guard why."""
+    """Return a delegation's item with its deletion requested. In a protected Zone, the item skips the delay."""
     if snapshot.protection is None and not item.is_delayed:
         return leaving(item)
     return leaving(item).model_copy(update={"skips_delay": WITHDRAWAL, "yields_to": None})
@@ -88,7 +88,7 @@ def _delegates(parent: ParentClaim, child: Zone) -> bool:
 
 
 def waiting_message(child: Zone, unit: ZoneUnit | None, parent: ParentClaim) -> str:
-    """Return what a deleted Zone says while it waits for a delegation."""
+    """Return the status message of a deleted Zone that waits for the removal of its delegation."""
     zone = parent.zone
     if is_shared(child, unit) is None:
         cause = "The controller of this Zone's provider must first report whether other clusters use the zone."

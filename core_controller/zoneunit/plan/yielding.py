@@ -22,7 +22,7 @@ from libdnsapi.api.meta import ObjectKey
 
 @dataclass(frozen=True, slots=True)
 class Handover:
-    """An item as it will be when it yields. `heirs` are the oldest successor, and the other members of its group."""
+    """An item that gives up its name. `heirs` are the oldest successor and the other members of its routing group."""
 
     place: PlacedItem
     item: RecordSetItem

@@ -35,7 +35,7 @@ class Write(NamedTuple):
 
 
 class Found(NamedTuple):
-    """What the ledger said about batches that this process did not record. Only the pages can tell if that is a gap."""
+    """The ledger's stamp of batches that this process did not record. If the history lacks them, it has a gap."""
 
     stamp: HistoryStamp | None
 
@@ -59,7 +59,7 @@ class Note:
                 return self.time
 
     def is_covered_by(self, last_batch: datetime | None) -> bool:
-        """Return True if the note only tells of batches that pages with this last batch have."""
+        """Return True if the note only reports batches that a history ending at `last_batch` already has."""
         if not isinstance(self.content, Found):
             return False
         stamp = self.content.stamp

@@ -19,7 +19,7 @@ _PERIODS = 30
 
 @dataclass(frozen=True, slots=True)
 class HistorySettings:
-    """What is kept of each zone."""
+    """The settings of each zone's history, such as its maximum age and size."""
 
     controller_name: str
     max_age: timedelta = MAX_AGE
@@ -28,7 +28,7 @@ class HistorySettings:
 
     @property
     def page_bytes(self) -> int:
-        """The largest page. It is small enough that deleting one leaves most of the history."""
+        """The maximum size of a history page. Deleting one page must leave most of the history."""
         return min(PAGE_BYTES, self.max_bytes // 4)
 
     @property

@@ -17,14 +17,14 @@ _EMPTY_PAGE_BYTES = 2000
 
 
 class Page(WireModel):
-    """What the controller knows of a page. An annotation has it, so that the controller never reads entries."""
+    """The summary of a history page. It is stored in an annotation, so the controller never reads the entries."""
 
     zone: str
     ledger: str
     sequence: int
     size: int
     opened: datetime
-    """The time of its first note."""
+    """The time of the page's first note."""
     until: datetime
     last_batch: datetime | None = None
 

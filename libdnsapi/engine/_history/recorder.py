@@ -1,4 +1,4 @@
-"""Hears from the zone controller what it writes, logs it, and adds it to the zone's journal."""
+"""Logs each write of the zone controller, and adds it to the zone's history journal."""
 
 from collections.abc import Container, Iterable, Iterator
 from contextlib import contextmanager
@@ -158,7 +158,7 @@ class HistoryRecorder:
 
 
 def _has_drifted(change: SetChange, snapshot: ZoneSnapshot) -> bool:
-    """Return True if the old content is not what we published. The mark tells that only if no write is pending."""
+    """Return True if a change replaces content that dnsapi did not publish. False while a write is pending."""
     affected = change.leaver or change.writer
     if affected is None or change.old is None:
         return False

@@ -63,7 +63,7 @@ class PageRequests:
         return {key: sorted(pages, key=lambda each: each.page.sequence) for key, pages in found.items()}
 
     async def create(self, zone: ObjectKey, page: Page, added: Addition, since: datetime) -> StoredPage:
-        """Create a page. Its name depends on its content, so that no other object is ever in its way."""
+        """Create a history page. Its name includes a hash of its summary, to avoid name conflicts."""
         summary = page.model_dump_json(by_alias=True)
         name = f"{zone.name[:_NAME_ROOM].rstrip('.-')}-{page.sequence}-{_hash(self._writer + summary)[:8]}"
         body: JsonObject = {

@@ -41,7 +41,7 @@ log = structlog.get_logger(__name__)
 
 
 class HistoryWriter:
-    """Its keys are those of Zones. A failure is logged once, and changes nothing but the time of the next try."""
+    """Stores the history of each queued Zone. A failure is logged once, and the write is retried later."""
 
     def __init__(
         self,

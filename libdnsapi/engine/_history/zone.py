@@ -17,7 +17,7 @@ from libdnsapi.engine.adapter import Dialect
 from libdnsapi.runtime.errors import KubernetesError, ThrottledError, UnavailableError
 
 _NOTES_PER_TURN = 20
-"""They take a few milliseconds, for which changes of DNS wait."""
+"""How many history notes are processed at once. DNS changes wait for the few milliseconds that this takes."""
 
 
 class _Request(NamedTuple):
@@ -77,7 +77,7 @@ class StoredHistory:
         self.pages, self._request, self._is_stale = [], None, False
 
     async def _next_request(self) -> _Request | None:
-        """Return the write for the first notes. If they have no news, drop them."""
+        """Return the request that stores the oldest notes. Drop the notes if they add nothing to the history."""
         newest = self.pages[-1] if self.pages else None
         before = None if newest is None else newest.page
         added = await self._addition(before)
@@ -105,7 +105,10 @@ class StoredHistory:
         return added
 
     async def _send(self, request: _Request) -> None:
-        """Without an answer, the next try is the same request. After a refusal, the pages tell if one had arrived."""
+        """Store a history page.
+
+        A request without an answer is repeated. After a refusal, the pages are read again to see if it had arrived.
+        """
         try:
             stored = await request.send()
         except KubernetesError as error:

@@ -37,7 +37,7 @@ class Caller:
     name: str = ""
     wake: Callable[[], None] | None = None
     places: dict[tuple[object, float], Place] = field(default_factory=dict)
-    """The places of its deferred reads, by budget and priority."""
+    """The queue positions of the caller's deferred reads, by budget and priority."""
     line: float = Priority.USER
     """The priority of the current step."""
     may_defer: bool = False
@@ -59,7 +59,7 @@ class Caller:
 
     @contextmanager
     def round(self) -> Iterator[None]:
-        """Make the calls of one round. Tokens that were kept for it and are not used go to others."""
+        """Enclose the calls of one round. Afterwards, unused reserved tokens become available to other callers."""
         kept = [place for place in self.places.values() if place.waiter.granted.done()]
         self.task = asyncio.current_task()
         self.served, token = None, _CURRENT.set(self)

@@ -136,7 +136,7 @@ class ChangeBudget:
         return 0.0
 
     def _look(self, zone: str, waiting: int, least: int) -> _Want:
-        """Store how much a zone needs. Calculate what it may send, or when to ask again."""
+        """Store a zone's demand, and calculate how many changes it may send or when it should ask again."""
         self._forget()
         now = self._clock.monotonic()
         wants = self._wants(waiting)

@@ -24,7 +24,7 @@ class Waiter:
 
 
 class FairQueue:
-    """The queue for one priority. The zone whose last turn is the longest ago goes first."""
+    """The request queue of one priority. It serves the least recently served zone first."""
 
     def __init__(self) -> None:
         """Start empty."""

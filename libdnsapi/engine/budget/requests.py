@@ -33,10 +33,10 @@ PATIENCE = timedelta(seconds=30)
 _PATIENCE = PATIENCE.total_seconds()
 DRIFT_SHARE = 0.5
 GRACE = 10.0
-"""Seconds for which a request is kept for a zone that was told to take it."""
+"""How many seconds a granted request stays reserved for its zone."""
 _SHORTEST_PAUSE = 0.001
 _IN_A_ROW = 9
-"""How many requests go before the next one of an overdue priority."""
+"""How many other requests are served before the next request of an overdue priority."""
 _BEGUN, _IN_TURN, _RESUMED, _DEFERRED = range(-1, 3)
 """The ranks within a priority. Work that has begun ends before other work begins."""
 
@@ -160,7 +160,7 @@ class RequestBudget:
         self._schedule(self._grant())
 
     def set_quota(self, requests: float, seconds: float) -> None:
-        """Send at most this many requests in the next seconds, because an answer said what is left."""
+        """Allow at most `requests` in the next `seconds`, as the provider's response demands."""
         self._all.set_quota(requests, seconds, self._clock.monotonic())
         self._schedule(self._grant())
 

@@ -61,7 +61,7 @@ class CachedToken:
         return self._fetching
 
     async def _replace(self) -> str | ServiceError:
-        """Return the failure instead of raising it, because nobody may be waiting."""
+        """Fetch a new token. A failure is returned instead of raised, because no caller may be awaiting the task."""
         try:
             token = await self._fetched()
         except ServiceError as error:

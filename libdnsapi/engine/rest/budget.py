@@ -18,7 +18,7 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.clock import Clock
 
 SHARE = 0.8
-"""Of what is left in the provider's window. The rest is for the user's dashboard and other tools."""
+"""The share of the provider's remaining rate limit that dnsapi uses. The rest is left for other tools."""
 WINDOW = 300.0
 """Seconds of a stop if the answer names none."""
 PATIENCE = 10.0

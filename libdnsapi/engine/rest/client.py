@@ -42,7 +42,7 @@ class ApiRequest:
 
     @property
     def writes(self) -> bool:
-        """Whether it changes something."""
+        """True for every request but a GET."""
         return self.method != "GET"
 
 
@@ -53,7 +53,7 @@ class RestClient:
     provider: str
     """The name in messages."""
     identity: str
-    """Whose calls they are in metrics: `namespace/name`."""
+    """The identity that labels this client's calls in metrics, as `namespace/name`."""
     session: aiohttp.ClientSession = field(repr=False)
     url: str
     token: str | TokenSource = field(repr=False)

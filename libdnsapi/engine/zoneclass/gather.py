@@ -27,7 +27,7 @@ def no_rule(_: ZonePolicy) -> None:
 
 @dataclass(frozen=True, slots=True)
 class ClassGatherer:
-    """Reads caches. Its only call goes to a conversion webhook, if the parameters need one."""
+    """Builds a ZoneClass's snapshot from caches. It calls only a conversion webhook, if the parameters need one."""
 
     zone_classes: Lister[ZoneClass]
     providers: Lister[Provider]

@@ -34,12 +34,12 @@ async def _has_other_ttl(world: TestedZone, item: JsonObject) -> bool:
 
 
 class TestTakeOver:
-    """`whenDifferent`, `marker` and `preview` of an adoption. The engine reads them, whatever the dialect."""
+    """Tests the adoption options `whenDifferent`, `marker` and `preview`, which work with every provider."""
 
     async def test_a_record_set_that_differs_is_overwritten_and_the_event_has_its_content(
         self, provider: ProviderSetup
     ) -> None:
-        """From then on it is managed."""
+        """An overwritten record set is managed like any other, and an Event shows its old content."""
         world = await _zone_with(provider, THEIRS)
         world.claim("www")
         await world.set_items(a("www", adoption=OVERWRITE))
@@ -74,7 +74,7 @@ class TestTakeOver:
     async def test_an_equal_record_set_without_the_owners_marker_is_left_alone(
         self, provider: ProviderSetup, markers: tuple[JsonObject, ...]
     ) -> None:
-        """It also survives the RecordSet."""
+        """A record set without the owner's marker is neither adopted nor deleted with the RecordSet."""
         world = await _zone_with(provider, a("www"), *markers)
         await world.set_items(a("www", adoption=BY_MARKER))
         await world.run()
@@ -87,7 +87,7 @@ class TestTakeOver:
     async def test_a_marker_that_a_record_set_wrote_proves_nothing(
         self, provider: ProviderSetup, *, retained: bool
     ) -> None:
-        """That holds after a restart, too."""
+        """A marker that dnsapi wrote allows no takeover, even after a restart."""
         world = await _zone_with(provider, THEIRS)
         await world.set_items(marker("a-www"))
         await world.run()
@@ -109,7 +109,7 @@ class TestTakeOver:
     async def test_a_preview_says_what_would_happen_and_neither_writes_nor_deletes(
         self, provider: ProviderSetup
     ) -> None:
-        """The names are those of the results."""
+        """A preview only reports its result. Each record in this test is named after the expected result."""
         marked = (a("adopt"), a("correct", ttl=600), a("overwrite", "198.51.100.9"))
         there = (*marked, *(marker(f"a-{item['name']}") for item in marked), a("other"))
         world = await _zone_with(provider, *there)

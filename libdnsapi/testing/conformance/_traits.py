@@ -1,4 +1,4 @@
-"""The provider does what its traits claim. The engine leaves out its own precautions because of them."""
+"""Tests that a provider has the traits that it claims, because the engine relies on them and omits its own checks."""
 
 import asyncio
 from collections.abc import Sequence
@@ -43,7 +43,7 @@ class TestTraits:
             await world.check(*theirs)
 
     async def test_the_guard_refuses_a_creation_where_a_record_set_exists(self, provider: ProviderSetup) -> None:
-        """Guard.CONTENT refuses it. With ids, it may add a record, but it replaces none."""
+        """A creation never replaces a record. `Guard.CONTENT` refuses it; a provider with ids may add a record."""
         world = await TestedZone.open(provider)
         theirs = await _put(world, a("www", THEIRS))
         refused = await _is_refused(world, [_creation(world, a("www"))])
@@ -53,7 +53,7 @@ class TestTraits:
         assert set(theirs.handles) <= set((await world.standing())[theirs.key].handles)
 
     async def test_the_ids_of_records_are_in_the_status(self, provider: ProviderSetup) -> None:
-        """The engine finds its own records by them."""
+        """The status has the ids of records, because the engine recognises its own records by id."""
         world = await TestedZone.open(provider)
         read = await _put(world, a("www", "192.0.2.1", OTHER))
         data = str(world.dialect.record_set_data(read))
@@ -84,7 +84,7 @@ class TestTraits:
         assert not world.dialect.traits.atomic, "atomic: the provider refuses nothing, so it cannot be proved"
 
     async def test_a_batch_at_the_limit_is_accepted(self, provider: ProviderSetup) -> None:
-        """Only a quota of the zone may stand in the way."""
+        """The provider accepts a batch of the maximum size, unless it exceeds a quota of the zone."""
         world = await TestedZone.open(provider)
         traits, batch = world.dialect.traits, list[NameChange]()
         total = (0,) * len(traits.batch_load)
@@ -103,7 +103,7 @@ class TestTraits:
             assert len(await world.standing()) == len(batch)
 
     async def test_a_change_ends_and_all_reads_show_it(self, provider: ProviderSetup) -> None:
-        """It has an id exactly if the provider propagates changes. A version changes with it, and only then."""
+        """A change has an id exactly if the provider propagates changes. Only a change alters the zone's version."""
         world, service = await TestedZone.open(provider), provider.service
         read = await _put(world, a("www"))
         for after in ((world.written(a("www", OTHER)),), ()):
@@ -135,7 +135,7 @@ class TestTraits:
             await world.check(a("www", OTHER))
 
     async def test_a_zone_is_created_once_for_a_token_or_granted(self, provider: ProviderSetup) -> None:
-        """It shows its token if the provider claims to store tokens."""
+        """One token creates one zone. The zone shows that token if the provider claims to store tokens."""
         service, traits, token = provider.service, provider.dialect.traits, f"{uuid4()}-1"
         if traits.creates_zones:
             await service.create_zone(provider.domain, token)

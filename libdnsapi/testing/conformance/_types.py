@@ -102,7 +102,7 @@ class TestTypes:
         await world.check()
 
     async def test_each_type_is_adopted_without_a_write(self, provider: ProviderSetup) -> None:
-        """From then on it is ours to delete."""
+        """Adopting an equal record set needs no write, and lets dnsapi delete it later."""
         world = await TestedZone.open(provider)
         theirs = examples(provider.types)
         for each in theirs:
@@ -118,7 +118,7 @@ class TestTypes:
         await world.check()
 
     async def test_the_other_types_do_not_wait_for_a_delegation(self, provider: ProviderSetup) -> None:
-        """A DS does. It is published with its NS, without a warning, and its status stays true when the NS goes."""
+        """Only a DS waits for its NS record. It is published with the NS, and its status stays true without the NS."""
         world = await TestedZone.open(provider)
         items = examples(provider.types)
         others = [each for each in items if each["name"] != DELEGATION]

@@ -48,7 +48,7 @@ class TestWeaknesses:
         await world.check()
 
     async def test_a_record_set_with_an_adjusted_ttl_is_ours(self, provider: ProviderSetup) -> None:
-        """It has a warning if the provider lists another TTL, is not written again, and can be deleted."""
+        """A record set whose TTL the provider adjusted gets a warning, is not written again, and can be deleted."""
         if not provider.dialect.traits.adjusts_ttl:
             assert provider.keeps_ttl, "adjusts_ttl: the provider stores other TTLs, but does not say so"
             return
@@ -85,7 +85,7 @@ class TestWeaknesses:
             assert (service.short_lists, await world.standing()) == (0, {})
 
     async def test_an_ignored_write_is_never_reported_as_done(self, provider: ProviderSetup) -> None:
-        """It is sent again later."""
+        """A write that the provider ignored stays unfinished, and is sent again later."""
         if not provider.dialect.traits.best_effort:
             return
         service = _Unreliable(provider.service)

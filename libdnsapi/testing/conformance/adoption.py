@@ -1,4 +1,4 @@
-"""Record sets that stand at the provider before their RecordSet asks for them."""
+"""Tests the adoption of record sets that exist at the provider before their RecordSet does."""
 
 from datetime import timedelta
 
@@ -11,7 +11,7 @@ class TestAdoption:
     """A RecordSet with `spec.adoption`."""
 
     async def test_an_equal_record_set_is_taken_over_without_a_change(self, provider: ProviderSetup) -> None:
-        """From then on it is managed: edited, and deleted."""
+        """An adopted record set can be edited and deleted like any other."""
         world = await TestedZone.open(provider)
         await world.stranger_puts(a("www"))
         adoption = provider.adopts(await self._found(world))
@@ -45,7 +45,7 @@ class TestAdoption:
         world.check_programmed(a("www"))
 
     async def test_a_record_set_that_was_never_adopted_survives_its_record_set(self, provider: ProviderSetup) -> None:
-        """A deletion deletes what is ours."""
+        """Deleting a RecordSet leaves a record set that it failed to adopt."""
         world = await TestedZone.open(provider)
         await world.stranger_puts(a("www", "198.51.100.9"))
         item = a("www", adoption=provider.adopts(await self._found(world)))
@@ -56,7 +56,7 @@ class TestAdoption:
         await world.check(a("www", "198.51.100.9"))
 
     async def test_nothing_is_created_where_there_is_nothing_to_adopt(self, provider: ProviderSetup) -> None:
-        """It is taken over once it is there."""
+        """A RecordSet that must adopt waits until the record set exists."""
         world = await TestedZone.open(provider)
         item = a("www", adoption=provider.adopts(None))
         await world.set_items(item)

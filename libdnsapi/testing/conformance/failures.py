@@ -42,7 +42,7 @@ async def die() -> None:
 
 
 class TestFailures:
-    """What goes wrong on the way."""
+    """Tests failed calls and crashes of the controller."""
 
     @pytest.mark.parametrize("failure", OF_A_CALL, ids=str)
     async def test_a_change_that_fails_says_why_and_is_tried_again(
@@ -89,7 +89,7 @@ class TestFailures:
                 break
 
     async def test_the_controller_is_killed_at_any_point_of_a_change(self, provider: ProviderSetup) -> None:
-        """The next process ends what it finds, whether a call was made or not."""
+        """A restarted controller finishes an interrupted change, whether or not the call was made."""
         world = await TestedZone.open(provider)
         for number in count():
             assert number < POINTS, "a change takes too many calls"
@@ -125,7 +125,7 @@ class TestFailures:
         assert all(status.deletion_completed for status in world.item_statuses())
 
     async def test_a_new_process_that_cannot_read_yet_forgets_nothing(self, provider: ProviderSetup) -> None:
-        """What its predecessor sent is still ours when the zone can be read again."""
+        """Records written before a restart still belong to dnsapi once the zone can be read again."""
         world = await TestedZone.open(provider)
 
         async def die_after_submit(call: str) -> None:
@@ -155,7 +155,7 @@ class TestFailures:
     async def test_the_controller_is_killed_at_any_write_to_the_cluster(
         self, provider: ProviderSetup, *, applied: bool
     ) -> None:
-        """What the ledger says is enough to go on."""
+        """The ledger alone lets a restarted controller finish a change."""
         world = await TestedZone.open(provider)
         for number in count():
             assert number < POINTS, "a change takes too many writes"

@@ -1,4 +1,4 @@
-"""What the scenarios need of a provider, and a zone of it that the engine serves."""
+"""The setup that a provider gives to the conformance suite, and the zone in which the tests run."""
 
 from collections.abc import Awaitable, Callable, Collection, Mapping
 from dataclasses import dataclass, field, replace
@@ -33,29 +33,29 @@ class ProviderSetup:
     service: Service
     domain: str = DOMAIN
     parameters: JsonObject = field(default_factory=dict)
-    """Those of a ZoneClass that creates zones, where the provider can, and keeps them when their Zones are deleted."""
+    """The parameters of a ZoneClass that creates zones, if the provider can, and keeps them when Zones are deleted."""
     deleting: JsonObject | None = None
-    """The same, but zones are deleted with their Zones; None where the provider deletes none."""
+    """The parameters of a ZoneClass that deletes zones with their Zones; None if the provider cannot delete zones."""
     adoption: JsonObject | None = None
     """`Zone.spec.adoption` of the domain; None where its zone is created or granted."""
     adopts: Callable[[RecordSet | None], JsonObject] = enabled
-    """Returns `RecordSet.spec.adoption` for what stands there, None: nothing."""
+    """Returns the `spec.adoption` that adopts a record set. The argument is None if the record set does not exist."""
     settings: Mapping[str, Any] = field(default_factory=dict)
     """What differs from the defaults of `ZoneUnitSettings`."""
     put_record_set: Callable[[str, RecordSet], Awaitable[None]] | None = None
-    """Writes a record set to a zone as a stranger would, whatever stands there. None: by the service itself."""
+    """Creates or overwrites a record set as another user would. If None, the tests use the provider's service."""
     remove_record_set: Callable[[str, RecordKey], Awaitable[None]] | None = None
-    """Removes one that stands there. None: by the service itself."""
+    """Removes a record set as another user would. If None, the tests use the provider's service."""
     types: Collection[str] = ("A", "CNAME", "TXT")
     """The record types to test. Pass those of your Provider object, with `declared_types`."""
     permanent: Collection[RecordKey] = ()
-    """Record sets that must stand in the zone from the start. The scenarios overlook them."""
+    """Record sets that must exist in the zone from the start. The tests ignore them."""
     keeps_ttl: bool = True
     """False if the provider stores other TTLs than 300 and 600 for them. That needs `Traits.adjusts_ttl`."""
 
 
 class TestedZone(ZoneWorld):
-    """A Zone, its provider, and a stranger who writes to the same zone there."""
+    """A Zone under test, with methods that write at its provider as another user would."""
 
     __test__ = False
 
@@ -109,7 +109,7 @@ class TestedZone(ZoneWorld):
         return self.dialect.desired(RecordSetItem.model_validate(item), self.domain)
 
     async def has(self, item: JsonObject) -> bool:
-        """Whether exactly this stands at the item's name and type."""
+        """Return True if the provider has exactly the item's record set."""
         wanted = self.written(item)
         found = (await self.standing()).get(wanted.key)
         return found is not None and self._matches(wanted, found)
@@ -122,7 +122,7 @@ class TestedZone(ZoneWorld):
         return wanted if self.provider.keeps_ttl else replace(wanted, ttl=found.ttl)
 
     async def check(self, *items: JsonObject) -> None:
-        """Raise AssertionError unless exactly the record sets of these items stand in the zone."""
+        """Raise AssertionError unless the zone has exactly the record sets of these items."""
         standing = await self.standing()
         wanted = {found.key: found for found in map(self.written, items)}
         wrong = [
@@ -144,7 +144,7 @@ class TestedZone(ZoneWorld):
     # What the stranger does.
 
     async def stranger_puts(self, item: JsonObject) -> None:
-        """Have the record set of an item stand in the zone, whatever was there."""
+        """Create or overwrite an item's record set at the provider, as another user would."""
         record_set = self.written(item)
         if self.provider.put_record_set is not None:
             await self.provider.put_record_set(self.zone_id, record_set)
@@ -152,7 +152,7 @@ class TestedZone(ZoneWorld):
             await self._submit(record_set.key, (record_set,))
 
     async def stranger_removes(self, item: JsonObject) -> None:
-        """Remove what stands at an item's name and type."""
+        """Remove the record set with an item's name and type, as another user would."""
         key = self.written(item).key
         if self.provider.remove_record_set is not None:
             await self.provider.remove_record_set(self.zone_id, key)

@@ -16,7 +16,7 @@ BEST_EFFORT_LISTS = 3
 
 
 class TestRecordSets:
-    """What users do with RecordSets."""
+    """Tests creating, editing and deleting RecordSets."""
 
     async def test_a_record_set_is_created_edited_and_deleted(self, provider: ProviderSetup) -> None:
         """The zone follows."""
@@ -49,7 +49,7 @@ class TestRecordSets:
             world.check_programmed(new)
 
     async def test_types_share_a_name(self, provider: ProviderSetup) -> None:
-        """One goes, the other stays."""
+        """Deleting one record type at a name leaves the other type."""
         world = await TestedZone.open(provider)
         address, text = a("@"), txt("@")
         await world.set_items(address, text)
@@ -61,7 +61,7 @@ class TestRecordSets:
         await world.check(text)
 
     async def test_many_names_are_published_in_few_passes(self, provider: ProviderSetup) -> None:
-        """All of them, and then they go."""
+        """Many record sets are published together, and then deleted together."""
         world = await TestedZone.open(provider)
         items = [a(f"n{number:03}", f"192.0.2.{number}") for number in range(MANY)]
         await world.set_items(*items)
@@ -75,7 +75,7 @@ class TestRecordSets:
 
     @pytest.mark.parametrize("named", [True, False], ids=["that the provider names", "that nobody names"])
     async def test_one_bad_record_set_holds_up_no_others(self, provider: ProviderSetup, *, named: bool) -> None:
-        """It alone says why, and an edit mends it."""
+        """Only the refused record set reports an error, and an edit fixes it."""
         world = await TestedZone.open(provider)
         good = [a(f"n{number}") for number in range(8)]
         bad = f"bad.{world.domain}"
@@ -114,7 +114,7 @@ class TestRecordSets:
         assert not world.events
 
     async def test_a_change_costs_no_list_of_the_zone(self, provider: ProviderSetup) -> None:
-        """Only its name is read again, now and in the minutes after. With `best_effort`, that takes whole lists."""
+        """After a change, only the changed name is read again. With `best_effort`, that takes whole lists."""
         world = await TestedZone.open(provider)
         others = [a(f"n{number}") for number in range(5)]
         await world.set_items(*others, a("www"))

@@ -27,7 +27,7 @@ class Moment:
         self._number = number
         self._act = act
         self.call = ""
-        """Where it was: the call before which it was, or `after` and the call."""
+        """The call before which the interruption happened, or `after` and the call that it followed."""
         self._calls = 0
         world.service.before = self._pass
         world.service.after = lambda call: self._pass(f"after {call}")
@@ -98,7 +98,7 @@ class TestStrangers:
 
     @pytest.mark.parametrize("change", ["created", "edited", "deleted"])
     async def test_a_stranger_writes_at_any_moment_of_a_change(self, provider: ProviderSetup, change: str) -> None:
-        """What is theirs stays theirs, whatever comes of our change; then all that is ours can go."""
+        """Another user's record survives a concurrent change, and dnsapi can still delete its own records."""
         world = await TestedZone.open(provider)
         kept = []
         for number in count():
@@ -112,7 +112,7 @@ class TestStrangers:
 
 
 class Intrusion:
-    """One change of ours, at one moment of which a stranger writes to the same name."""
+    """One change by dnsapi, during which another user writes to the same name."""
 
     def __init__(self, world: TestedZone, name: str, change: str, number: int) -> None:
         """Plan both."""
@@ -143,7 +143,7 @@ class Intrusion:
         await self.world.stranger_puts(self.theirs)
 
     async def leaves_theirs(self) -> bool:
-        """Check what stands and what is said of it; then delete ours, and return whether theirs is still there."""
+        """Check the records and the status, delete our record, and return True if the other user's still exists."""
         world, name = self.world, self.name
         details = f"{world.programmed(name)}, {world.message(name)!r}; a stranger wrote at {self.call!r}"
         if self.was_free and self._is_lost() and await world.has(a(name, THEIRS, "192.0.2.1")):

@@ -11,7 +11,7 @@ class TestZones:
     """What happens to a zone as a whole."""
 
     async def test_drift_is_put_right(self, provider: ProviderSetup) -> None:
-        """An edit and a removal by others are undone at the next comparison, and an Event tells of each."""
+        """The next comparison undoes another user's edit and deletion, and reports each in an Event."""
         world = await TestedZone.open(provider)
         items = [a("www"), a("api"), txt("text")]
         for item in items:
@@ -43,7 +43,7 @@ class TestZones:
         assert world.reasons().count("ExternalResourceDrifted") == 1
 
     async def test_a_paused_zone_is_not_written(self, provider: ProviderSetup) -> None:
-        """It says what waits, and goes on when the pause ends."""
+        """A paused zone reports its waiting changes, and sends them when the pause ends."""
         world = await TestedZone.open(provider)
         await world.set_items(a("www"))
         await world.run()
@@ -58,7 +58,7 @@ class TestZones:
         await world.check(a("www", "192.0.2.2"))
 
     async def test_unusually_many_deletions_wait_for_a_confirmation(self, provider: ProviderSetup) -> None:
-        """The token that names them lets them go."""
+        """Held deletions are sent once their token is confirmed."""
         world = await TestedZone.open(provider, max_delete_count=3, max_delete_percent=20)
         items = [a(f"n{number}") for number in range(10)]
         await world.set_items(*items)
@@ -75,7 +75,7 @@ class TestZones:
         await world.check(*items[8:])
 
     async def test_a_small_protected_zone_is_not_emptied_without_a_confirmation(self, provider: ProviderSetup) -> None:
-        """The limits alone would let these deletions go."""
+        """Protection holds deletions that are below the limits of an unprotected Zone."""
         world = await TestedZone.open(provider)
         items = [a(f"n{number}") for number in range(6)]
         await world.edit(ZONE_UNITS, UNIT, {"spec": {"zone": {"protection": {}}}})
@@ -92,7 +92,7 @@ class TestZones:
         await world.check(items[5])
 
     async def test_a_deleted_zone_leaves_what_is_not_ours(self, provider: ProviderSetup) -> None:
-        """RecordSets go with their record sets; the zone stays, with what others have in it."""
+        """Deleting a Zone removes dnsapi's record sets. The provider's zone and other users' records stay."""
         world = await TestedZone.open(provider)
         zone_id = world.zone_id
         await world.stranger_puts(a("theirs", "198.51.100.9"))
@@ -104,7 +104,7 @@ class TestZones:
         assert list(await world.standing(zone_id)) == [world.written(a("theirs")).key]
 
     async def test_a_zone_is_deleted_where_its_class_says_so(self, provider: ProviderSetup) -> None:
-        """Not before others have taken their record sets out of it."""
+        """The provider's zone is deleted only after other users have removed their record sets."""
         if provider.deleting is None:
             assert not provider.dialect.traits.creates_zones, "a provider that creates zones deletes them"
             return

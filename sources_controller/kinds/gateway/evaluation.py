@@ -1,4 +1,4 @@
-"""What a route publishes. Pure."""
+"""Derives the DNS names and targets of a Gateway API route. Pure."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -17,7 +17,7 @@ HOSTNAME_SOURCE = "gateway-hostname-source"
 
 
 def evaluate_route(view: RouteView, rules: Rules) -> SourceEvaluation:
-    """Return the endpoints of a route, or the hold that keeps what it has published."""
+    """Return the endpoints of a route, or the reason to leave its published records unchanged."""
     if (dismissed := view.claimant.dismissed) is not None:
         return dismissed
     found = attached(view.route, view.claimant.key.kind, view.around)

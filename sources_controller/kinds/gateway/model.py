@@ -27,7 +27,7 @@ def _or_empty(value: object) -> object:
 
 
 class ParentRef(WireModel):
-    """What a route attaches to."""
+    """A route's reference to its parent, by default a Gateway."""
 
     group: str = GATEWAY_GROUP
     kind: str = GATEWAY
@@ -54,7 +54,7 @@ class RouteParent(WireModel):
 
 
 class RouteSpec(WireModel):
-    """What all five kinds share."""
+    """The spec fields that all five kinds of Gateway API route share."""
 
     parent_refs: Annotated[tuple[ParentRef, ...], BeforeValidator(_or_empty)] = ()
     hostnames: Annotated[tuple[str, ...], BeforeValidator(_or_empty)] = ()

@@ -63,7 +63,7 @@ def routes(kind: str) -> Callable[[SourceWatches], Adapter[GatewayRoute]]:
 
 
 class _Routes:
-    """The routes of one kind, and what they are attached to."""
+    """Watches the routes of one kind, and their Gateways and ListenerSets."""
 
     def __init__(self, sources: SourceWatches, kind: WatchedKind[GatewayRoute]) -> None:
         """Start the watches. ListenerSets are watched too if the cluster serves them."""

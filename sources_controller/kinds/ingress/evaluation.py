@@ -16,13 +16,13 @@ CLASS_ANNOTATION = "kubernetes.io/ingress.class"
 
 
 class IngressRule(WireModel):
-    """One rule; only its host matters."""
+    """A rule of an Ingress. Only its host is read."""
 
     host: str = ""
 
 
 class IngressTLS(WireModel):
-    """One certificate; only its hosts matter."""
+    """A TLS entry of an Ingress. Only its hosts are read."""
 
     hosts: tuple[str, ...] = ()
 
@@ -54,7 +54,7 @@ class Ingress(KubernetesObject):
 
 
 def evaluate_ingress(claimant: Claimant, ingress: Ingress, rules: Rules) -> SourceEvaluation:
-    """Return the endpoints of an Ingress, or the hold that keeps what it has published."""
+    """Return the endpoints of an Ingress, or the reason to leave its published records unchanged."""
     if (dismissed := claimant.dismissed) is not None:
         return dismissed
     if ingress.status.load_balancer.is_internal(rules.cluster_domain):

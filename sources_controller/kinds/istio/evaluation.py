@@ -21,7 +21,7 @@ MESH = "mesh"
 
 
 class IstioServer(WireModel):
-    """One server; its hosts may be written `namespace/host`."""
+    """A server of an Istio Gateway. Its hosts may have the form `namespace/host`."""
 
     hosts: tuple[str, ...] = ()
 
@@ -54,14 +54,14 @@ class VirtualService(KubernetesObject):
 
     @property
     def gateway_keys(self) -> tuple[ObjectKey, ...]:
-        """The Gateways that it names, without the mesh. The namespace defaults to its own."""
+        """The Gateways that the VirtualService names, except `mesh`. The default namespace is the VirtualService's."""
         refs = (ref.rpartition("/") for ref in self.spec.gateways if ref != MESH)
         return tuple(ObjectKey(namespace or self.metadata.namespace, name) for namespace, _, name in refs)
 
 
 @dataclass(frozen=True, slots=True)
 class IstioGatewayView:
-    """A Gateway, what its annotations declare and the Services that it selects."""
+    """An Istio Gateway, with the targets from its annotations and the Services that it selects."""
 
     gateway: IstioGateway
     declared: Targets | SourceHold | None = None

@@ -43,7 +43,7 @@ class RouteIngress(WireModel):
 
 
 class OpenShiftRouteSpec(WireModel):
-    """The requested host. It is empty if routers derive it from `subdomain`."""
+    """The spec of an OpenShift Route. `host` is empty if routers derive it from `subdomain`."""
 
     host: str = ""
 
@@ -66,7 +66,7 @@ class OpenShiftRoute(KubernetesObject):
 
 
 def evaluate_openshift_route(claimant: Claimant, route: OpenShiftRoute, rules: Rules) -> SourceEvaluation:
-    """Return the endpoints of a Route, or the hold that keeps what it has published."""
+    """Return the endpoints of an OpenShift Route, or the reason to leave its published records unchanged."""
     if (dismissed := claimant.dismissed) is not None:
         return dismissed
     router = next((one for one in route.admitting(rules.openshift_router) if one.router_canonical_hostname), None)

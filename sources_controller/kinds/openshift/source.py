@@ -8,7 +8,7 @@ from sources_controller.objects.watches import WatchedKind
 OPENSHIFT_ROUTES = WatchedKind(
     "Route", "route.openshift.io", "routes", OpenShiftRoute, trim=trim_openshift_route, aggregated_version="v1"
 )
-"""OpenShift serves them from an API server of its own, without a CRD; MicroShift has a CRD."""
+"""The kind Route. OpenShift serves it from an aggregated API server, and MicroShift from a CRD."""
 
 
 def openshift_routes(sources: SourceWatches) -> Adapter[OpenShiftRoute]:

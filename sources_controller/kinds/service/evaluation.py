@@ -29,7 +29,7 @@ def needs_nodes(service: KubernetesService) -> bool:
 
 
 def evaluate_service(view: ServiceView, rules: Rules) -> SourceEvaluation:
-    """Return the endpoints of a Service, or the hold that keeps what it has published."""
+    """Return the endpoints of a Service, or the reason to leave its published records unchanged."""
     found = _evaluate(replace(view, claimant=view.claimant.differing(*differences(view, rules))), rules)
     if not found.endpoints and not found.withheld:
         return found

@@ -27,7 +27,7 @@ class LoadBalancerStatus(WireModel):
         return outside(sort_targets(values)[0], cluster_domain)
 
     def is_internal(self, cluster_domain: str) -> bool:
-        """Whether it has only names that cannot be published."""
+        """Return True if the load balancer has only host names that cannot be published."""
         return any(one.hostname for one in self.ingress) and not self.targets(cluster_domain)
 
 
@@ -81,7 +81,7 @@ class SliceEndpoint(WireModel):
 
     @property
     def pod(self) -> str:
-        """The name of its pod, or "" if it is something else."""
+        """The name of the endpoint's pod, or "" if the endpoint is not a pod."""
         return self.target_ref.name if self.target_ref is not None and self.target_ref.kind == "Pod" else ""
 
     @property
@@ -103,7 +103,7 @@ class EndpointSlice(KubernetesObject):
 
     @property
     def pods(self) -> list[ObjectKey]:
-        """The keys of its pods. Only its own namespace counts, so that nobody can publish what others' pods say."""
+        """The keys of the slice's pods, always in the slice's namespace, so that no other team's pods are read."""
         return [ObjectKey(self.metadata.namespace, member.pod) for member in self.members if member.pod]
 
 

@@ -26,7 +26,7 @@ class ServiceView:
 
     @property
     def has_pods(self) -> bool:
-        """True if it publishes members that are pods."""
+        """True if the Service publishes its endpoints, and at least one ready endpoint is a pod."""
         return self.publishes_members and any(member.pod for member in self.ready())
 
     def ready(self) -> list[SliceEndpoint]:

@@ -31,7 +31,7 @@ _KEPT = "published records stay until it is corrected"
 
 
 class TraefikRoute(WireModel):
-    """One route; those of UDP have no rule."""
+    """A route within a Traefik IngressRoute. UDP routes have no `match` rule."""
 
     match: str = ""
 
@@ -49,7 +49,7 @@ class IngressRoute(KubernetesObject):
 
 
 def evaluate_ingress_route(claimant: Claimant, route: IngressRoute, rules: Rules) -> SourceEvaluation:
-    """Return the endpoints of an IngressRoute, or the hold that keeps what it has published."""
+    """Return the endpoints of an IngressRoute, or the reason to leave its published records unchanged."""
     if (dismissed := claimant.dismissed) is not None:
         return dismissed
     hosts, findings = _hosts(route.spec)

@@ -15,7 +15,7 @@ def _kinds(group: str, suffix: str = "") -> tuple[WatchedKind[IngressRoute], ...
 
 CURRENT_KINDS = _kinds("traefik.io")
 LEGACY_KINDS = _kinds("traefik.containo.us", ".traefik.containo.us")
-"""Named with their group, because both groups can have an object of the same kind and name."""
+"""The kinds of Traefik's old API group. Their names include the group, to differ from the kinds of the new group."""
 
 
 def ingress_routes(sources: SourceWatches) -> tuple[Adapter[IngressRoute], ...]:

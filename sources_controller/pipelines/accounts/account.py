@@ -42,7 +42,7 @@ class AccountType(Generic[IdentityT]):
     """The parameters of the class for private zones; None if the provider has none."""
     controller_name: Callable[[PipelineSpec], str] = lambda spec: PIPELINE_PROVIDERS[spec.type].controller_name
     unchecked: Callable[[PipelineSpec, IdentityT], str] = lambda _spec, _identity: ""
-    """Returns what to look at while no controller has checked the identity."""
+    """Returns advice for the user while no controller has checked the identity."""
     hides_zones: bool = False
     """True if the provider leaves out the zones that the credentials may not read, and reports no error."""
 

@@ -27,7 +27,7 @@ CONCURRENT_LOOKS = 4
 
 
 class LiveChecks:
-    """Compares plans with the live ledger. What it reads also updates the caches."""
+    """Checks plans against the live ledger, and updates the caches with the objects that it reads."""
 
     def __init__(self, kubernetes: Kubernetes, stores: Stores) -> None:
         """Store the dependencies."""

@@ -227,7 +227,7 @@ class Submission:
         return False
 
     def _bulk_failed(self, batch: Batch, error: ServiceError) -> None:
-        """Note the suspects. The next round reads what was applied, and sends the rest."""
+        """Note which record sets may have failed a batch. The next round reads the result and sends the rest."""
         now, names = self.clock.now(), {group.name for group in batch}
         if self._may_be_partly_applied(error) and not error.wrote_nothing:
             self.partly.extend(batch)

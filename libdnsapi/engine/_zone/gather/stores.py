@@ -57,11 +57,11 @@ class Claim:
     uid: str
     leaving: bool
     retains: bool = False
-    """True if its record is not deleted with it: core keeps it, or waits for a valid deletion policy."""
+    """True if deleting the RecordSet leaves its record: core keeps it, or waits for a valid deletion policy."""
     source: str = ""
     """The pipeline that made it, for the history."""
     life: tuple[datetime | None, datetime | None] | None = field(default=None, compare=False, kw_only=True)
-    """If it is being deleted: when it was created, and when deleted."""
+    """The creation and deletion times of a RecordSet that is being deleted."""
 
 
 def claim_of(key: ObjectKey, found: PartialObject) -> Claim:

@@ -1,1 +1,1 @@
-"""What the process remembers about a zone between passes. A restart loses it."""
+"""The in-memory state of each zone between passes. A restart loses this state."""

@@ -30,7 +30,7 @@ class ZoneContent:
     records: Records | None = None
     """The zone's record sets by name. None before the first complete list."""
     losses: Losses = field(default_factory=Losses)
-    """What has disappeared from `records`."""
+    """The record sets that have disappeared from `records`."""
     doubtful: set[str] = field(default_factory=set)
     """Names that must be read again, because their record sets may have changed."""
     interrupted: frozenset[str] = frozenset()
@@ -46,7 +46,7 @@ class ZoneContent:
     attention: Attention = field(default_factory=Attention)
     """Finds the names that need a decision."""
     lists: TwoLists | None = None
-    """With `Traits.best_effort`, all record sets are read through this."""
+    """Reads all record sets if the provider's lists can be incomplete (`Traits.best_effort`)."""
     markers: MarkerSurvey | None = None
     """What the last decision about records knew about ExternalDNS's markers. None unless the Zone's owner asks."""
 

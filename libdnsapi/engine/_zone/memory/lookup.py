@@ -18,7 +18,7 @@ class ZoneLookup:
     is_managed: bool = False
     """True if the last observation reached the zone's content. Otherwise no read of the content is scheduled."""
     zone: ProviderZone | None = None
-    """The zone when it was last read. None: it must be read."""
+    """The provider's zone as it was last read, or None if it must be read again."""
     missing: str = ""
     """The id of a zone that does not exist."""
     adoption: object = None

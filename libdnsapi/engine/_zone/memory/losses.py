@@ -23,7 +23,7 @@ class Losses:
         self._changed: set[str] = set()
 
     def note_read(self, known: Records, found: Records) -> None:
-        """Compare the names that were read with what was known of them."""
+        """Note the record types that appeared or disappeared at the names that were just read."""
         for name, record_sets in found.items():
             if record_sets == known.get(name):
                 continue

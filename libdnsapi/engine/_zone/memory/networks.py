@@ -1,4 +1,4 @@
-"""What this process remembers about the networks of a private zone.
+"""The in-memory state of a private zone's network associations.
 
 Each network has its own failures, so a wrong one delays neither the others nor any record.
 """
@@ -83,7 +83,7 @@ class NetworkMemory:
             self.unanswered_until = now + settings.unconfirmed_wait
 
     def sight(self) -> NetworkSight:
-        """Return what is known, for planning."""
+        """Return the state of the zone's networks for the planner."""
         failures = {network: each.hold for network, each in self.changing.items() if each.hold is not None}
         return NetworkSight(
             self.authorized, self.in_doubt, self.look_at, self.reading.hold, failures, self.unanswered_until

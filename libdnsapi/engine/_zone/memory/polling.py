@@ -21,9 +21,9 @@ class Polling:
     decided_at: dict[str, datetime] = field(default_factory=dict)
     """For changes without an answer: when the provider has certainly applied or dropped them."""
     gives_way_since: datetime | None = None
-    """Since when a poll that is due waits for edits."""
+    """When a due poll first had to wait for edits."""
     late_since: datetime | None = None
-    """Since when each round has left a poll that is due, or the read after it, for later."""
+    """When the controller began to postpone a due poll, or the read that follows the poll."""
     had_turn: bool = False
     """True if late polls have gone before the next batch already."""
 

@@ -52,7 +52,7 @@ class ZoneMemory:
     # The ledger
 
     def note_edits(self, facts: LedgerObject, dialect: Dialect) -> None:
-        """Remember what edited items have published. If the zone becomes shared now, their marks cannot tell."""
+        """Remember the published content of edited items, to prove ownership if the zone becomes shared."""
         known = self.ledger_cache.objects.get(facts.key)
         if known is not None and known[1].generation != facts.generation and dialect.traits.tags_zones:
             self.attempts.note_edits(known[1], facts, self.content.records or {}, dialect)
@@ -123,7 +123,7 @@ class ZoneMemory:
             self.comparison.zone_lost()
 
     def note_adoption(self, adoption: object) -> None:
-        """Read the zone again after an edit of `spec.adoption`: what that means depends on whether it still exists."""
+        """Read the zone again after an edit of `spec.adoption`, whose effect depends on whether the zone exists."""
         if adoption != self.lookup.adoption:
             self.lookup.note_adoption(adoption)
             self.zones_in_doubt()

@@ -95,7 +95,7 @@ class Notice:
     action: str
     type: Literal["Normal", "Warning"] = "Normal"
     progress: bool = False
-    """True if it only reports the progress of a change."""
+    """True if the Event only reports the progress of a change."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,7 +150,7 @@ class ReadAgain:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """What one round does."""
+    """The statuses, actions and Events of one round of a zone's reconcile."""
 
     status: StatusPlan
     actions: tuple[Action, ...] = ()

@@ -1,4 +1,4 @@
-"""What became of the last tries to write an item. Only the process remembers it. Pure."""
+"""The results of the last attempts to write an item. They are kept only in memory. Pure."""
 
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -19,7 +19,7 @@ class Rejection:
     suspects: tuple[tuple[ObjectKey, str], ...] = ()
     """The items and digests that were refused together. An edit or deletion of one of them ends the wait of all."""
     batch_limit: int = field(default=0, kw_only=True)
-    """With `Traits.bulk`: the size of the largest batch that may contain it next. 0: any."""
+    """With `Traits.bulk`: the size limit of the next batch that contains this record set; 0 for no limit."""
     cause: WaitCause | None = field(default=None, kw_only=True)
     undone: bool = field(default=False, kw_only=True)
     """True if the old record set was put back since this refusal."""
@@ -43,6 +43,6 @@ class Attempt:
     rejection: Rejection | None = None
     repeat: Repeat | None = None
     edited_from: str | None = None
-    """While an edit is not sent yet: the digest of what the item had published, if this process saw it."""
+    """The digest of the item's published content while an edit is unsent; None if this process did not see it."""
     stale: int = 0
     """How often the provider refused the change because it was planned on old data."""

@@ -1,4 +1,4 @@
-"""What can be decided about one record set. Pure."""
+"""The possible decisions about one record set. Pure."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -17,11 +17,11 @@ class Keep:
 
 @dataclass(frozen=True, slots=True)
 class Put:
-    """Write this record set, in place of exactly what was read."""
+    """The decision to write a record set, replacing exactly the content that was read."""
 
     desired: RecordSet
     overwrites: str = ""
-    """If it replaces somebody else's record set: a description of that one."""
+    """A description of somebody else's record set that this write replaces, or ""."""
     again: bool = False
     """True if the provider accepted the same change before, but does not show it."""
     markers: tuple[Marker, ...] = ()

@@ -23,7 +23,7 @@ _TRUE = ConditionStatus.TRUE.value
 
 
 class ConditionValue(NamedTuple):
-    """A condition without its time. If the facts are equal, the condition need not be written."""
+    """A condition without its timestamp, for deciding whether a status must be written."""
 
     status: str
     reason: str
@@ -117,7 +117,7 @@ class Item:
     name: str
     type: str
     desired: RecordSet | None
-    """None if the provider cannot store this content. `problem` then says why."""
+    """The wanted record set, or None if the provider cannot store it. `problem` then says why."""
     digest: str
     places: tuple[ObjectKey, ...]
     set_identifier: str = field(default="", kw_only=True)
@@ -132,7 +132,7 @@ class Item:
     overwrites: bool = field(default=False, kw_only=True)
     """True if the adoption also takes over a record set that differs."""
     keeps_ttl: bool = field(default=False, kw_only=True)
-    """True if it does not overwrite one that differs only in its TTL."""
+    """True if the item does not overwrite a record set that differs only in its TTL."""
     marker: MarkerSettings | None = field(default=None, kw_only=True)
     """If set, only a record set with this owner's marker may be taken over."""
     adoption_permitted: bool = field(default=False, kw_only=True)
@@ -152,15 +152,15 @@ class Item:
     due_at: datetime | None = field(default=None, kw_only=True)
     """Set if the item outlives its RecordSet in a protected Zone. Only core decides when it leaves."""
     waiting_since: datetime | None = field(default=None, kw_only=True)
-    """With `due_at`: when its delay began."""
+    """When the item's deletion delay began. Set only together with `due_at`."""
     skips_delay: str = field(default="", kw_only=True)
-    """Why its deletion has no delay in a protected Zone: `Immediate` or `Withdrawal`."""
+    """Why the item's deletion has no delay in a protected Zone: `Immediate` or `Withdrawal`."""
     moved_from: ObjectKey | None = field(default=None, kw_only=True)
     """The key under which a waiting item had its mark."""
     returned: bool = field(default=False, kw_only=True)
-    """True if its RecordSet has come back, and core has not seen it programmed since."""
+    """True if the item's deleted RecordSet was created again, and core has not seen it programmed since."""
     acme_tokens: bool = field(default=False, kw_only=True)
-    """True if its RecordSet is made from Challenges."""
+    """True if the item's RecordSet is made from cert-manager's Challenges."""
     zones_own: bool = False
     """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
     facts: ItemFacts = ItemFacts()
@@ -178,7 +178,7 @@ class Item:
 
     @property
     def waiting(self) -> bool:
-        """True if its RecordSet was deleted, and the record set must be left as it is."""
+        """True if the item's RecordSet was deleted, and its record must stay unchanged until the deletion is due."""
         return self.due_at is not None and not self.leaving
 
     @property
@@ -253,7 +253,7 @@ class LedgerObject:
     stale: bool
     foreign: bool = False
     from_backup: bool = field(default=False, kw_only=True)
-    """True if it was restored, and core has not marked its items yet."""
+    """True if the ledger object comes from a backup, and core has not yet marked its items as restored."""
     removed: tuple[ObjectKey, ...] = field(default=(), kw_only=True)
     """The keys of the entries whose items core has removed."""
     item_versions: bytes = field(default=b"", kw_only=True, compare=False, repr=False)

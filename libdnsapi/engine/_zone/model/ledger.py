@@ -153,7 +153,7 @@ def item_facts(status: RecordSetItemStatus) -> ItemFacts:
 def fact(
     conditions: Sequence[Condition], type_: ConditionType, waits_for: WaitsFor | None = None
 ) -> ConditionValue | None:
-    """Return one of these conditions in short form. `waits_for` is the field beside them."""
+    """Return the condition of this type without its timestamp, or None. `waits_for` is the status's `waitsFor`."""
     found = find_condition(conditions, type_)
     if found is None:
         return None

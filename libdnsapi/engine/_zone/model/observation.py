@@ -58,7 +58,7 @@ class NetworkSight:
     in_doubt: bool = False
     """True if the associations must be read again before a decision."""
     look_at: datetime | None = None
-    """When they are read again, because another account may have associated its network."""
+    """When to read the associations again, because another account may have associated its network."""
     reading: RetryAfter | None = None
     failures: Mapping[Network, RetryAfter] = field(default_factory=dict)
     """The last failed call for each network. It stays during the next try."""

@@ -7,7 +7,7 @@ from libdnsapi.engine.adapter import RecordKey, RecordSet
 
 
 class ReplacedRecord(WireModel):
-    """It is stored with the intent, and stays until a read shows that the name has an answer."""
+    """The old content of a replaced record. It is stored with the intent until a read shows that the name answers."""
 
     record_set_namespace: str
     record_set_name: str
@@ -15,7 +15,7 @@ class ReplacedRecord(WireModel):
     type: str
     ttl: int | None = None
     values: tuple[str, ...] = ()
-    """Empty if the record set had options, such as an alias. These may name an account, which no status may show."""
+    """The old values. Empty for a record set with options, such as an alias, because options can reveal an account."""
     theirs: bool = False
     """True if the change was a takeover. The record set is somebody else's again when it is back."""
     retried: tuple[str, ...] = ()

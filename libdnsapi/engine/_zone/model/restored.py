@@ -19,7 +19,7 @@ class Restored:
     saved: RecordSet | None = None
     """The record set in the backup. None if the provider cannot have stored it."""
     overwrote: bool = False
-    """True if its adoption in the backup took over records that differ."""
+    """True if the item's `adoption` in the backup allowed it to overwrite records that differ."""
 
 
 def read_restored(item: RecordSetItem, domain: str, dialect: Dialect) -> Restored | None:

@@ -68,7 +68,7 @@ class ZoneSnapshot:
     zone_deleting: bool = False
     """True if the Zone is being deleted. Its ledger may still exist normally."""
     kind_removed: bool = field(default=False, kw_only=True)
-    """True if the unit or its claims go with their CRD. The zone then stays, whatever the class says."""
+    """True if the ZoneUnit or its claims are being removed with their CRD. The provider's zone then always stays."""
     unit_stays: bool = field(default=False, kw_only=True)
     """True if the unit's CRD is being deleted, and the Zone still needs the unit."""
     live_claims: frozenset[ObjectKey] = frozenset()

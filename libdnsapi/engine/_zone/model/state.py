@@ -226,7 +226,7 @@ class DeletionGuard(SizeHistory):
     removals: tuple[Removals, ...] = ()
     """The deletions in the counting period."""
     held_since: datetime | None = None
-    """Since when deletions are held. None: none are held."""
+    """When the guard began to hold deletions, or None if it holds none."""
     held: tuple[str, ...] = ()
     """Short hashes of the items whose deletion is held."""
     deleted: int = 0
@@ -234,11 +234,11 @@ class DeletionGuard(SizeHistory):
     token: str = ""
     """Identifies the current set of held deletions. The owner confirms them with it."""
     token_since: datetime | None = None
-    """Since when the set of held deletions is the same."""
+    """When the set of held deletions last changed."""
     told_token: str = ""
     """The last token that the owner was told."""
     told_at: datetime | None = None
-    """When the owner was told."""
+    """When the Zone's owner was notified of the held deletions."""
     within_limits: bool = False
     """True if only the Zone's protection causes the hold. Urgent deletions then pass it."""
     used_token: str = ""

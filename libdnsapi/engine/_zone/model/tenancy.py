@@ -10,7 +10,7 @@ class Tenancy:
     """Who may see and adopt the records that no RecordSet owns."""
 
     zone_namespace: str = ""
-    """Empty if the Zone is not protected."""
+    """The namespace of a protected Zone; empty if the Zone is not protected."""
     allows_adoption: bool = False
 
     def hides_from(self, item: Item) -> bool:

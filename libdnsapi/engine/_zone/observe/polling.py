@@ -87,7 +87,7 @@ def _priority(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot,
 
 
 def _gives_way(priority: Priority, snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
-    """Return True if an edit of this zone goes before the poll. In a stream of edits, polls still get turns."""
+    """Return True if a poll must wait for an edit of this zone. Constant edits cannot postpone polls forever."""
     if is_behind(snapshot, memory):
         return False
     if memory.ledger_cache.imminent_since is not None:

@@ -40,6 +40,6 @@ class Referrers:
             del self._targets[unit]
 
     def of(self, name: str) -> Iterator[Referrer]:
-        """Yield what points to a name. For a wildcard, yield what points to any name that it covers."""
+        """Yield the records that point to a name or, for a wildcard, to any name that it covers."""
         for target in self._order.below(name[2:]) if name.startswith("*.") else (name,):
             yield from self._by_target.get(target, ())

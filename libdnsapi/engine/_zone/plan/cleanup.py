@@ -205,7 +205,7 @@ def _is_deleted(snapshot: ZoneSnapshot, observation: Observation) -> bool:
 
 
 def _blocked(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
-    """Report what is missing. Everything stays as it is until that is solved or somebody removes our finalizer."""
+    """Report why a deleted zone cannot be cleaned up. Nothing changes until the cause or our finalizer is removed."""
     work.items.update(unmanaged.without_service(snapshot, acceptance))
     verdict = acceptance.programmed or acceptance.accepted
     zone = snapshot.state.zone_id or "that may have been created"

@@ -39,7 +39,10 @@ def own_tokens(state: RecordState, observed: RecordSet) -> RecordSet | None:
 
 
 def _parts(places: set[int], own: set[int]) -> Iterator[list[int]]:
-    """Yield what one write may have had, the largest first. In a large set, each part has all known tokens."""
+    """Yield the subsets of values that one write may have contained, largest first.
+
+    In a large record set, each subset includes all known tokens.
+    """
     fixed = own if len(places) > MOST_VALUES else set()
     free = sorted(places - fixed)
     for size in range(len(free), 0, -1):

@@ -21,7 +21,7 @@ _NO_ATTEMPT = Attempt()
 
 @dataclass(frozen=True, slots=True)
 class AdoptionRules:
-    """What the zone says about taking over the records of others."""
+    """The zone's rules for adopting other people's records."""
 
     allowed: bool = True
     """False in a shared zone, unless its owner allows adoption."""
@@ -34,7 +34,7 @@ class AdoptionRules:
 
 @dataclass(frozen=True, slots=True)
 class ZoneContext:
-    """What is true of the whole zone in one plan. `state_of` gives the part about one item."""
+    """The facts about the whole zone for one plan. `state_of` returns the facts about one item."""
 
     now: datetime
     dialect: Dialect

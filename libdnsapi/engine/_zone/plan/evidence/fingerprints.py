@@ -14,7 +14,7 @@ from libdnsapi.engine._zone.model.state import FINGERPRINT_SIZE, PendingChange
 from libdnsapi.engine.adapter import Completed, Dialect, Guard, RecordKey, RecordSet
 
 _REPLACED, _DELETED, _VALUE, _RECORD, _OLD_VALUE, _ID = b"p", b"d", b"v", b"r", b"o", b"i"
-"""The first byte of a fingerprint says what it stands for."""
+"""The first byte of each kind of fingerprint."""
 
 
 def has_ids(record_set: RecordSet) -> bool:

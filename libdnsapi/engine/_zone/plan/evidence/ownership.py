@@ -104,7 +104,7 @@ def _applied_deletion(state: RecordState, _: RecordSet) -> bool:
 
 
 def _takeover_that_never_arrived(state: RecordState, observed: RecordSet) -> bool:
-    """Deny a record set that the item never owned, if it still has what an unanswered write was meant to replace.
+    """Return True if the item never owned a record set, and an unanswered write has not replaced its content.
 
     Values that the write would keep then prove nothing, but an earlier write of this content does.
     """
@@ -128,7 +128,10 @@ def _written_content(state: RecordState, observed: RecordSet) -> bool:
 
 
 def _unapplied_deletion(state: RecordState, observed: RecordSet) -> bool:
-    """Prove exactly what an unconfirmed deletion names, or the alias that was emptied because its target went."""
+    """Return True if a record set is exactly the one that an unconfirmed deletion names.
+
+    An alias that was emptied because its target was deleted also counts.
+    """
     item, deleted = state.item, state.evidence.unapplied_deletions
     if not deleted:
         return False
@@ -178,4 +181,7 @@ Rules = tuple[Callable[[RecordState, RecordSet], bool], ...]
 DENIALS: Rules = (_zones_own_name_servers, _applied_deletion, _takeover_that_never_arrived)
 PROOFS: Rules = (_mark, _written_content, _unapplied_deletion, _altered_content)
 PROOFS_AFTER_RESTORE: Rules = (_written_content, _altered_content, _known_content)
-"""Since the backup, somebody else may have got the name. Marks and ids alone prove nothing then."""
+"""The proofs of ownership after a restore.
+
+All check content, because the name may have a new owner since the backup.
+"""

@@ -38,9 +38,9 @@ class Phase(Enum):
 
 
 OPEN = frozenset({Phase.UNANSWERED, Phase.PENDING, Phase.LISTED, Phase.LAGGING})
-"""In these phases the item is neither Programmed nor deleted."""
+"""The phases of a write in which its item is neither Programmed nor deleted."""
 CERTAIN = frozenset({Phase.LISTED, Phase.APPLIED})
-"""In these phases the change counts as applied."""
+"""The phases in which a write counts as applied."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,11 +51,11 @@ class Write:
     content: str
     phase: Phase
     prints: frozenset[bytes] = frozenset()
-    """The fingerprints of what it replaces and writes, once it is over."""
+    """The fingerprints of the old and the new content. Set once the write has finished."""
     may_appear: bool = False
-    """True if it is over and reads do not show it, but still could. It then stays stored."""
+    """True if the write has finished and may still appear in reads. Such a write stays in the ledger."""
     shows_values: bool = False
-    """With `Traits.adjusts_ttl`: True if reads show its values, perhaps with another TTL."""
+    """With `Traits.adjusts_ttl`: True if reads show the written values, perhaps with another TTL."""
 
     @property
     def deletes(self) -> bool:
@@ -73,7 +73,7 @@ class Progress:
     observation: Observation
 
     def of(self, change: PendingChange, *, is_last: bool) -> Write:
-        """Return the item's part of a change. Reads can only tell about the last one."""
+        """Return the item's write within a stored change. Reads can confirm only the item's last write."""
         stored, dialect = change.contents[self.item.hash], self.snapshot.dialect
         content = {NOTHING: "", UNKNOWN: self.item.digest}.get(stored, stored.hex())
         if change.ref not in self.observation.settled:

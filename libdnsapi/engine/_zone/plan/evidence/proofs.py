@@ -19,7 +19,7 @@ def needs_its_changes(state: RecordState) -> bool:
 
 
 def store_proofs(states: Iterable[RecordState], work: ZoneWork) -> None:
-    """Give each item with finished changes the mark and the ids that follow from them, whatever its result says."""
+    """Record the ownership marks and record ids that each item's finished changes prove."""
     for state in states:
         facts = state.item.facts
         result = work.items.get(state.key) or outcome(state.item, None, rejected=facts.rejected)

@@ -18,12 +18,12 @@ from libdnsapi.engine.adapter import Dialect, Guard, RecordSet
 
 @dataclass(slots=True, eq=False)
 class RecordState:
-    """Four facts, and what follows directly from them. It is built for one plan, and never changed."""
+    """The wanted, proven, sent and observed state of one record set. It is built for one plan and never changed."""
 
     item: Item
     """What is wanted, and in `item.facts` what was proven: the mark and the ids of records."""
     evidence: Evidence
-    """What was sent."""
+    """The evidence from the item's stored writes."""
     seen: Seen
     """What the last read showed at the item's name."""
     observed: RecordSet | None
@@ -55,7 +55,7 @@ class RecordState:
 
     @property
     def is_as_desired(self) -> bool:
-        """True if the provider shows what the item asks for, or what it made of that request."""
+        """True if the provider shows the wanted record set, possibly with a TTL that the provider adjusted."""
         item, observed, last = self.item, self.observed, self.evidence.last
         if observed is None:
             return False

@@ -7,7 +7,7 @@ from libdnsapi.engine._zone.plan.evidence.record import RecordState
 
 
 def after_revocation(state: RecordState) -> RecordState:
-    """Let an item go on leaving if its deletion is on its way, or if it has no record to keep.
+    """Continue a revoked deletion if it was already sent, or if the item has no record to keep.
 
     Nothing is sent for it in either case. If the call turns out to have had no effect, the item stays after all.
     """

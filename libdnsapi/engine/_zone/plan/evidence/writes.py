@@ -1,4 +1,4 @@
-"""What all stored writes of an item prove together. Planners read this, never the single changes. Pure."""
+"""Combines an item's stored writes into evidence of ownership. Planners never read the single writes. Pure."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -46,7 +46,7 @@ class Evidence:
 
     @property
     def unseen(self) -> Write | None:
-        """The last write, if it is over and may still appear in reads."""
+        """The item's last write, if it has finished and may still appear in reads."""
         return self.last if self.last and self.last.may_appear else None
 
     @property

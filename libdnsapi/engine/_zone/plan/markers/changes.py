@@ -1,4 +1,4 @@
-"""The change that removes one owner's markers from a TXT record set, and what forbids it. Pure."""
+"""Builds the change that removes one ExternalDNS owner's markers from a TXT record set, if that is allowed. Pure."""
 
 from collections.abc import Collection, Container, Sequence
 from dataclasses import dataclass, replace
@@ -49,7 +49,7 @@ class MarkerRemoval(ChangeGroup):
 
     @property
     def parts(self) -> tuple[ChangeGroup, ...]:
-        """The whole group, because one key stands for all markers of a name."""
+        """The removal as a single part, because all markers of a name share one key."""
         return (self,)
 
 

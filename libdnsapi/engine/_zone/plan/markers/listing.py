@@ -26,7 +26,7 @@ from libdnsapi.engine._zone.plan.markers.changes import TXT, has_marker, is_clai
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 
 _DEFAULT_TYPES = frozenset({"A", "AAAA", "CNAME"})
-"""What ExternalDNS manages unless it is told otherwise."""
+"""The record types that ExternalDNS manages by default."""
 _ENCRYPTED = re.compile(r'"?[A-Za-z0-9+/]{120,}={0,2}"?')
 """Matches an encrypted marker. ExternalDNS compresses and encrypts it, then writes it in base64."""
 

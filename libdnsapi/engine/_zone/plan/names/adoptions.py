@@ -22,7 +22,7 @@ OWNER_SHOWN = 64
 
 
 def decide_foreign(state: RecordState, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> Decision:
-    """Take the record set over as it is, replace exactly what was read, or say why it is left alone."""
+    """Decide whether to adopt, overwrite or leave alone a record set that belongs to somebody else."""
     item = state.item
     if item.restored and state.has_mark and not restores.may_overwrite(item):
         return restores.conflict(state, observed)

@@ -28,13 +28,13 @@ from libdnsapi.engine.adapter import RecordSet
 
 
 class Heir(Enum):
-    """What another item does with the record set of one that leaves."""
+    """How a successor takes over the record set of an item that is being deleted."""
 
     NONE = auto()
     OWNS = auto()
-    """It already has the mark."""
+    """The successor already has the ownership mark."""
     KEEPS = auto()
-    """It gets the mark in this plan."""
+    """The successor gets the ownership mark in this plan."""
     REPLACES = auto()
 
 

@@ -142,7 +142,7 @@ class NameDraft:
         return ChangeGroup(self.name, before, after, affected, beside, bool(excluded), unbound, shifts=shifts)
 
     def _shifts(self, dialect: Dialect) -> frozenset[str]:
-        """Return the types in which a member goes or gets other routing, or a new standby could be left alone."""
+        """Return the record types in which a member is deleted or rerouted, or a new standby could be left alone."""
         if not any(each.key.set_identifier for each in self.record_sets):
             return frozenset()
         new = [each for each in self.creates.values() if each.key.set_identifier]
@@ -153,7 +153,7 @@ class NameDraft:
         return frozenset(each.key.type for each in (*moved, *alone))
 
     def _renewed_groups(self) -> set[str]:
-        """Return the types whose members all go while new ones come. The deletions alone would leave no answer."""
+        """Return the record types whose members are all replaced. The deletions alone would leave no answer."""
         new = {each.key.type for each in self.creates.values() if each.key.set_identifier}
         if not new:
             return new

@@ -68,7 +68,7 @@ def _holds_up(write: Write, context: ZoneContext) -> bool:
 
 
 def _free_at(writes: Iterable[Write], context: ZoneContext) -> datetime | None:
-    """Return when the next change may follow the listed ones of these writes, or None if that time is over."""
+    """Return the earliest time at which a change may follow these pending writes, or None if it may follow now."""
     sent = (write.change.submitted_at for write in writes if write.phase is Phase.LISTED)
     return max((at + BETWEEN_EDITS for at in sent if timedelta() <= context.now - at < BETWEEN_EDITS), default=None)
 

@@ -38,7 +38,10 @@ def put_back(states: Sequence[RecordState], draft: NameDraft, context: ZoneConte
 def _due(
     states: Sequence[RecordState], draft: NameDraft, context: ZoneContext
 ) -> Iterator[tuple[RecordState, ReplacedRecord, RecordSet, list[RecordState]]]:
-    """Yield what to put back now, and hold its deleted item. Unless it is refused, the new one gets one more try."""
+    """Yield the records to put back after a failed replacement, and keep their deleted items.
+
+    The new record gets one more attempt, unless the provider refused it.
+    """
     for state in states:
         old, content = state.replaced, state.lost
         if old is None or content is None:

@@ -45,7 +45,7 @@ class RecordPlan:
 
 
 def decide_records(items: Mapping[str, Sequence[Item]], context: ZoneContext) -> RecordPlan:
-    """Decide about these items. `items` contains all items of each owner name."""
+    """Plan the changes of record sets. `items` must contain all items of each of its DNS names."""
     plan = RecordPlan()
     for name, at_name in items.items():
         states = list(map(context.state_of, at_name))

@@ -1,4 +1,4 @@
-"""What the engine believes of a restored ledger, and what it says about its items. Pure.
+"""Decides which records the items of a restored ledger own, and which status they report. Pure.
 
 Since the backup, a record may have been edited, deleted, retained, or replaced by somebody else.
 """

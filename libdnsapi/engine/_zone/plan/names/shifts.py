@@ -35,7 +35,7 @@ def _is_blocked(member: RecordState, draft: NameDraft, context: ZoneContext) -> 
 
 
 def _is_shift(members: Sequence[RecordState], blocked: Sequence[RecordState], draft: NameDraft) -> bool:
-    """Return True if a published member is to go or to get other routing, or if only standbys would answer.
+    """Return True if a published member would be deleted or rerouted, or if only standbys would answer.
 
     Otherwise the waiting changes are new members and new values, which do not depend on each other.
     """

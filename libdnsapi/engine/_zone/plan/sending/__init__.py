@@ -1,1 +1,1 @@
-"""Decides which of the planned changes go next, and what follows a refused batch."""
+"""Decides which planned changes are sent next, and how to continue after a refused batch."""

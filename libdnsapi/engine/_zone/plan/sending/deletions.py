@@ -72,7 +72,7 @@ class GuardVerdict:
 def judge(
     removals: Sequence[ChangeGroup], guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings
 ) -> GuardVerdict:
-    """Decide which deletions may go now."""
+    """Decide which deletions may be sent now, and which need a confirmation."""
     confirmed = case.uncounted.union(guard.confirmed)
     free = [group for group in removals if _hashes(group) <= confirmed]
     wanted = [group for group in removals if not _hashes(group) <= confirmed]

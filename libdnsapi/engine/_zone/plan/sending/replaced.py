@@ -20,7 +20,7 @@ MOST_BYTES = 128 * 1024
 
 
 def with_old_contents(batch: Sequence[ChangeGroup], state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ChangeGroup]:
-    """Yield the groups for which there is room, each with what must be stored before it is sent."""
+    """Yield each change with the old content to store before it is sent. Skip changes for which the status is full."""
     size = sum(each.size for each in state.replaced_records)
     for group in batch:
         new = list(_replaced(group, snapshot.dialect))

@@ -1,4 +1,4 @@
-"""Reports records of others that change what resolvers answer for ours. Core does not know these records.
+"""Warns about unmanaged records that change the answers for dnsapi's records. Core cannot see unmanaged records.
 
 Only the names of the current decision are examined, each in time proportional to its depth. Every comparison with the
 provider decides about all names, so it finds a foreign record that has come or gone.

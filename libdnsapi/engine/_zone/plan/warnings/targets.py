@@ -16,14 +16,14 @@ SHOWN = 3
 
 
 class TargetState(Enum):
-    """What is known about a target."""
+    """Whether the name that a record points to exists."""
 
     FINE = auto()
-    """It has records, or nothing can or may be said about it."""
+    """The target has records, or its state is unknown or must not be revealed."""
     UNREAD = auto()
     ABSENT = auto()
     DELETED = auto()
-    """It is absent, and was seen before."""
+    """The target existed earlier and is now absent."""
 
 
 @dataclass(frozen=True, slots=True)
