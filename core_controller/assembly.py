@@ -45,7 +45,7 @@ LEDGERS_A_PAGE = 10
 PARSED_LEDGERS = 8
 """How many parsed ZoneUnits are cached. Each has up to a hundred items, and a pass reads each once."""
 PARSED_SLICES = 1
-"""Passes read slices from their bytes. A parsed one takes half a MiB."""
+"""How many parsed slices are cached. Each takes half a MiB, and passes read slices from their bytes."""
 
 
 def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:

@@ -47,7 +47,7 @@ T = TypeVar("T", bound=KubernetesObject)
 
 @dataclass(frozen=True, slots=True)
 class Remainder:
-    """What a unit leaves at its provider."""
+    """The zone and the number of record sets that a released ZoneUnit leaves at its provider."""
 
     unit: ObjectKey
     domain: str
@@ -100,7 +100,7 @@ def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], names
 
 
 def _waiting_warnings(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespaces: Namespaces) -> list[str]:
-    """Name the records that people believe to be deleted. Only the released ledgers still know them."""
+    """Return warnings about records that still wait for deletion, which users believe to be deleted."""
     names = defaultdict[ObjectKey, list[str]](list)
     ledgers: list[ZoneUnit | ZoneUnitSlice] = [*units, *slices]
     for ledger in ledgers:

@@ -1,4 +1,4 @@
-"""What the services of dnsapi share, and what an outside provider builds on.
+"""The library that dnsapi's services share, and on which third-party providers build.
 
 Each layer imports only those below it:
 

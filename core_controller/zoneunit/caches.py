@@ -91,7 +91,7 @@ class PublishedNames:
     """The names of each Zone's published record sets, in DNS order; `neighbours` keeps them up to date."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no published names."""
         self._orders: dict[ObjectKey, NameOrder] = {}
 
     def of(self, zone: ObjectKey) -> NameOrder:
@@ -117,7 +117,7 @@ class OwnStatuses:
     """
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no remembered statuses."""
         self._written: OrderedDict[ObjectKey, int] = OrderedDict()
 
     def expect(self, key: ObjectKey, status: RecordSetStatus) -> None:

@@ -35,7 +35,7 @@ class DelayWatches:
         self._caches.slices.add_listener(self._ledger)
 
     def _record_set(self, change: Change[RecordSet]) -> None:
-        """Mark the delayed item that has a claim's key under another owner name."""
+        """Queue a delayed item's DNS name when a RecordSet with the same key asks for another name."""
         claim = change.new or change.old
         if claim is None:
             return
@@ -51,7 +51,7 @@ class DelayWatches:
             self._mark(change.key, [name for names in delayed for name in names.values()])
 
     def _ledger(self, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> None:
-        """Mark the items for which the provider's answer may be no more than a new observedGeneration."""
+        """Queue the items that await the provider's answer when the ledger's observedGeneration changes."""
         ledger = change.new or change.old
         if ledger is None:
             return

@@ -84,7 +84,7 @@ class Delegations:
             self._content_changed(known.unit_key)
 
     def _content_changed(self, key: ObjectKey) -> None:
-        """Mark both ways: a parent may have withdrawn a delegation, a deleted child may have lost its last item."""
+        """After a Zone's content changes, queue its deleted children and, if it is deleted, the delegations to it."""
         zone = self._caches.zones.fitting(key)
         if zone is None:
             return

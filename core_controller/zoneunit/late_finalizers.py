@@ -23,7 +23,7 @@ class LateFinalizers:
     """Listens to the cache of RecordSets. It forgets everything with the process; the item then keeps its name."""
 
     def __init__(self, clock: Clock) -> None:
-        """Start empty."""
+        """Start with no remembered RecordSets."""
         self._clock = clock
         self._added_at: OrderedDict[ObjectKey, float] = OrderedDict()
         self._deleted: dict[ObjectKey, RecordSet] = {}

@@ -192,7 +192,7 @@ class ClaimFacts:
     has_lost_zone: bool = False
     """The claim delegates to a Zone whose hosted zone is gone."""
     comes_back: bool = False
-    """True if a record of its namespace waits for its deletion at this name."""
+    """True if a record of the RecordSet's namespace waits for deletion at the same DNS name."""
 
     @property
     def own_places(self) -> tuple[PlacedItem, ...]:
@@ -254,7 +254,7 @@ class ObjectUsage:
     from_backup: bool = False
     """True if the ledger object comes from a backup, and core has not yet marked its items as restored."""
     orphans: tuple[ObjectKey, ...] = ()
-    """The sorted keys of its items without a claim."""
+    """The sorted keys of the ledger object's items that have no RecordSet."""
     has_unconfirmed: bool = False
     """True if the ledger object has items whose RecordSets or deletions come from a backup."""
     delays: DelayedItems = field(default_factory=DelayedItems)

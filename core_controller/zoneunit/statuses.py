@@ -60,7 +60,7 @@ class PendingStatuses:
     """The newest unwritten status of each claim, as JSON: a bulk has thousands, and models take more memory."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no pending statuses."""
         self._writes: dict[ObjectKey, tuple[WriteRecordSetStatus, bytes]] = {}
 
     def __contains__(self, claim: ObjectKey) -> bool:
@@ -117,7 +117,7 @@ class ClaimStatuses:
         recorder: EventRecorder,
         clock: Clock,
     ) -> None:
-        """Start empty."""
+        """Start with no statuses to write."""
         self._client = client
         self._claims = claims
         self._own_statuses = own_statuses

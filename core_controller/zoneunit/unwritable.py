@@ -55,7 +55,7 @@ class UnwritableClaims:
     """The failed writes of each Zone or RecordSet. Use it from one event loop only."""
 
     def __init__(self, clock: Clock) -> None:
-        """Start empty."""
+        """Start with no failed writes."""
         self._clock = clock
         self._failures: OrderedDict[tuple[str, ObjectKey], _Failure] = OrderedDict()
 

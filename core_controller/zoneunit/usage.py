@@ -19,7 +19,7 @@ class Rooms:
     """One small record for each ledger object of all units; listens to both ledger kinds."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no known ledger objects."""
         self._units: dict[ObjectKey, dict[LedgerRef, ObjectUsage]] = {}
 
     def of(self, unit: ObjectKey) -> tuple[ObjectUsage, ...]:

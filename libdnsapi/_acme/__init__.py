@@ -1,1 +1,1 @@
-"""What the controller for cert-manager's Challenges and the solver share."""
+"""Code that the controller for cert-manager's Challenges shares with the ACME solver."""

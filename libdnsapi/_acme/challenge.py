@@ -6,7 +6,10 @@ from libdnsapi.api.meta import KubernetesObject, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
 
 SOLVER = ResourceType(f"acme.{GROUP}", VERSION, "ChallengePayload", "recordset", namespaced=False)
-"""What cert-manager creates to call the solver. Issuers have its group as `groupName`, its plural as `solverName`."""
+"""The resource that cert-manager creates to call the solver.
+
+Issuers name its group as `groupName`, and its plural as `solverName`.
+"""
 API_SERVICE = f"{SOLVER.version}.{SOLVER.group}"
 CHALLENGES = ResourceType("acme.cert-manager.io", "v1", "Challenge", "challenges")
 FINAL_STATES = frozenset({"valid", "invalid", "expired", "errored"})
@@ -55,7 +58,7 @@ class ChallengeStatus(WireModel):
 
 
 class Challenge(KubernetesObject):
-    """One proof for one name. It is always in the namespace of its Certificate."""
+    """A cert-manager Challenge, which proves control of one DNS name. It is in its Certificate's namespace."""
 
     spec: ChallengeSpec = Field(default_factory=ChallengeSpec)
     status: ChallengeStatus = Field(default_factory=ChallengeStatus)

@@ -28,7 +28,7 @@ def address_owner(claim: "NameClaim", owners: Iterable["C"]) -> "C | None":
 
 
 def shared_name(name: str, rival: "NameClaim") -> str:
-    """Return the warning for a RecordSet beside such a rival. `name` is the full name."""
+    """Return the warning that another namespace also has address records at the full DNS name `name`."""
     return (
         f"{name} also has {rival.type} from RecordSet {rival.key}, so its clients can reach either namespace. "
         "Keep A, AAAA, HTTPS and SVCB of one name in one namespace."

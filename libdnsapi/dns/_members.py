@@ -1,4 +1,4 @@
-"""What core and the engine both say about the members of a group."""
+"""The message about a waiting member of a routing group, which core and the engine share."""
 
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import ObjectKey

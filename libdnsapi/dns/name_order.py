@@ -13,7 +13,7 @@ class NameOrder:
     """A set of names relative to a zone. A search takes almost the same time in a small and a large zone."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Create an empty set of names."""
         self._names: list[str] = []
         self._new: list[str] = []
 

@@ -25,7 +25,7 @@ class AfterSecrets:
     started_at: datetime
 
     async def reconcile(self, key: ObjectKey) -> Result:
-        """Reconcile the unit, unless it must wait."""
+        """Reconcile the ZoneUnit, or requeue it while Secrets are still being listed after startup."""
         if self.clock.now() - self.started_at < PATIENCE and self._lacks_list(key):
             return Result(requeue_after=WAIT)
         return await self.units.reconcile(key)

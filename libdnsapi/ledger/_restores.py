@@ -36,7 +36,10 @@ def _has_foreign_status(ledger: ZoneUnit | ZoneUnitSlice) -> bool:
 
 
 def _was_created_by_others(ledger: ZoneUnit | ZoneUnitSlice) -> bool:
-    """Core creates a slice with its owner, and a ZoneUnit without items and without the provider's finalizer."""
+    """Return True if a ledger object cannot have been created by core.
+
+    Core creates a slice with its owner, and a ZoneUnit without items and without the provider's finalizer.
+    """
     if not ledger.spec.record_sets:
         return False
     if isinstance(ledger, ZoneUnitSlice):

@@ -82,7 +82,7 @@ class Indexer(ABC, Generic[T, E, C]):
         trim: Trim | None = None,
         undecodable: Counter | None = None,
     ) -> None:
-        """Start empty."""
+        """Create an empty cache."""
         self._model = model
         self._indexers = dict(indexers or {})
         self._trim = trim

@@ -45,7 +45,7 @@ class CacheView:
     unfit: int
     """Objects that do not fit their model and are left out."""
     unfit_keys: tuple[str, ...]
-    """The first of these objects, as namespace/name."""
+    """The first objects that do not fit their model, as namespace/name."""
 
 
 class Fed(Protocol):

@@ -22,7 +22,7 @@ class Postings:
     """Maps each value to the keys that have it."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Create an empty index."""
         self._keys: dict[str, ObjectKey | set[ObjectKey]] = {}
 
     def keys(self, value: str) -> list[ObjectKey]:

@@ -84,7 +84,10 @@ def _as_list(records: list[dict[str, Any]] | dict[str, Any] | None) -> list[dict
 
 
 def _why_foreign(type_: str, properties: Mapping[str, Any]) -> str:
-    """One without values can be ours: Azure empties an alias when its target goes."""
+    """Return why dnsapi cannot manage a record set, or "".
+
+    An empty record set can be ours, because Azure empties an alias whose target is deleted.
+    """
     if type_ not in FIELDS:
         return f"type {type_}"
     return "registered by a virtual machine" if properties.get("isautoregistered") else ""

@@ -89,7 +89,7 @@ class Replacement:
 
     name: str
     old: Entries
-    """What is updated, or in the way."""
+    """The existing entries that the change updates or conflicts with."""
     new: Entries
     calls: Sequence[Body]
     """The request bodies of the replacement, in the order of sending."""
@@ -148,5 +148,5 @@ def quoted(entries: Sequence[Entry]) -> list[Entry]:
 
 
 def _with_labels(entries: Entries) -> list[Entry]:
-    """Add the field: some providers write into the labels, and crash without it."""
+    """Return the entries with `labels` always set, because some providers crash without that field."""
     return [replace(entry, labels=entry.labels or {}) for found in entries.values() for entry in found]

@@ -99,7 +99,7 @@ class Writer:
     async def _damaged(
         self, begun: Sequence[Replacement], failed: Replacement | None
     ) -> list[tuple[Replacement, list[Body]]]:
-        """Return the put-backs that two lists in a row ask for. No answer proves what a call has done."""
+        """Return the replacements to undo, with their calls. Two lists in a row must show the damage."""
         if not begun:
             return []
         view = await self.read()

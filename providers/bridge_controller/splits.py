@@ -19,7 +19,7 @@ _BREAK = re.compile(r"[ ;()]")
 
 
 def at_risk(new: Entries) -> Entries:
-    """Return the entries that such a provider would split."""
+    """Return the TXT entries that a provider would split if it parsed them as unquoted zone file text."""
     return {key: new[key] for key in new if key.type == "TXT" and any(map(_BREAK.search, _targets(new, key)))}
 
 

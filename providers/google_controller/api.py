@@ -51,7 +51,7 @@ async def pages(api: RestClient, request: ApiRequest) -> AsyncIterator[Listed]:
 
 
 def _read(request: ApiRequest, kind: type[ResultT], change: Change | None, status: int, content: bytes) -> ResultT:
-    """Raise ValueError if the answer does not say whether the call was carried out."""
+    """Decode a response of Cloud DNS. Raises ValueError if it does not say whether the call was carried out."""
     if HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
         return decoded(content or b"null", kind)
     problems = problems_of(content, with_details=status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN})

@@ -25,7 +25,7 @@ _GRANT = "grant it in the IAM policy of the identity's role or user"
 _NOT_ABOUT_IAM = frozenset({"RequestExpired", "RequestTimeTooSkewed", "OptInRequired"})
 _ACTION = re.compile(r"\b(?:route53|sts|iam|ec2):[A-Z][A-Za-z]+")
 _OTHER_ACCOUNT = "is not authorized to access this resource"
-"""Route 53's own denial. Those of IAM name an action."""
+"""The text with which Route 53 denies access to another account's resource. IAM's denials name an action instead."""
 _POLICY = re.compile(r"(?:service control|resource control|session|VPC endpoint) policy|permissions boundary")
 _TRUST = {
     "sts:AssumeRole": "check the role's ARN, trust policy and externalID, and the caller's IAM policy",

@@ -16,7 +16,7 @@ class Evaluations:
     """The evaluations of all source objects."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no evaluated source objects."""
         self._evaluations: dict[SourceKey, SourceEvaluation] = {}
         self._by_host: dict[HostKey, set[SourceKey]] = {}
         self._fresh: set[SourceKey] = set()

@@ -31,7 +31,7 @@ class Grace(Generic[K, C]):
     """The grace times by key and cause. They restart with each process."""
 
     def __init__(self, clock: Clock, length: timedelta) -> None:
-        """Start empty."""
+        """Start with no running grace times."""
         self._clock = clock
         self._length = length
         self._since: dict[K, dict[C, tuple[float, datetime]]] = {}

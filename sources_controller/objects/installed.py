@@ -41,7 +41,7 @@ class Names(WireModel):
 
 
 class ServedVersion(WireModel):
-    """One version."""
+    """One version of a CRD, and whether it is served."""
 
     name: str = ""
     served: bool = False

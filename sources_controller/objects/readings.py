@@ -11,7 +11,7 @@ WITH_OPT_IN = f"{OPT_IN} in the pipeline"
 
 @dataclass(frozen=True, slots=True, order=True)
 class Reading:
-    """The settings of a pipeline that change what an object asks for."""
+    """The pipeline settings that change which records are derived from a source object."""
 
     is_compatible: bool = False
     internal_ipv6: bool = False

@@ -40,7 +40,7 @@ class Tasks:
     """The background tasks of one component. They all end when its `run` ends."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no background tasks."""
         self._tasks: set[asyncio.Task[None]] = set()
 
     def start(self, name: str, work: Awaitable[None]) -> asyncio.Task[None]:

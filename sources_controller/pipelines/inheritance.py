@@ -57,7 +57,10 @@ class WantedZones:
         return zone.model_copy(update={"metadata": meta.model_copy(update=changed)})
 
     def _is_of_tenant(self, zone: Zone) -> bool:
-        """Compare the namespace. In `home`, only the Zones of ClusterDNSProviders admit other namespaces."""
+        """Return True if a Zone was made for a pipeline of this pipeline's namespace, or both are cluster-wide.
+
+        In `home`, only the Zones of ClusterDNSProviders admit other namespaces.
+        """
         is_clusters = zone.metadata.namespace == self.home and zone.spec.allowed_record_sets is not None
         return self.source.metadata.namespace == ("" if is_clusters else zone.metadata.namespace)
 

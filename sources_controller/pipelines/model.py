@@ -137,7 +137,7 @@ class Pipeline:
 
     @property
     def hands_over(self) -> bool:
-        """Whether a name that it keeps without an object can pass to another namespace."""
+        """True if a name that the pipeline keeps without a source object can pass to another namespace."""
         return self.namespace_handover and self.policy == "upsert-only"
 
     @property
@@ -165,7 +165,7 @@ class Pipeline:
         return is_near and self.selection.objects.rejecting_field(source, metadata or SourceMetadata()) is None
 
     def takes_type(self, endpoint: SourceEndpoint) -> bool:
-        """Whether it selects a type that the endpoint can have: at Route 53 a host name may become an alias."""
+        """Return True if the pipeline selects the endpoint's type, or that of a Route 53 alias that it may become."""
         types = self.selection.types
         if endpoint.type in types:
             return True

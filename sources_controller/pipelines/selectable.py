@@ -20,7 +20,7 @@ DELAY = timedelta(seconds=2)
 
 
 class Selectable:
-    """Compares what pipelines select with what exists."""
+    """Checks whether the Gateways, Ingresses and addresses that a pipeline selects exist."""
 
     def __init__(
         self,

@@ -81,7 +81,7 @@ class PipelineTables:
         return self.current.get(source.key) or self.without_zones(source)
 
     def without_zones(self, source: PipelineObject) -> Pipeline:
-        """Return a pipeline as its spec is now."""
+        """Build a pipeline from its current spec, without any Zones."""
         return pipeline_of(source, (), {}, self._home, self._running())
 
     def identity(self, source: PipelineObject, pipeline: Pipeline) -> Identity | None:

@@ -17,7 +17,7 @@ class DeletedMembers:
     """The members by host name, each with the end of its delay; used from one event loop."""
 
     def __init__(self, clock: Clock) -> None:
-        """Start empty."""
+        """Start with no deleted members."""
         self._clock = clock
         self._members = dict[HostKey, list[tuple[RecordSet, datetime]]]()
 

@@ -43,7 +43,7 @@ def plan_keeping(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired) -> Non
 
 
 def _annotations(pipeline: Pipeline) -> JsonObject:
-    """Return what a RecordSet that stays must say. It has the last two only if its deletion failed."""
+    """Return the annotations of a RecordSet that stays: set the policy, and clear leftovers of a failed deletion."""
     policy = None if pipeline.policy == "sync" else pipeline.policy
     return {POLICY_ANNOTATION: policy, YIELDS_TO_ANNOTATION: None, GRACE_SPENT_ANNOTATION: None}
 

@@ -44,7 +44,7 @@ HELD_SHOWN = 3
 
 @dataclass(frozen=True, slots=True)
 class HostSnapshot:
-    """One name at one moment.
+    """The planner's input for one host name: its endpoints, its RecordSets and the pipelines.
 
     `endpoints` are those of objects that are not held; `existing` are our RecordSets of the name. `unseen` are
     contributors of `existing` that are held or cannot be seen, `ages` the creation times of those that exist;
@@ -228,7 +228,7 @@ def _plan_wanted(
 def _waiting(
     wanted: DesiredRecordSet, in_the_way: Iterable[RecordSet], kept: Collection[str]
 ) -> list[tuple[SourceKey, SourceFinding]]:
-    """Report to objects that they wait for a held object. All of them are in one namespace."""
+    """Return findings for source objects whose record waits for another object's record in the same namespace."""
     keepers = sorted({one for record_set in in_the_way for one in contributors_of(record_set) if one in kept})
     note = (
         f"{wanted.shown} waits for {', '.join(keepers[:HELD_SHOWN])}, whose record of this"

@@ -15,7 +15,10 @@ from sources_controller.records.published import set_key
 
 
 def alias_refusal(name: str, pipeline: Pipeline, content: Content, live: Iterable[RecordSet]) -> SourceFinding | None:
-    """Return why a record set is not written. One that has such an alias already still follows its objects."""
+    """Return a finding if an alias needs `spec.compatibility`.
+
+    RecordSets that already have such an alias are exempt.
+    """
     if pipeline.reading.is_compatible or (unusual := _unusual(content.fields.get("options"))) is None:
         return None
     if any(set_key(one) == content.key and _unusual(one.spec.options) for one in live):

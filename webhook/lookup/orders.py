@@ -34,7 +34,10 @@ async def unsolvable_names(client: Kubernetes, caches: Caches, review: Review) -
 
 
 def _reason(place: PlacedRecord | Unsolvable, caches: Caches) -> Unsolvable | None:
-    """Name a delegation before a missing rule, because that rule would not help."""
+    """Return why a challenge cannot be solved, or None.
+
+    A delegation is reported before a missing rule, because adding the rule would not help.
+    """
     if isinstance(place, Unsolvable):
         return (place.refused and _hidden(place.refused, caches)) or place
     return _hidden(place, caches) or _contested(place, caches)

@@ -28,7 +28,7 @@ class Tally(Generic[V]):
     """Stores which objects have which value. Every operation takes constant time."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Create an empty index of objects by value."""
         self._value_of: dict[ObjectKey, V] = {}
         self._keys_of: dict[V, dict[ObjectKey, None]] = {}
 
@@ -72,7 +72,7 @@ class KnownRecordSets:
     """
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no known RecordSets."""
         self._of_zone: dict[ObjectKey, dict[str, Same]] = {}
         self._published: dict[ObjectKey, NameOrder] = {}
         """By Zone: the names of all record sets that have a record."""

@@ -44,7 +44,10 @@ def _is_guarded(review: Review, snapshot: Snapshot) -> bool:
 
 
 def _obstacle(review: Review, snapshot: Snapshot) -> str:
-    """Return what keeps the Zone, or "". Anybody can refer to a Zone, so only RecordSets in its ledger count."""
+    """Return why the Zone cannot be deleted, or "".
+
+    Anybody can refer to a Zone, so only RecordSets in its ledger count.
+    """
     holders = [one for one in snapshot.record_sets if one.held]
     has_waiting = value_at(review.old, "status", "waitingDeletions", "count")
     if users := [one for one in holders if not one.leaving]:
@@ -71,7 +74,7 @@ def _has_kept_records(review: Review) -> bool:
 
 
 def preview_record_set_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
-    """Warn if the record does not go with its RecordSet now."""
+    """Warn if deleting a RecordSet will not delete its record at once."""
     record_set = shape.read(RecordSet, review.old, bulky=review.bulky)
     if isinstance(record_set, tuple) or RECORDSET_FINALIZER not in record_set.metadata.finalizers:
         return ALLOWED

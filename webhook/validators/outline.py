@@ -37,7 +37,7 @@ def _validator(model: type[KubernetesObject]) -> jsonschema_rs.Draft202012Valida
 
 
 def _without_alternatives(schema: JsonValue) -> JsonValue:
-    """Replace "this or null" by "this".
+    """Return a JSON schema in which each `anyOf` of a type and null is replaced by that type.
 
     With alternatives, the validator would search for all problems, and null has none.
     """

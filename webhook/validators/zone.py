@@ -69,7 +69,7 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 
 
 def _lost_protection(review: Review, zone: Zone) -> Iterator[str]:
-    """Warn, because applying an older manifest removes the field too."""
+    """Warn if an update removes `spec.protection`, as applying an older manifest does."""
     if zone.spec.protection is None and value_at(review.old, "spec", "protection") is not None:
         yield f"This removes spec.protection from Zone {review.key}. Further deletions are not delayed."
 

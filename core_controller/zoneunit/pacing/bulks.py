@@ -70,7 +70,7 @@ class Bulks:
     """The bulks of all Zones; used from one event loop. Times are monotonic seconds."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no bulk changes."""
         self._zones: dict[ObjectKey, _Bulk] = {}
         self._namespaces: dict[str, _Namespace] = {}
         self._swept_at = -inf

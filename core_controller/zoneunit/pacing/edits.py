@@ -41,7 +41,7 @@ class _Series:
 
 
 class EditCollector:
-    """A reconciler, keyed by Namespace. It may lose its state at a restart: every unit starts with a full pass."""
+    """Collects the edits of each namespace. A restart may lose them, because every ZoneUnit starts with a full pass."""
 
     def __init__(self, mark: Mark, look: Callable[[ObjectKey], None], clock: Clock) -> None:
         """Start empty. `look` schedules a call of `reconcile`."""

@@ -14,7 +14,7 @@ from libdnsapi.dns.advice import Advice
 
 
 def entry_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence[ItemOwner]) -> LostName | None:
-    """Return why an item cannot become an owner of its name, or None. Those that are owners already stay."""
+    """Return the conflict that keeps a new item from owning its DNS name, or None."""
     lost = name_conflict(snapshot, item, owners)
     if lost is not None or snapshot.zone is None or snapshot.zone.spec.protection is None:
         return lost
@@ -26,7 +26,7 @@ def entry_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence
 
 
 def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterator[Advice]:
-    """Yield the warning for a claim whose item stands beside such an item of another namespace."""
+    """Yield the warning `SharedName` if another namespace also has address records at a RecordSet's name."""
     mine = next((place.item for place in facts.own_places), None)
     if mine is None or len(group.items) == 1:
         return
@@ -38,7 +38,10 @@ def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterat
 
 
 def _counts(owner: RecordSetItem, new: RecordSetItem) -> bool:
-    """Return False for a record that has outlived its namespace: nobody would ever delete it to free the name."""
+    """Return True if an owner can block a new item.
+
+    A preview blocks only previews. A record that outlived its namespace blocks only if it is reserved.
+    """
     return (bool(owner.reserved) or not owner.kept) and (is_preview(new.adoption) or not is_preview(owner.adoption))
 
 

@@ -96,7 +96,7 @@ def _delayed(group: NameGroup) -> list[tuple[PlacedItem, RecordSetItem]]:
 
 
 def _can_enter(name: NameState, new: ClaimFacts, free: Container[ObjectKey]) -> bool:
-    """Return True if nothing but these items keeps a claim out."""
+    """Return True if a RecordSet is in the ledger, or could enter it once the items in `free` are gone."""
     if live_place(new) is not None:
         return True
     snapshot, item = name.snapshot, desired_item(new)
@@ -149,7 +149,10 @@ def _for_successors(
 
 
 def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem, *, is_awaited: bool) -> RecordSetItem:
-    """Restart the delay, request the deletion, or wait. `is_awaited`: another namespace is yet to be let in."""
+    """Restart an item's delay, request its deletion, or wait.
+
+    `is_awaited` means that another namespace waits for the name and is not admitted yet.
+    """
     snapshot = name.snapshot
     if item.successor_namespace != item.key.namespace and is_unwanted(snapshot, item):
         item = item.model_copy(update={"replaced_by": None, "yields_to": None})

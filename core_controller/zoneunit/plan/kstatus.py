@@ -21,7 +21,7 @@ S = TypeVar("S", ZoneStatus, RecordSetStatus)
 
 
 def with_kstatus(snapshot: UnitSnapshot, plan: UnitPlan) -> UnitPlan:
-    """Return the plan with these conditions in its statuses."""
+    """Return the plan with the conditions `Reconciling` and `Stalled` added to its statuses."""
     claims = {facts.claim.key: (group, facts) for group in snapshot.groups for facts in group.claims}
 
     def completed(action: Action) -> Action:

@@ -37,7 +37,7 @@ def find_moves(name: NameState, group: NameGroup) -> list[Move]:
 
 
 def owners_for(name: NameState, claim: ObjectKey, moves: Sequence[Move]) -> list[ItemOwner]:
-    """Return the owners of the name as a new claim meets them. Only a copy passes those that move."""
+    """Return the owners of a name that a new RecordSet competes with. Moving owners yield only to their copies."""
     if all(move.copy.claim.key != claim for move in moves):
         return name.owners
     targets = {move.old.claim.key: move.copy.claim.key.namespace for move in moves}
@@ -52,7 +52,7 @@ def with_permission(snapshot: UnitSnapshot, item: RecordSetItem, moves: Sequence
 
 
 def still_permitted(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
-    """Return an updated item. It keeps that permission until it has a record, or asks for other content."""
+    """Return the wanted item, keeping `adoption_permitted` until the item owns a record or its content changes."""
     item = place.item
     if item is None or not item.adoption_permitted or place.is_marked:
         return wanted

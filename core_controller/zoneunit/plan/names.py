@@ -113,7 +113,10 @@ def _clean_up(snapshot: UnitSnapshot, group: NameGroup, placement: ItemPlacement
 
 
 def _is_released(claim: RecordSet | None, item: RecordSetItem) -> bool:
-    """Return whether a deleted item may go. A deleted claim and a withdrawn delegation lose their finalizer first."""
+    """Return True if a deleted item may leave the ledger.
+
+    A deleted RecordSet or a withdrawn delegation must lose its finalizer first.
+    """
     if claim is None or RECORDSET_FINALIZER not in claim.metadata.finalizers:
         return True
     return not claim.metadata.deleting and (

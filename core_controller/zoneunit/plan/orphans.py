@@ -27,7 +27,7 @@ def note_orphans(group: NameGroup, placement: ItemPlacement) -> None:
 
 
 def orphan_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:
-    """Yield the Zone's warning about them."""
+    """Yield the Zone's warning about ledger items whose RecordSets do not exist."""
     count = sum(len(room.orphans) for room in snapshot.rooms)
     if count:
         first = nsmallest(NAMED, (key for room in snapshot.rooms for key in room.orphans[:NAMED]))

@@ -277,5 +277,5 @@ def known(conditions: Sequence[Condition]) -> tuple[Condition, ...]:
 
 
 def _public(output: ProviderOutput | None) -> ProviderPublic | None:
-    """Return what a claim shows of a provider's output: its data, never its state."""
+    """Return the part of a provider's output that a Zone or RecordSet shows: `data`, but never `state`."""
     return ProviderPublic(data=output.data) if output is not None and output.data is not None else None

@@ -23,7 +23,7 @@ def releases(snapshot: UnitSnapshot) -> Iterator[SetFinalizers]:
 
 
 def without_removed(snapshot: UnitSnapshot) -> UnitSnapshot:
-    """Return the snapshot as it will be when these claims are gone."""
+    """Return the snapshot without the Zones and RecordSets that are being removed with their CRD."""
     if not snapshot.removed:
         return snapshot
     left = replace(snapshot, groups=tuple(_group(snapshot, group) for group in snapshot.groups))

@@ -22,7 +22,7 @@ from libdnsapi.ledger.edits import EditLedger
 
 
 def is_restoring(snapshot: UnitSnapshot) -> bool:
-    """Return True while the unit has restored objects whose items are not marked. Slices without a ZoneUnit can go."""
+    """Return True while restored ledger objects have unmarked items. Deleted slices without a ZoneUnit are ignored."""
     return any(room.from_backup and (snapshot.unit is not None or not room.deleting) for room in snapshot.rooms)
 
 

@@ -36,7 +36,7 @@ def fate(snapshot: UnitSnapshot, claim: RecordSet) -> DeletionDecision | Verdict
 
 
 def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDecision | Verdict:
-    """Like `fate`, for a claim of any Zone. `zone` is None if the Zone with this key does not exist."""
+    """Decide whether a deleted RecordSet's record is deleted or retained. `zone` is None if the Zone is missing."""
     if zone is not None and _is_kept(zone, claim):
         return DeletionDecision.STAYS
     asked = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)

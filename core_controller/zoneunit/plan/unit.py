@@ -115,7 +115,7 @@ def _slice_repairs(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:
 
 
 def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
-    """Return what Programmed says while a Zone waits for the end of RecordSets or of its ledger, or None."""
+    """Return the Programmed condition of a Zone that waits for deletions of RecordSets or its ledger, or None."""
     zone, unit = snapshot.zone, snapshot.unit
     if zone is None or (unit is not None and not keeps(unit, zone)):
         return None

@@ -28,7 +28,7 @@ from libdnsapi.dns._child_zones import name_servers
 
 
 def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
-    """Decide about a live claim with `ns.fromZone` whose item goes. None if the item stays.
+    """Decide about an `ns.fromZone` RecordSet whose delegation is withdrawn. Return None if the delegation stays.
 
     The finalizer goes before the item, as for a deleted claim. Otherwise the item would seem lost after a crash.
     """

@@ -1,4 +1,4 @@
-"""An alias in place of a body."""
+"""Decides whether an alias takes the place of a RecordSet's values."""
 
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 

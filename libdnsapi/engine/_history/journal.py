@@ -1,4 +1,4 @@
-"""What waits to be stored in a zone's history. Pure.
+"""The journal of writes that are not yet stored in a zone's history. Pure.
 
 A crash loses it. So the ledger's write before each batch carries a `HistoryStamp`, and each page names the last batch
 that it covers. If a new process finds a later batch in the ledger than in the pages, that is a gap.

@@ -31,7 +31,7 @@ class Page(WireModel):
 
 @dataclass(slots=True)
 class Addition:
-    """What the first notes of a journal add to the history."""
+    """The entries and gaps that a journal's oldest notes add to the history."""
 
     ledger: Ledger
     since: datetime
@@ -43,7 +43,7 @@ class Addition:
     gaps: list[JsonObject] = field(default_factory=list)
     has_news: bool = False
     follows_expired: bool = False
-    """True if the ledger tells of batches that are too old to be in any page."""
+    """True if the ledger's last batch is too old to be in any history page."""
 
 
 def begin(first: Note, newest: Page | None) -> Addition:
@@ -124,7 +124,7 @@ def page_after(zone: str, added: Addition, newest: Page | None, sequence: int, s
 
 
 def surplus(pages: Iterable[Page], now: datetime, settings: HistorySettings) -> int:
-    """Return how many of the oldest pages are past a bound. The newest page goes only by its age."""
+    """Return how many of the oldest history pages exceed the age or size limit. The newest page only expires by age."""
     oldest_first = list(pages)
     size = sum(page.size for page in oldest_first)
     for count, page in enumerate(oldest_first):

@@ -26,7 +26,7 @@ _NAME_ROOM = 200
 
 
 class StoredPage(NamedTuple):
-    """A page at the API server."""
+    """A history page that is stored in the API server."""
 
     name: str
     version: str

@@ -54,7 +54,7 @@ class StoredHistory:
 
     @property
     def unstored_since(self) -> datetime | None:
-        """The start of what the pages may lack, or None."""
+        """The time from which the stored history may be incomplete, or None."""
         newest = self.pages[-1].page.last_batch if self.pages else None
         return next((note.since for note in self.journal.notes if not note.is_covered_by(newest)), None)
 

@@ -16,7 +16,7 @@ class Limits:
     rate: float
     burst: float
     spare: float = field(default=0, kw_only=True)
-    """A further burst, only for changes. It refills from what the first has no room for."""
+    """An extra burst that only changes may use. It refills from the overflow of the normal burst."""
 
 
 class Bucket:

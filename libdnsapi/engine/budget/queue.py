@@ -27,7 +27,7 @@ class FairQueue:
     """The request queue of one priority. It serves the least recently served zone first."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Create an empty queue."""
         self._zones: dict[str, tuple[_Turn, deque[Waiter]]] = {}
         self._order: list[_Turn] = []
         self._arrivals: OrderedDict[Waiter, None] = OrderedDict()

@@ -177,7 +177,7 @@ class RequestBudget:
         self._follow(now)
 
     def _follow(self, now: float) -> None:
-        """Set the same rate for drift checks."""
+        """Slow down or speed up drift checks by the same factor as all other requests."""
         self._drift.fill(now)
         self._drift.share = self._all.share
         self._gauges.share(self._all.share)
@@ -203,7 +203,7 @@ class RequestBudget:
         return place
 
     def _keep(self, place: Place, now: float) -> None:
-        """Keep a token for a place whose turn has come."""
+        """Reserve a token for a deferred request that has reached the front of the queue, and wake its caller."""
         self._kept.add(place)
         self._all.kept += place.line > Priority.USER
         if place.wake is not None:

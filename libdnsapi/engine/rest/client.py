@@ -66,7 +66,7 @@ class RestClient:
     is_throttled: Callable[[int, bytes], bool] = field(default=lambda _status, _body: False, kw_only=True)
     """Says whether an answer other than a 429 also asks for fewer requests."""
     wider_budgets: tuple[TokenBudget, ...] = field(default=(), kw_only=True)
-    """Each request also waits for these. Only `budget` learns from the answers."""
+    """Further budgets that each request waits for. Responses adjust only `budget`."""
     doubt: Callable[[], None] = field(default=lambda: None, kw_only=True)
     """Called if a request about a zone shows that the credentials of a `TokenSource` no longer work."""
 

@@ -55,7 +55,7 @@ class TestTakeOver:
 
     @pytest.mark.parametrize("name", ["a-www", "www"])
     async def test_a_marked_record_set_is_taken_over_without_a_change(self, provider: ProviderSetup, name: str) -> None:
-        """Both formats count. The marker stays, also when the record set goes."""
+        """A marker in either of ExternalDNS's formats permits a takeover, and outlives the record set."""
         world = await _zone_with(provider, a("www"), marker(name))
         await world.set_items(a("www", adoption=BY_MARKER))
         await world.run()
@@ -130,7 +130,7 @@ class TestTakeOver:
         await world.check(*there)
 
     async def test_the_end_of_a_preview_does_what_it_said(self, provider: ProviderSetup) -> None:
-        """The item stays the same one."""
+        """When an item stops being a preview, it takes the record set over."""
         world = await _zone_with(provider, THEIRS, marker("a-www"))
         await world.set_items(a("www", adoption=PREVIEW))
         await world.run()

@@ -147,7 +147,7 @@ class TestTraits:
         assert not await service.zones_of(f"other.{provider.domain}")
 
     async def test_tags_are_set_and_removed(self, provider: ProviderSetup) -> None:
-        """Other tags stay."""
+        """Setting or removing a zone's tag leaves the other tags unchanged."""
         world, service = await TestedZone.open(provider), provider.service
         before = await service.tags(world.zone_id)
         if world.dialect.traits.tags_zones:

@@ -81,7 +81,7 @@ class TestTypes:
     """All of `ProviderSetup.types` go through each scenario together."""
 
     async def test_each_type_is_created_edited_restored_and_deleted(self, provider: ProviderSetup) -> None:
-        """A new process finds nothing to write."""
+        """Every record type can be created, edited, repaired and deleted. A restart causes no write."""
         world = await TestedZone.open(provider)
         first, edited = examples(provider.types), examples(provider.types, edited=True)
         for items in (first, edited):

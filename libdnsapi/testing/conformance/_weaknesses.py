@@ -14,7 +14,7 @@ DRIFT = timedelta(minutes=15)
 
 
 class _Unreliable(Interceptor):
-    """Does without an error what `best_effort` allows."""
+    """A service that silently omits records from lists and ignores writes, as `best_effort` allows."""
 
     def __init__(self, inner: Service) -> None:
         super().__init__(inner)
@@ -68,7 +68,7 @@ class TestWeaknesses:
         await world.check()
 
     async def test_one_short_list_leaves_no_record_behind(self, provider: ProviderSetup) -> None:
-        """Neither a new process nor a deletion believes it."""
+        """One incomplete list does not end a deletion, even after a restart."""
         if not provider.dialect.traits.best_effort:
             return
         service = _Unreliable(provider.service)

@@ -30,7 +30,7 @@ class TestAdoption:
         await world.check()
 
     async def test_a_different_record_set_stays_until_both_are_equal(self, provider: ProviderSetup) -> None:
-        """The RecordSet shows both contents."""
+        """A record set that differs is not adopted, and the status shows its content."""
         world = await TestedZone.open(provider)
         await world.stranger_puts(a("www", "198.51.100.9"))
         adoption = provider.adopts(await self._found(world))

@@ -48,7 +48,7 @@ class TestFailures:
     async def test_a_change_that_fails_says_why_and_is_tried_again(
         self, provider: ProviderSetup, failure: Failure
     ) -> None:
-        """The condition names the cause, and time mends it."""
+        """The condition names the cause of a failed call, and the change is retried later."""
         world = await TestedZone.open(provider)
 
         async def fail(call: str) -> None:
@@ -71,7 +71,7 @@ class TestFailures:
         world.check_programmed(a("www"))
 
     async def test_an_answer_is_lost_at_any_call_of_a_change(self, provider: ProviderSetup) -> None:
-        """Whether the call was made or not: that is read before anything is sent again."""
+        """After a lost answer, the controller reads the record before it sends anything again."""
         world = await TestedZone.open(provider)
         for number in count():
             assert number < POINTS, "a change takes too many calls"
@@ -174,7 +174,7 @@ class TestFailures:
     async def test_a_zone_comes_and_goes_whatever_happens(
         self, provider: ProviderSetup, happens: Callable[[], Awaitable[None]]
     ) -> None:
-        """There is one zone at most, and none is left behind."""
+        """Lost answers and crashes neither create a second zone nor leave one behind."""
         deletes = provider.deleting is not None
         for number in count():
             assert number < POINTS, "a zone takes too many calls"

@@ -81,7 +81,7 @@ class TestedZone(ZoneWorld):
 
     @classmethod
     async def open(cls, provider: ProviderSetup, *, deletes: bool = False, **settings: object) -> "TestedZone":
-        """Return the world once its zone is there; the settings are those of `ZoneUnitSettings`."""
+        """Return a tested zone once it exists at the provider. `settings` are fields of `ZoneUnitSettings`."""
         world = await cls.begin(provider, deletes=deletes, **settings)
         await world.run()
         assert world.zone_id, world.zone_message() or world.zone_message("Accepted")
@@ -90,7 +90,7 @@ class TestedZone(ZoneWorld):
     # What stands at the provider.
 
     async def standing(self, zone_id: str = "") -> dict[RecordKey, RecordSet]:
-        """Return all record sets, but for those that belong to the zone itself."""
+        """Return the provider's record sets, except the zone's own and the `permanent` ones."""
         found: list[RecordSet] = []
         page = await self.provider.service.page(zone_id or self.zone_id)
         found += page.record_sets

@@ -1,4 +1,4 @@
-"""Record sets come, change and go, and a settled zone is silent."""
+"""Tests that record sets are created, edited and deleted, and that an unchanged zone causes no writes."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -19,7 +19,7 @@ class TestRecordSets:
     """Tests creating, editing and deleting RecordSets."""
 
     async def test_a_record_set_is_created_edited_and_deleted(self, provider: ProviderSetup) -> None:
-        """The zone follows."""
+        """The provider's zone follows each change of a RecordSet."""
         world = await TestedZone.open(provider)
         for item in (a("www"), a("www", "192.0.2.2", "192.0.2.3", generation=2), a("www", ttl=600, generation=3)):
             await world.set_items(item)

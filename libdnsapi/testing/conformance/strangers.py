@@ -48,10 +48,10 @@ class Moment:
 
 
 class TestStrangers:
-    """What happens when somebody else is quicker, or later."""
+    """Tests with another user who writes to the same zone before, during or after dnsapi."""
 
     async def test_a_record_set_that_stands_there_is_left_alone(self, provider: ProviderSetup) -> None:
-        """The RecordSet says so, and is published once the other one is gone."""
+        """A RecordSet reports a conflict with another user's record set, and is published once that is gone."""
         world = await TestedZone.open(provider)
         await world.stranger_puts(a("www", THEIRS))
         await world.set_items(a("www"))

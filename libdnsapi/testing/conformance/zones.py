@@ -8,7 +8,7 @@ from libdnsapi.testing.items import UNIT, a, leaving, txt
 
 
 class TestZones:
-    """What happens to a zone as a whole."""
+    """Tests of drift, pauses, the deletion guard and the deletion of Zones."""
 
     async def test_drift_is_put_right(self, provider: ProviderSetup) -> None:
         """The next comparison undoes another user's edit and deletion, and reports each in an Event."""
@@ -27,7 +27,7 @@ class TestZones:
         assert sorted(notified) == sorted(str(item["recordSetName"]) for item in items[:2])
 
     async def test_drift_in_a_paused_zone_is_told_once(self, provider: ProviderSetup) -> None:
-        """The Event comes when the drift is found, and the record when the pause ends."""
+        """Drift in a paused zone causes one Event at once, and is repaired when the pause ends."""
         world = await TestedZone.open(provider)
         item = a("www")
         world.claim(str(item["recordSetName"]))

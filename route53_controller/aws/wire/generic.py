@@ -9,7 +9,7 @@ import re
 from libdnsapi.dns.presentation import rdata_meaning
 
 _ESCAPE = re.compile(r"\\(?:([0-9]{3})|.)", re.DOTALL)
-r"""Also matches `\\`, so that the digits after an escaped backslash stay digits."""
+r"""Matches an escape sequence, including `\\`, so that the digits after an escaped backslash stay digits."""
 _STRING_OR_SLASH = re.compile(r'("(?:[^"\\]|\\.)*")|/')
 
 

@@ -95,7 +95,7 @@ class AllowedRoutes(WireModel):
 
 
 class Listener(WireModel):
-    """One listener."""
+    """A listener of a Gateway or ListenerSet."""
 
     name: str = ""
     hostname: str = ""

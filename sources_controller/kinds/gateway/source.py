@@ -78,7 +78,7 @@ class _Routes:
         self.adapter = Adapter(self._routes, sources.claimants, self._evaluate, needs=(self._gateways,))
 
     def _gateway_changed(self, change: Change[Gateway]) -> None:
-        """Ignore the fields that we do not read. The status counts the routes, so it changes with each new one."""
+        """Queue a Gateway's routes if a field that we read has changed. Other status fields change with every route."""
         old, new, unread = change.old, change.new, {"metadata": {"resource_version"}}
         if old is None or new is None or old.model_dump(exclude=unread) != new.model_dump(exclude=unread):
             self._look_behind(BY_GATEWAY, str(change.key))

@@ -27,7 +27,7 @@ def _identity(spec: PipelineSpec) -> JsonObject:
 
 
 def _zones(_: PipelineSpec, identity: AzureIdentity) -> list[FoundZone]:
-    """Adopt by the resource id, which `spec.zoneIDFilter` is compared with.
+    """Return the identity's zones. They are adopted by resource id, because `spec.zoneIDFilter` matches that id.
 
     After an edit, the status can still list the zones of another resource group.
     """

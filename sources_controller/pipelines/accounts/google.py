@@ -20,7 +20,7 @@ def _identity(spec: PipelineSpec) -> JsonObject:
 
 
 def _adoption(spec: PipelineSpec, zone: DiscoveredManagedZone) -> JsonObject:
-    """Adopt by what `spec.zoneIDFilter` names, because the filter is compared with the adoption.
+    """Return an adoption by the zone's name or id, whichever `spec.zoneIDFilter` matches.
 
     ExternalDNS matches the number or the name. Without `spec.compatibility`, a name must not begin to find zones.
     """

@@ -36,7 +36,7 @@ class Used(StrEnum):
 
 @dataclass(frozen=True, slots=True, order=True)
 class UseKey:
-    """One class or identity."""
+    """The queue key of a ZoneClass or an identity."""
 
     kind: Used
     key: ObjectKey

@@ -43,7 +43,7 @@ from libdnsapi.runtime.clock import Clock
 
 SHORTEST = timedelta(milliseconds=10)
 LATEST = timedelta(seconds=10)
-"""How long after its intent a part of a refused batch may be sent.
+"""How long after the intent was stored the parts of a refused batch may still be sent.
 
 Another process that finds the intent relies on this.
 """
@@ -63,7 +63,7 @@ Batch = tuple[ChangeGroup, ...]
 
 @dataclass(slots=True)
 class Submission:
-    """One submission in progress."""
+    """Sends one batch to the provider, and collects the results."""
 
     action: SubmitChanges
     memory: ZoneMemory

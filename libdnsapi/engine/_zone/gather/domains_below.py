@@ -19,7 +19,7 @@ class DomainsBelow:
     """Remembers the domain of each ZoneUnit that is below another, with the version that it was read from."""
 
     def __init__(self, units: Store[ZoneUnit]) -> None:
-        """Start empty."""
+        """Start with no known domains."""
         self._units = units
         self._known: dict[str, dict[tuple[ObjectKey, int], str]] = {}
 

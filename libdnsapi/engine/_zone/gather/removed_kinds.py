@@ -13,7 +13,10 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 
 
 async def with_removals(client: Kubernetes, snapshot: ZoneSnapshot, zone: Claim | None) -> ZoneSnapshot:
-    """Return the snapshot with what the CRDs say. This needs requests only while the Zone or the unit is deleted."""
+    """Return the snapshot with the deletions that a removed CRD caused.
+
+    The CRDs are read only while the Zone or the ZoneUnit is being deleted.
+    """
     if not (snapshot.zone_deleting or snapshot.unit.metadata.deleting):
         return snapshot
     zones, units, record_sets = [await read_definition(client, kind) for kind in (ZONES, ZONE_UNITS, RECORD_SETS)]

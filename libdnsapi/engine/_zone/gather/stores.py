@@ -59,7 +59,7 @@ class Claim:
     retains: bool = False
     """True if deleting the RecordSet leaves its record: core keeps it, or waits for a valid deletion policy."""
     source: str = ""
-    """The pipeline that made it, for the history."""
+    """The pipeline that created the RecordSet, for the history."""
     life: tuple[datetime | None, datetime | None] | None = field(default=None, compare=False, kw_only=True)
     """The creation and deletion times of a RecordSet that is being deleted."""
 

@@ -1,4 +1,4 @@
-"""Remembers what became of the tries to write each item of a zone."""
+"""Remembers the results of the attempts to write each item of a zone."""
 
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -34,11 +34,11 @@ class Attempts:
     """When the last batch was sent."""
 
     def of(self, key: ObjectKey) -> Attempt:
-        """Return what is known about an item."""
+        """Return the result of the last attempts to write an item."""
         return self.by_item.get(key, _NOTHING)
 
     def put(self, key: ObjectKey, attempt: Attempt) -> None:
-        """Replace what is known about an item."""
+        """Store the result of the last attempts to write an item."""
         is_empty = attempt == _NOTHING
         if is_empty or self.of(key).rejection is None:  # a first rejection goes to the end
             self.by_item.pop(key, None)

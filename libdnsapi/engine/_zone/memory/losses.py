@@ -18,7 +18,7 @@ class Losses:
     """The lost types by name, and the names whose types have changed."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no lost record types."""
         self.types: dict[str, frozenset[str]] = {}
         self._changed: set[str] = set()
 

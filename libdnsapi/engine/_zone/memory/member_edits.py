@@ -11,7 +11,7 @@ class MemberEdits:
     """The time of each name's first change. Later ones do not move it, so that constant edits still get sent."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Start with no edited members."""
         self._since: dict[str, datetime] = {}
 
     def note(self, old: LedgerObject | None, new: LedgerObject, now: datetime) -> None:

@@ -43,7 +43,7 @@ class Polling:
         return self.gives_way_since
 
     def asked(self) -> None:
-        """Note that a poll had its turn."""
+        """Note that a poll was made, so that it no longer counts as postponed."""
         self.gives_way_since = None
 
     def began(self, *, pending: bool) -> None:

@@ -22,7 +22,7 @@ class Rereads:
         return min((*self._lagging.values(), *self._absent.values(), *self._occupied.values()), default=None)
 
     def schedule(self, wanted: ReadAgain, now: datetime, absence_wait: timedelta) -> None:
-        """Replace the names by those of the latest plan."""
+        """Schedule the repeated reads that the latest plan asks for, and drop all others."""
         self._lagging = {name: self._lagging.get(name, now + wanted.pause) for name in wanted.lagging}
         self._occupied = {name: self._occupied.get(name, now + pause) for name, pause in wanted.occupied}
         self._absent = {name: self._absent.get(name, now + absence_wait) for name in wanted.absent}

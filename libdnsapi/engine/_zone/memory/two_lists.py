@@ -67,7 +67,7 @@ class TwoLists:
         names: Collection[str] | None,
         is_enough: Callable[[Records], bool],
     ) -> Records:
-        """Return the first list if it `is_enough`. Otherwise list until one lacks nothing of the one before it."""
+        """List the zone once if `is_enough` accepts the result, otherwise until a list loses no record."""
         latest = await self._list(service, zone_id, priority)
         if is_enough(latest):
             return latest

@@ -1,4 +1,4 @@
-"""What this process remembers about one zone between passes: the last observation and the failures.
+"""The in-memory state of one zone between passes: the last observation and the failures.
 
 Safety does not depend on it. After a restart, everything is read again.
 """
@@ -195,7 +195,7 @@ class ZoneMemory:
     # What plans see
 
     def sight(self) -> ZoneSight:
-        """Return what is known about the zone."""
+        """Return the last known state of the provider's zone, without its records."""
         return ZoneSight(
             self.lookup.zone,
             self.lookup.missing,
@@ -214,7 +214,7 @@ class ZoneMemory:
         return self.observation(now)
 
     def observation(self, now: datetime) -> Observation:
-        """Return what is known, for planning. The records are shared, not copied.
+        """Return the provider's last known state for the planner. The records are shared, not copied.
 
         A change counts as complete only after its names have been read again. These names then get a decision.
         """

@@ -25,7 +25,7 @@ class Put:
     again: bool = False
     """True if the provider accepted the same change before, but does not show it."""
     markers: tuple[Marker, ...] = ()
-    """The markers that allow it to overwrite."""
+    """The ExternalDNS markers that permit this write to overwrite a record set."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -148,9 +148,9 @@ class Item:
     yields_to: str = field(default="", kw_only=True)
     """For an item that is deleted only to make room: the namespace of its successors."""
     restored: Restored | None = field(default=None, kw_only=True)
-    """Set while the item's proofs are those of a backup."""
+    """The item's state from a backup. Set while its proofs of ownership come from that backup."""
     due_at: datetime | None = field(default=None, kw_only=True)
-    """Set if the item outlives its RecordSet in a protected Zone. Only core decides when it leaves."""
+    """When the delayed deletion in a protected Zone is due. Only core requests that deletion."""
     waiting_since: datetime | None = field(default=None, kw_only=True)
     """When the item's deletion delay began. Set only together with `due_at`."""
     skips_delay: str = field(default="", kw_only=True)
@@ -284,5 +284,5 @@ class LedgerObject:
 
     @cached_property
     def restless(self) -> tuple[ObjectKey, ...]:
-        """The keys of items that are not `calm`."""
+        """The keys of the items that are not programmed, or need attention for another reason."""
         return tuple(item.key for item in self.items if not item.calm)

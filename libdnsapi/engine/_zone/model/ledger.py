@@ -108,7 +108,7 @@ def unit_state(unit: ZoneUnit) -> UnitState:
 
 
 def merge(objects: Collection[LedgerObject]) -> tuple[dict[ObjectKey, Item], dict[ObjectKey, Item]]:
-    """Return all items of a unit, and those that are not `calm`.
+    """Return all items of a ledger, and separately the items that need attention.
 
     While an item moves between two ledger objects, it is in both. The newer generation wins. The item counts as leaving
     if either copy is leaving, except when the older copy has another name or type.

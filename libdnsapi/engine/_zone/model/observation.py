@@ -103,11 +103,11 @@ class Observation:
     suspects_first: bool = field(default=False, kw_only=True)
     """With `Traits.bulk`: True if it is the turn of the record sets from failed batches."""
     deleted_targets: Mapping[str, DeletedTargets] | None = field(default=None, kw_only=True)
-    """By owner name. None: not known yet."""
+    """The deleted targets that the records of each DNS name point to; None if not known yet."""
     members_edited_at: Mapping[str, datetime] = field(default_factory=dict, kw_only=True)
-    """For names whose members have just changed in the ledger: when that began."""
+    """When the recent edits of a routing group's members began, by DNS name."""
     networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)
     compared_at: datetime | None = field(default=None, kw_only=True)
     """When the last complete list was read."""
     just_read: AbstractSet[str] | None = field(default=None, kw_only=True)
-    """Like `fresh`, but it covers all rounds of a read that edits have interrupted."""
+    """The recently read names. Unlike `fresh`, it covers all rounds of a read that edits have interrupted."""

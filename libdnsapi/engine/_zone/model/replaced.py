@@ -22,7 +22,7 @@ class ReplacedRecord(WireModel):
     """The digests of the new record sets that were last sent while the name was empty."""
     put_backs: int = 0
     put_back_at: datetime | None = None
-    """How often and when it was last sent."""
+    """When the controller last tried to put the old record back."""
 
     @property
     def key(self) -> ObjectKey:
@@ -35,5 +35,5 @@ class ReplacedRecord(WireModel):
 
     @property
     def size(self) -> int:
-        """The most bytes that it takes in the ledger."""
+        """The maximum number of bytes that the replaced record takes in the ledger."""
         return len(self.model_dump_json())

@@ -35,12 +35,12 @@ class ZoneSnapshot:
     objects: Mapping[ObjectKey, LedgerObject]
     """The ZoneUnit and its slices."""
     items: Mapping[ObjectKey, Item]
-    """The items of all these objects, by the keys of their RecordSets.
+    """The items of the ZoneUnit and its slices, by the keys of their RecordSets.
 
     An item that moves between two objects is here once.
     """
     restless: Mapping[ObjectKey, Item]
-    """The items that are not `calm`."""
+    """The items that are not programmed, or need attention for another reason."""
     zone_class: ZoneClass | None
     parameters: ZonePolicy | Verdict
     """The rules of the class for zones. If there are none, the Accepted condition for the zone."""
@@ -80,7 +80,7 @@ class ZoneSnapshot:
     terminating: frozenset[str] = frozenset()
     """Namespaces that are being deleted and have a leaving item."""
     doomed: frozenset[ObjectKey] = frozenset()
-    """The items of these namespaces, except those whose RecordSets keep their records."""
+    """The items of terminating namespaces, except those whose RecordSets keep their records."""
 
     @property
     def zone_key(self) -> ObjectKey:
@@ -98,7 +98,7 @@ class ZoneSnapshot:
         return self.unit.spec.zone.observed_generation or 0
 
     def unsteady(self, said: Iterable[ObjectKey]) -> Mapping[ObjectKey, Item]:
-        """Return the items that are not `calm` and those in `said`. All other items are programmed."""
+        """Return the items that need attention or whose keys are in `said`. All other items are programmed."""
         return {**self.restless, **{key: self.items[key] for key in said if key not in self.restless}}
 
     @property

@@ -236,7 +236,7 @@ class DeletionGuard(SizeHistory):
     token_since: datetime | None = None
     """When the set of held deletions last changed."""
     told_token: str = ""
-    """The last token that the owner was told."""
+    """The last confirmation token that was announced to the Zone's owner."""
     told_at: datetime | None = None
     """When the Zone's owner was notified of the held deletions."""
     within_limits: bool = False

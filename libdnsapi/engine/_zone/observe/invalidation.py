@@ -1,4 +1,4 @@
-"""Marks what the memory knows as outdated when the Zone, its class, its identity or its items change."""
+"""Invalidates a zone's cached provider state when the Zone, its class, its identity or its items change."""
 
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.engine._zone.memory.zone import ZoneMemory

@@ -13,7 +13,7 @@ class Referrers:
     """Finds the names that point to a changed target, without a scan of all names."""
 
     def __init__(self) -> None:
-        """Start empty."""
+        """Create an empty index of targets."""
         self._targets: dict[ObjectKey, dict[str, tuple[str, ...]]] = {}
         self._by_target: dict[str, set[Referrer]] = {}
         self._order = NameOrder()

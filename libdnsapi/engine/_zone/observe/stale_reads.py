@@ -35,7 +35,7 @@ def waiting_adoptions(snapshot: ZoneSnapshot, records: Records) -> set[str]:
 
 
 def ended_delays(snapshot: ZoneSnapshot) -> dict[ObjectKey, object]:
-    """Return the items whose wait is over, each with what has ended it. Their names are read once for each value.
+    """Return the items whose deletion delay has ended, each with the cause. A new cause triggers a new read.
 
     A stranger may have replaced the record since the last comparison.
     """

@@ -125,7 +125,7 @@ def _read_again(states: Iterable[RecordState], plan: RecordPlan, markers: frozen
 
 
 def _occupied(items: Iterable[Item], plan: RecordPlan, now: datetime) -> Iterator[tuple[str, timedelta]]:
-    """Yield the names of token sets in conflict. Most tokens go in minutes, but some never, so the pause grows."""
+    """Yield the names whose ACME tokens are in conflict, each with a growing pause before the next read."""
     for item in (item for item in items if item.acme_tokens):
         said = plan.outcomes.get(item.key, item.facts).programmed
         if said is not None and said.reason == Reason.PROVIDER_CONFLICT:

@@ -60,7 +60,7 @@ def places_of_marker(record_set: RecordSet, settings: MarkerSettings, dialect: D
 def markers_of(
     record_set: RecordSet, settings: MarkerSettings, records: Records, dialect: Dialect
 ) -> tuple[Marker, ...]:
-    """Return what each place of a record set's marker has, in the order in which ExternalDNS looks."""
+    """Return the possible ExternalDNS markers of a record set, in the order in which ExternalDNS checks them."""
     names = places_of_marker(record_set, settings, dialect)
     return tuple(marker_at(RecordKey(name, "TXT", record_set.key.set_identifier), records) for name in names)
 

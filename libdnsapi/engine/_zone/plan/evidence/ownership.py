@@ -118,12 +118,15 @@ def _takeover_that_never_arrived(state: RecordState, observed: RecordSet) -> boo
 
 
 def _mark(state: RecordState, observed: RecordSet) -> bool:
-    """Prove any content, so that a manual edit is drift. In a shared zone, other content may be another cluster's."""
+    """Return True if the item's mark proves ownership.
+
+    Any content counts, so that a manual edit is drift. In a shared zone, only the marked content counts.
+    """
     return is_marked(state) and (not state.is_shared or _is_as_marked(state, observed))
 
 
 def _written_content(state: RecordState, observed: RecordSet) -> bool:
-    """Prove exactly what a stored write names, with or without an answer."""
+    """Return True if the record set has exactly the content of a stored write, answered or not."""
     return bool(state.evidence.contents) and state.dialect.digest(observed) in state.evidence.contents
 
 
@@ -146,7 +149,7 @@ def _unapplied_deletion(state: RecordState, observed: RecordSet) -> bool:
 
 
 def _altered_content(state: RecordState, observed: RecordSet) -> bool:
-    """Prove any mixture of our writes' old and new values, if the provider alters writes. Not in a shared zone."""
+    """Return True if a provider that alters writes shows a mix of our old and new values. False in a shared zone."""
     if not fingerprints.alters(state.dialect) or state.is_shared or fingerprints.has_ids(observed):
         return False
     prints = state.evidence.written | state.evidence.unapplied_deletions
@@ -154,7 +157,10 @@ def _altered_content(state: RecordState, observed: RecordSet) -> bool:
 
 
 def _known_content(state: RecordState, observed: RecordSet) -> bool:
-    """Prove what a restored item wrote last, had in the backup, or wants today. The backup must have a proof."""
+    """Return True if the record set has a restored item's last written, saved or wanted content.
+
+    The backup must also prove that the item owned a record.
+    """
     item, mark = state.item, state.item.facts.mark
     if not (state.has_mark or state.evidence.contents):
         return False

@@ -24,17 +24,17 @@ class Phase(Enum):
     UNANSWERED = auto()
     """The intent is stored, and the call may still arrive."""
     PENDING = auto()
-    """Answered, but not over."""
+    """The provider has answered, but the write has not finished."""
     LISTED = auto()
-    """Pending, and reads show it. The next change may follow."""
+    """The write is pending, and reads already show it. The next change may follow."""
     LAGGING = auto()
     """Accepted and over, but reads show the earlier state."""
     APPLIED = auto()
-    """Accepted and over."""
+    """The provider accepted the write, and the write has finished."""
     UNPROVEN = auto()
-    """Over without a confirmation. It proves only the content that it names, and is sent again if that is missing."""
+    """The write ended unconfirmed. It proves ownership only of its own content, and is repeated if that is missing."""
     IGNORED = auto()
-    """Accepted without an effect. It proves as much as an unproven one."""
+    """The provider accepted the write but did not apply it. It proves ownership only of its own content."""
 
 
 OPEN = frozenset({Phase.UNANSWERED, Phase.PENDING, Phase.LISTED, Phase.LAGGING})

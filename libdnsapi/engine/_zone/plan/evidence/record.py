@@ -21,13 +21,13 @@ class RecordState:
     """The wanted, proven, sent and observed state of one record set. It is built for one plan and never changed."""
 
     item: Item
-    """What is wanted, and in `item.facts` what was proven: the mark and the ids of records."""
+    """The ledger item, with the wanted content. `item.facts` has its ownership mark and record ids."""
     evidence: Evidence
     """The evidence from the item's stored writes."""
     seen: Seen
-    """What the last read showed at the item's name."""
+    """The record sets that the last read showed at the item's name."""
     observed: RecordSet | None
-    """The record set among these that can be the item's."""
+    """The record set in `seen` that could belong to the item, or None."""
     attempt: Attempt
     leaves: bool
     """True if the record set is to be deleted, alone or with its zone."""

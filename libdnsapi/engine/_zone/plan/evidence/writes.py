@@ -25,7 +25,7 @@ class Evidence:
     contents: frozenset[str] = frozenset()
     """The digests of all writes since the last deletion, whether they were applied or not."""
     written: frozenset[bytes] = frozenset()
-    """The fingerprints of these writes."""
+    """The fingerprints of all writes since the last deletion."""
     all_contents: frozenset[str] = frozenset()
     """The digests of all writes, also of those before a deletion."""
     has_deletion: bool = False

@@ -41,7 +41,7 @@ _HANDS_OVER = "Without it, another owner's marker at {} would count for the reco
 
 @dataclass(slots=True)
 class _Decisions:
-    """The decisions about the open keys. `left` still have a marker, and `due` are the names where one must go."""
+    """The decisions about markers to remove. `left` has the remaining markers, `due` the names that must lose one."""
 
     left: dict[str, tuple[RecordKey, ...]] = field(default_factory=dict)
     due: set[str] = field(default_factory=set)

@@ -24,7 +24,7 @@ def in_order(groups: Groups, dialect: Dialect) -> list[ChangeGroup]:
 
 
 def _place(group: ChangeGroup) -> list[str]:
-    """Sort changes that depend on markers as zones are listed, so that few pages have all markers of a batch."""
+    """Return a sort key in the order of zone listings, so that a batch's markers can be read in few pages."""
     return group.name.split(".")[::-1] if group.markers else []
 
 

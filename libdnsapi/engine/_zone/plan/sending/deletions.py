@@ -51,7 +51,7 @@ class GuardCase:
     endangered: bool = False
     """True if a hold begins although the limits are kept."""
     urgent: frozenset[str] = frozenset()
-    """The items that such a hold does not stop."""
+    """The items that may still be deleted during a hold that only `endangered` causes."""
     uncounted: frozenset[str] = frozenset()
     """The items that are never held or counted, as if they were confirmed."""
 
@@ -186,7 +186,7 @@ def _all_hashes(groups: Sequence[ChangeGroup]) -> set[str]:
 
 
 def _next_token(guard: DeletionGuard, held: Sequence[str], case: GuardCase) -> str:
-    """Include the last token, or an outdated one would be valid again when the same items are held again."""
+    """Return a new confirmation token. It depends on the last token, so an outdated one never becomes valid again."""
     last = [guard.token] if guard.held else []  # a hold that an earlier release stored without items keeps its token
     parts = (case.uid, guard.held_since, list(held), *last)
     return sha256(repr(parts).encode()).hexdigest()[:TOKEN_LENGTH]

@@ -64,7 +64,7 @@ def _urgent(unstoppable: Collection[Item], records: Seen) -> Iterator[Item]:
 
 
 def _is_endangered(asked: list[Item], going: Iterable[Item], snapshot: ZoneSnapshot, guard: DeletionGuard) -> bool:
-    """Return True if the deletions in `asked` begin a hold. `going` also has those that only count."""
+    """Return True if protection must hold the deletions in `asked`. `going` has all that count toward the limit."""
     if snapshot.unit.spec.zone.protection is None:
         asked = [item for item in asked if item.due_at]
     if not asked or snapshot.zone_deleting or snapshot.unit.metadata.deleting:

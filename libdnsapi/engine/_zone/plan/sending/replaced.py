@@ -60,7 +60,10 @@ def drop_replaced(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) 
 
 
 def _replaced(group: ChangeGroup, dialect: Dialect) -> Iterator[ReplacedRecord]:
-    """Yield what is in the way of a new record set. Without a comparison of contents, an edit may delete first too."""
+    """Yield the old records that are deleted before their replacements exist.
+
+    Unless the provider compares contents, a plain edit may also delete first.
+    """
     for key, old, new, writer, leaver in set_changes(group):
         if old is None or not _can_come_back(old, new) or (holder := writer or leaver) is None:
             continue

@@ -34,7 +34,7 @@ class TargetZone:
     domain: str
     private: bool = False
     is_served: bool = True
-    """False if another controller manages it."""
+    """False if another controller manages the zone."""
     records: Mapping[str, tuple[RecordSet, ...]] | None = None
     lost: Mapping[str, frozenset[str]] = field(default_factory=dict)
 

@@ -130,7 +130,7 @@ def _other_adoption(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> St
 
 
 def _replacement(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> Step:
-    """Give up a zone that its own account does not have, once the one in `spec.adoption` is known to fit.
+    """Forget a zone that no longer exists, once the new zone in `spec.adoption` is found and matches.
 
     A name is not enough: it may be the old zone's, and then nobody has asked for the new one.
     """
