@@ -63,7 +63,7 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
         return BridgeService(self._webhook, identity.spec, str(identity.key), partial(self._listed, identity.key))
 
     def _listed(self, identity: ObjectKey, domain: str, shows_zone: bool) -> None:
-        """Ask for a check if a list contradicts the last one. Ready would otherwise be wrong until the next."""
+        """Request a new check of the identity if a list contradicts the last check, to keep Ready correct."""
         if identity in self._unlisted and shows_zone == (domain in self._unlisted[identity]):
             del self._unlisted[identity]
             self._doubt(identity)

@@ -28,7 +28,7 @@ class Phase(Enum):
     LISTED = auto()
     """The write is pending, and reads already show it. The next change may follow."""
     LAGGING = auto()
-    """Accepted and over, but reads show the earlier state."""
+    """The write was accepted and has finished, but reads still show the earlier state."""
     APPLIED = auto()
     """The provider accepted the write, and the write has finished."""
     UNPROVEN = auto()
