@@ -22,6 +22,7 @@ from typing import Generic, TypeVar
 
 import structlog
 
+from libdnsapi.runtime._time_slices import TimeSlices
 from libdnsapi.runtime._turns import CURRENT, Turn
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import (
@@ -63,6 +64,7 @@ class Controller(Generic[K]):
         self._clock = clock
         self._workers = workers
         self._turns = asyncio.Semaphore(workers)
+        self._slices = TimeSlices(clock)
         self._metrics = metrics or Metrics()
         self._serials = itertools.count(1)
         self._metrics.max_workers.labels(name).set(workers)
@@ -100,6 +102,7 @@ class Controller(Generic[K]):
                 return
             try:
                 await turn.take()
+                await self._slices.enter()
                 await self.reconcile(key)
             finally:
                 turn.give_up()

@@ -4,6 +4,7 @@ import asyncio
 import weakref
 from collections.abc import Callable
 from datetime import timedelta
+from itertools import pairwise
 
 import pytest
 from structlog.testing import capture_logs
@@ -182,3 +183,35 @@ async def test_the_data_of_a_failed_reconcile_is_freed_without_a_garbage_collect
     await Controller("c", Script(outcome), WorkQueue[str]("c", clock), clock, metrics=Metrics()).reconcile("ns/a")
 
     assert [plan() for plan in plans] == [None]
+
+
+@pytest.mark.parametrize("workers", [1, 16])
+@pytest.mark.parametrize("seconds", [0.001, 0.03, 0.5])
+async def test_a_long_queue_of_keys_that_only_compute_leaves_time_to_renew_a_lease(
+    workers: int, seconds: float
+) -> None:
+    clock, keys = FakeClock(), [f"zone-{number}" for number in range(500)]
+    turns = [clock.monotonic()]
+
+    def compute(_: str) -> Result:
+        clock.jump(timedelta(seconds=seconds))
+        return Result()
+
+    async def note_turns() -> None:
+        while True:
+            await asyncio.sleep(0)
+            turns.append(clock.monotonic())
+
+    script, queue = Script(compute), WorkQueue[str]("c", clock)
+    for key in keys:
+        queue.add(key)
+    controller = Controller("c", script, queue, clock, workers=workers)
+    other, running = asyncio.create_task(note_turns()), asyncio.create_task(controller.run())
+    while queue.pending:
+        await clock.advance(timedelta(milliseconds=20))
+    controller.stop()
+    await running
+    other.cancel()
+
+    assert script.keys == keys
+    assert max(later - earlier for earlier, later in pairwise(turns)) < seconds + 0.2
