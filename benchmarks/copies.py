@@ -13,6 +13,7 @@ from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.emulators.route53.remote import Remote
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.stack.stack import Stack
+from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
@@ -20,7 +21,7 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.engine._zone.plan.zone.acceptance import account_digest
 
-KINDS = (ZONES, ZONE_UNITS, ZONE_UNIT_SLICES, RECORD_SETS)
+KINDS = (ZONES, ZONE_UNITS, ZONE_UNIT_SLICES, RECORD_SETS, ZONE_HISTORIES)
 RECORDS_AN_EDIT = 500
 APEX_TYPES = frozenset({"NS", "SOA"})
 """What a hosted zone has from the start."""
