@@ -10,6 +10,7 @@ from e2e.controlplane.binaries import OLDEST
 from tests.docs.test_links import ROOT
 
 PAGE = (ROOT / "docs" / "reference" / "support.md").read_text()
+RAN, WOULD_RUN = PAGE.split("## What only a workflow would run")
 MODULES = {
     "Kubernetes": ("e2e/controlplane/kubernetes/go.mod", r"k8s\.io/kubernetes v([\d.]+)"),
     "Helm": ("e2e/toolchain/helm/go.mod", r"helm\.sh/helm/v4 v([\d.]+)"),
@@ -18,6 +19,8 @@ MODULES = {
     "ExternalDNS": ("e2e/toolchain/externaldns/go.mod", r"sigs\.k8s\.io/external-dns v([\d.]+)"),
     "Prometheus": ("e2e/toolchain/promtool/go.mod", r"github\.com/prometheus/prometheus v([\d.]+)"),
 }
+PACKAGED = ("Kubernetes", "Helm")
+"""The tests ran with older packages from conda-forge. The workflow would take the pinned versions."""
 
 
 def row(of: str) -> str:
@@ -34,14 +37,14 @@ def test_what_the_tests_are_built_from_is_told(of: str) -> None:
     versions = pinned(*MODULES[of])
 
     assert len(versions) == 1
-    assert all(version in row(of) for version in versions)
+    assert all(version in row("`ci.yaml`" if of in PACKAGED else of) for version in versions)
 
 
 def test_the_kubernetes_versions_of_the_workflow_are_told() -> None:
     workflow = yaml.safe_load((ROOT / ".github/workflows/e2e.yaml").read_text())
     versions = workflow["jobs"]["kind"]["strategy"]["matrix"]["kubernetes"]
 
-    assert all(version.removeprefix("v") in row("Kubernetes") for version in versions)
+    assert all(version.removeprefix("v") in row("`e2e.yaml`") for version in versions)
 
 
 def test_each_minor_version_since_the_oldest_is_tried_and_told() -> None:
@@ -52,8 +55,8 @@ def test_each_minor_version_since_the_oldest_is_tried_and_told() -> None:
 
     assert f"1.{tried[0]}" == OLDEST
     assert tried == list(range(tried[0], tried[-1] + 1))
-    assert f"{packaged.split()[0]} to {packaged.split()[-1]}: `make kubernetes-versions`" in row("Kubernetes")
-    assert f"{others[0]} to {others[-1]}: the same, weekly" in row("Kubernetes")
+    assert f"ran on {packaged.split()[0]} to {packaged.split()[-1]}" in row("Kubernetes")
+    assert f"{others[0]} to {others[-1]}, weekly" in row("`kubernetes.yaml`")
 
 
 @pytest.mark.parametrize("chart", ["dnsapi", "dnsapi-crds"])
@@ -71,11 +74,17 @@ def test_the_oldest_python_is_the_one_that_the_package_takes_and_a_workflow_runs
 
     assert f"| Python | {oldest} and newer" in PAGE
     assert {oldest, *images} == run
-    assert all(version in row("Python") for version in run)
+    assert all(version in row("`ci.yaml`") for version in images)
+
+
+def test_each_workflow_is_told_apart_from_what_ran() -> None:
+    workflows = {file.name for file in (ROOT / ".github/workflows").iterdir()}
+
+    assert set(re.findall(r"^\| `(\S+)` \|", WOULD_RUN, re.MULTILINE)) == workflows
 
 
 def test_every_row_says_how_it_is_tested() -> None:
-    rows = [line.split("|")[1:-1] for line in PAGE.splitlines() if line.startswith("| ")][2:]
+    rows = [line.split("|")[1:-1] for line in RAN.splitlines() if line.startswith("| ")][2:]
 
     assert all(len(cells) == 3 and all(cell.strip() for cell in cells) for cells in rows)
     assert len(rows) > len(MODULES)
