@@ -23,15 +23,15 @@ RUN printf 'import runpy\nrunpy.run_module("%s_controller", run_name="__main__",
  && python -m compileall -q /app
 
 FROM python:3.13-slim-bookworm
+# The base brings its standard library without bytecode, and nothing can be written at run time: each start would
+# compile anew what it imports. This step comes first, so that all images share its layer.
+RUN python -m compileall -q -x '/(test|idlelib|tkinter|turtledemo|lib2to3|ensurepip|pydoc_data|site-packages)/' \
+      "$(python -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
+COPY LICENSE /licenses/LICENSE
 ARG PROVIDER
 LABEL org.opencontainers.image.title="dnsapi-${PROVIDER}" \
       org.opencontainers.image.description="Programs DNS ledgers at the provider ${PROVIDER}." \
       org.opencontainers.image.licenses="Apache-2.0"
-# The base brings its standard library without bytecode, and nothing can be written at run time: each start would
-# compile anew what it imports.
-RUN python -m compileall -q -x '/(test|idlelib|tkinter|turtledemo|lib2to3|ensurepip|pydoc_data|site-packages)/' \
-      "$(python -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
-COPY LICENSE /licenses/LICENSE
 COPY --from=build /opt/dnsapi /opt/dnsapi
 COPY --from=build /app /app
 ENV PATH=/opt/dnsapi/bin:$PATH \
