@@ -90,6 +90,7 @@ OWN: dict[str, dict[str, JsonObject]] = {
     "webhook": {
         "port": PORT,
         "acmePort": PORT,
+        "hostNetwork": BOOLEAN,
         "timeoutSeconds": {"type": "integer", "minimum": 1, "maximum": 30},
         "ledgerWriters": STRINGS,
         "tls": {

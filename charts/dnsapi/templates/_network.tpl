@@ -90,11 +90,14 @@ egress:
   {{- include "dnsapi.egress" . | nindent 2 }}
   {{- if .Values.webhook.enabled }}
   # The test asks the webhook itself.
-  - to:
+  - ports:
+      - {port: {{ .Subcharts.webhook.Values.port }}, protocol: TCP}
+    {{- /* No selector matches a pod in the node's network. */}}
+    {{- if not .Subcharts.webhook.Values.hostNetwork }}
+    to:
       - podSelector:
           matchLabels:
             {{- include "dnsapi.selectorLabels" .Subcharts.webhook | nindent 12 }}
-    ports:
-      - {port: {{ .Subcharts.webhook.Values.port }}, protocol: TCP}
+    {{- end }}
   {{- end }}
 {{- end }}

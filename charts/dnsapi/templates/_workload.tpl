@@ -43,7 +43,8 @@ spec:
       {{- include "dnsapi.selectorLabels" . | nindent 6 }}
 {{- end }}
 {{- include "dnsapi.monitors" . }}
-{{- if .Values.global.networkPolicy.enabled }}
+{{- /* Kubernetes does not define what a NetworkPolicy means for a pod in the node's network. */}}
+{{- if and .Values.global.networkPolicy.enabled (not .Values.hostNetwork) }}
 ---
 {{ include "dnsapi.networkPolicy" $ }}
 {{- end }}
@@ -66,10 +67,7 @@ spec:
   replicas: {{ .Values.replicas }}
   revisionHistoryLimit: 3
   strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 0
-      maxSurge: 1
+    {{- include "dnsapi.strategy" . | nindent 4 }}
   selector:
     matchLabels:
       {{- include "dnsapi.selectorLabels" . | nindent 6 }}
@@ -86,6 +84,10 @@ spec:
       {{- /* Kubernetes would mount the token into the sidecar too. */}}
       automountServiceAccountToken: {{ not $parts.sidecar }}
       enableServiceLinks: false
+      {{- if .Values.hostNetwork }}
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      {{- end }}
       terminationGracePeriodSeconds: {{ include "dnsapi.scalar" .Values.terminationGracePeriodSeconds }}
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ . }}
@@ -183,6 +185,21 @@ spec:
       topologySpreadConstraints:
         {{- . | nindent 8 }}
       {{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
+In the node's network, an old pod must free its ports before a new one can start there. A single pod is recreated,
+because Helm 3 would not wait for it if one pod may be unavailable.
+*/}}
+{{- define "dnsapi.strategy" -}}
+{{- if and .Values.hostNetwork (eq (int .Values.replicas) 1) -}}
+type: Recreate
+{{- else -}}
+type: RollingUpdate
+rollingUpdate:
+  maxUnavailable: {{ if .Values.hostNetwork }}1{{ else }}0{{ end }}
+  maxSurge: 1
 {{- end }}
 {{- end }}
 

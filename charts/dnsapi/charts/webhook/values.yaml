@@ -70,6 +70,10 @@ extraArgs: []
 port: 9443
 # Port of the solver, on the pods and the Service. It is open only with acme.enabled.
 acmePort: 9444
+# Run the pods in the network of their nodes, for a control plane that cannot reach pods. Each replica needs its own
+# node, on which port, healthPort and acmePort are free. No NetworkPolicy protects these ports. The namespace must allow
+# the Pod Security level "privileged". An update stops an old pod first, so with one replica it interrupts writes.
+hostNetwork: false
 
 tls:
   # Where the certificate comes from:

@@ -5,6 +5,9 @@
 {{- if and (eq .Values.tls.mode "certManager") (not .Values.tls.certManager.issuerRef) }}
 {{- fail "webhook.tls.mode certManager needs webhook.tls.certManager.issuerRef" }}
 {{- end }}
+{{- if eq (int .Values.port) (int .Values.healthPort) }}
+{{- fail (printf "webhook.port (%d) must differ from webhook.healthPort" (int .Values.port)) }}
+{{- end }}
 {{- $drain := include "dnsapi.seconds" (.Values.settings.drain | default 0) | float64 | int }}
 {{- $grace := .Values.terminationGracePeriodSeconds | int }}
 {{- if ge (add $drain 10) $grace }}
