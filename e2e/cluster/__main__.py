@@ -48,19 +48,22 @@ def install(directory: DirectoryOption = DEFAULT) -> None:
 
 @app.command()
 def uninstall(directory: DirectoryOption = DEFAULT) -> None:
-    """Uninstall the chart; the job after it must remove every finalizer that is left."""
-    release.uninstall(Layout(directory.absolute()), typer.echo)
+    """Uninstall in both ways that the manual describes, and check what is left."""
+    _pytest(Layout(directory.absolute()), "--exitfirst", "e2e/cluster/uninstall.py")
 
 
 @app.command(context_settings={"allow_extra_args": True, "ignore_unknown_options": True})
 def suite(context: typer.Context, directory: DirectoryOption = DEFAULT) -> None:
     """Run the end-to-end suite and the tests of pods in the network namespace; further arguments are pytest's."""
-    layout = Layout(directory.absolute())
+    _pytest(Layout(directory.absolute()), *(context.args or ["e2e/suite", "e2e/cluster"]))
+
+
+def _pytest(layout: Layout, *arguments: str) -> None:
     url = f"http://127.0.0.1:{ROUTE53_PORT}"
     environment = dict(os.environ) | DUMMY_CREDENTIALS | dict(endpoints(url))
     environment |= {"KUBECONFIG": str(layout.kubeconfig("admin")), "ROUTE53_EMULATOR_URL": url}
     environment |= {"AWS_ACCOUNT_ID": ACCOUNT_ID, "DNSAPI_CLUSTER": str(layout.directory)}
-    command = [sys.executable, "-m", "pytest", "-q", *(context.args or ["e2e/suite", "e2e/cluster"])]
+    command = [sys.executable, "-m", "pytest", "-q", *arguments]
     answer = subprocess.run(network.inside(command), env=environment, cwd=ROOT, check=False)  # noqa: S603 — composed here
     raise typer.Exit(answer.returncode)
 

@@ -6,7 +6,7 @@ They listen on the loopback address of the cluster's network namespace. Pods rea
 import sys
 from base64 import b64encode
 
-from e2e.cluster.layout import ADDRESS, BIND_PORT, CLOUDFLARE_PORT, HTTPS_PORT, ROUTE53_PORT, Layout
+from e2e.cluster.layout import ADDRESS, BIND_PORT, CLOUDFLARE_PORT, HTTPS_PORT, ROUTE53_PORT, SIDECAR, Layout
 from e2e.emulators import client
 from e2e.emulators.cloudflare.app import ROOT as CLOUDFLARE_API
 from e2e.kube import Document
@@ -14,7 +14,7 @@ from e2e.nameservers.bind import Bind
 from e2e.nameservers.programs import find_server
 from e2e.nameservers.server import Key
 from e2e.stack.layout import ACCOUNT_ID, DUMMY_CREDENTIALS
-from e2e.stack.providers import cloudflare, rfc2136
+from e2e.stack.providers import bridge, cloudflare, rfc2136
 from e2e.stack.stack import endpoints
 
 NAMES = ("route53-emulator", "cloudflare-emulator", "named", "forwarder")
@@ -22,6 +22,7 @@ SECRET_NAMESPACES = (*cloudflare.NAMESPACES, rfc2136.NAMESPACE)
 """They must exist before the chart, which puts Roles into them."""
 EGRESS = [{"to": [{"ipBlock": {"cidr": f"{ADDRESS}/32"}}], "ports": [{"port": ROUTE53_PORT}, {"port": BIND_PORT}]}]
 """The ports that the chart does not allow by itself."""
+SIDECAR_PORT = 8888
 _KEY = Key(secret=b64encode(b"the dummy key of a closed network").decode())
 _CLUSTER_AUTHORITY = "/var/run/secrets/kubernetes.io/serviceaccount/ca.crt"
 
@@ -60,4 +61,17 @@ def values() -> dict[str, Document]:
             "settings": {"secretNamespaces": list(cloudflare.NAMESPACES)},
         },
         "rfc2136": {"settings": {"secretNamespaces": [rfc2136.NAMESPACE]}},
+        "bridge": {"instances": {bridge.INSTANCE: _instance()}},
     }
+
+
+def _instance() -> Document:
+    """Return an instance of the bridge. It has one pod, because each emulator keeps its own records."""
+    repository, _, tag = SIDECAR.partition(":")
+    webhook = {
+        "image": {"repository": repository, "tag": tag, "pullPolicy": "Never"},
+        "args": [f"--port={SIDECAR_PORT}"],
+        "livenessProbe": {},  # the emulator listens only on loopback, where the kubelet cannot reach it
+        "readinessProbe": {},
+    }
+    return {"replicas": 1, "identityNamespaces": [bridge.NAMESPACE], "webhook": webhook}

@@ -4,6 +4,7 @@ import sys
 
 from e2e.cluster.layout import ADDRESS, NODE, PORT, SERVICES, Layout
 from e2e.cluster.programs import Programs
+from e2e.controlplane.commands import aggregation
 
 _ETCD = "https://127.0.0.1:2379"
 _PEER = "http://127.0.0.1:2380"
@@ -98,4 +99,5 @@ def apiserver(programs: Programs, layout: Layout) -> list[str]:
         "--service-account-issuer=https://kubernetes.default.svc",
         f"--service-account-key-file={pki / 'service-accounts.pub'}",
         f"--service-account-signing-key-file={pki / 'service-accounts.key'}",
+        *aggregation(layout.directory),
     ]

@@ -2,6 +2,7 @@
 
 from e2e.cluster.layout import ADDRESS, KUBERNETES, NODE, PORT, Layout
 from e2e.controlplane.authority import LOCAL_HOSTS, Authority, write_signing_key
+from e2e.controlplane.commands import PROXY_CLIENT
 from e2e.controlplane.kubeconfig import write_certificate_kubeconfig
 
 SERVER = f"https://{ADDRESS}:{PORT}"
@@ -10,6 +11,7 @@ _USERS: dict[str, tuple[str, tuple[str, ...]]] = {
     "kube-controller-manager": ("system:kube-controller-manager", ()),
     "kube-scheduler": ("system:kube-scheduler", ()),
     "kube-proxy": ("system:kube-proxy", ()),
+    "cert-manager": ("system:serviceaccount:cert-manager:cert-manager", ()),
     "kubelet": (f"system:node:{NODE}", ("system:nodes",)),
 }
 """Common name and groups of each client, by the name of its kubeconfig."""
@@ -23,6 +25,7 @@ def write(layout: Layout) -> None:
     authority.issue("server", "kube-apiserver", hosts=(*LOCAL_HOSTS, ADDRESS, KUBERNETES, *names))
     authority.issue("forwarder", "forwarder", hosts=(ADDRESS,))
     authority.issue("etcd", "etcd", hosts=LOCAL_HOSTS)
+    Authority(layout.pki / "front-proxy", "dnsapi cluster front proxy").issue("client", PROXY_CLIENT)
     for name, (common_name, groups) in _USERS.items():
         pair = authority.issue(name, common_name, groups=groups)
         path = layout.kubeconfig(name)

@@ -11,7 +11,7 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from e2e.cluster.layout import PAUSE, Layout
+from e2e.cluster.layout import PAUSE, SIDECAR, Layout
 from e2e.cluster.node import Say, ctr
 from e2e.cluster.programs import ClusterError, pause_program
 from e2e.stack.layout import ROOT
@@ -22,7 +22,7 @@ KUBECTL = "registry.k8s.io/kubectl:v1.36.3"
 """Where Dockerfile.cli copies kubectl from."""
 COMPONENTS = ("core", "webhook", *(provider.name for provider in BUILT_IN))
 STARTED = ("core", "webhook", *(provider.name for provider in BUILT_IN if not provider.has_instances))
-"""An instance would need the image of another project, so its image is only built."""
+"""The images that can start without a second container."""
 CLI = "cli"
 """The image of the command line: no pod of the charts runs it."""
 TAG = "e2e"
@@ -59,12 +59,13 @@ def build(layout: Layout, say: Say) -> None:
         say(f"building {name(component)}")
         options = ["--isolation=chroot", "--network=host", "--format=docker", *_mounts()]
         _podman(layout, "build", *options, *recipe(component), "--tag", name(component), ".")
+    _sidecar(layout)
 
 
 def load(layout: Layout, say: Say) -> None:
     """Import all images into the cluster's containerd. Raises ClusterError."""
     archive = layout.storage / "images.tar"
-    images = [PAUSE, *(name(component) for component in (*COMPONENTS, CLI))]
+    images = [PAUSE, SIDECAR, *(name(component) for component in (*COMPONENTS, CLI))]
     archive.unlink(missing_ok=True)
     _podman(layout, "save", "--multi-image-archive", "--output", str(archive), *images)
     ctr(layout, "images", "import", str(archive))
@@ -117,6 +118,14 @@ def _pause(layout: Layout) -> None:
     shutil.copy(pause_program(), context / "pause")
     (context / "Dockerfile").write_text('FROM scratch\nCOPY pause /pause\nUSER 65535:65535\nENTRYPOINT ["/pause"]\n')
     _podman(layout, "build", "--isolation=chroot", "--tag", PAUSE, str(context))
+
+
+def _sidecar(layout: Layout) -> None:
+    """Add the emulators to the bridge's image, which has the packages that they need."""
+    file = layout.storage / "Dockerfile.sidecar"
+    program = '["python", "-m", "e2e.emulators.bridge"]'
+    file.write_text(f"FROM {name('bridge')}\nCOPY . /app/e2e/emulators\nENTRYPOINT {program}\n")
+    _podman(layout, "build", "--isolation=chroot", f"--file={file}", "--tag", SIDECAR, "e2e/emulators")
 
 
 def _kubectl(layout: Layout) -> None:

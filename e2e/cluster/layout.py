@@ -16,6 +16,8 @@ PODS = "10.244.0.0/24"
 DOMAIN = "cluster.local"
 PAUSE = "dnsapi.local/pause:1"
 """The image that holds a pod's network namespace."""
+SIDECAR = "dnsapi.local/webhook-provider:1"
+"""The image of the emulated webhook provider, which runs beside the bridge."""
 BRIDGE = "cni0"
 ROUTE53_PORT, CLOUDFLARE_PORT, BIND_PORT = 8053, 8054, 8055
 HTTPS_PORT = 443

@@ -2,7 +2,7 @@
 
 The bridge plugin enforces no policy. This covers what the charts use: selectors with labels, address blocks and
 numbered ports. The rules see addresses after a Service has been resolved to its pod, as those of Calico and Cilium do.
-The node itself reaches every pod.
+The node itself reaches every pod. A pod in the node's network counts as the node, so no selector matches it.
 """
 
 from collections.abc import Iterator, Sequence
@@ -10,7 +10,7 @@ from ipaddress import ip_network
 from itertools import product
 from typing import NamedTuple
 
-from e2e.cluster.layout import BRIDGE, PODS
+from e2e.cluster.layout import ADDRESS, BRIDGE, PODS
 from e2e.kube import Document
 
 TABLE = "ip network-policies"
@@ -37,6 +37,7 @@ def ruleset(policies: Sequence[Document], pods: Sequence[Document]) -> str:
     A pod whose address is not in its status yet has no network, so no connection can precede its policy.
     """
     running = [one for one in pods if one["status"].get("podIP") and one["status"]["phase"] in {"Pending", "Running"}]
+    running = [one for one in running if one["status"]["podIP"] != ADDRESS]
     answers = "ct state established,related accept"
     chains = {
         "egress": list(_chain(_EGRESS, policies, running)),

@@ -1,19 +1,17 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """Every image in a pod, under the chart's rights and NetworkPolicies. `python -m e2e.cluster suite` runs this.
 
-The Zones stay, so that the uninstall has finalizers of these providers to remove.
+The Zones stay, so that the uninstall has records of these providers to delete.
 """
 
 import json
-import os
 import socket
 from collections.abc import Iterator
 from contextlib import closing
-from pathlib import Path
 
 import pytest
 
-from e2e.cluster import backends, images
+from e2e.cluster import backends, challenge, images
 from e2e.cluster.layout import ADDRESS, BIND_PORT, CLOUDFLARE_PORT, SYSTEM, Layout
 from e2e.cluster.release import DEPLOYED, kubectl
 from e2e.conditions import has_condition
@@ -23,11 +21,15 @@ from e2e.kube import Document, Kube
 from e2e.nameservers.queries import ask
 from e2e.polling import eventually
 from e2e.stack import demo
-from e2e.stack.providers import cloudflare
+from e2e.stack.providers import bridge, cloudflare
 from e2e.stack.providers import rfc2136 as dns_servers
 from e2e.suite import manifests
 
-HEALTH_PORT, UNUSED_PORT = 8080, 8099
+UNUSED_PORT = 8099
+FETCH = """
+import sys, urllib.request
+print(urllib.request.urlopen(sys.argv[1], sys.argv[2].encode() or None).read().decode())
+"""
 CONNECT = """
 import socket, sys
 try:
@@ -38,17 +40,6 @@ except TimeoutError:
 except ConnectionRefusedError:
     print("refused")
 """
-
-
-@pytest.fixture(scope="module")
-def layout() -> Layout:
-    return Layout(Path(os.environ["DNSAPI_CLUSTER"]))
-
-
-@pytest.fixture
-def kube(layout: Layout) -> Iterator[Kube]:
-    with closing(Kube(layout.kubeconfig("admin"))) as client:
-        yield client
 
 
 @pytest.fixture(scope="module")
@@ -109,6 +100,29 @@ def test_a_record_reaches_bind_through_its_pod(layout: Layout, kube: Kube) -> No
     assert ask(server, f"www.{server.zones[0]}.", "A") == ("192.0.2.7",)
 
 
+def test_records_reach_the_second_container_of_the_bridge(layout: Layout, kube: Kube) -> None:
+    (pod,) = pods(kube, "bridge")
+    control = f"http://{HOST}:{backends.SIDECAR_PORT}/_control"
+    output(layout, pod, "python", "-c", FETCH, f"{control}/zones", json.dumps({"domain": bridge.DOMAIN}))
+
+    demo.apply_and_wait(kube, demo.documents(bridge.EXAMPLE))
+
+    records = json.loads(output(layout, pod, "python", "-c", FETCH, f"{control}/state", ""))["records"]
+    assert (f"www.{bridge.DOMAIN}", ["192.0.2.10"]) in [(one["dnsName"], one["targets"]) for one in records]
+
+
+def test_only_the_first_container_of_the_bridge_has_a_token_of_the_cluster(layout: Layout, kube: Kube) -> None:
+    (pod,) = pods(kube, "bridge")
+    run = ("exec", "--namespace", SYSTEM, pod["metadata"]["name"], "--container")
+
+    assert "serviceaccount" in kubectl(layout, *run, "bridge", "--", "cat", "/proc/mounts")
+    assert "serviceaccount" not in kubectl(layout, *run, "webhook", "--", "cat", "/proc/mounts")
+
+
+def test_a_challenge_is_solved_through_the_api_service(layout: Layout, kube: Kube) -> None:
+    challenge.solve(layout, kube)
+
+
 def test_the_command_line_asks_the_cluster_with_the_account_of_its_pod(layout: Layout, visitor: Document) -> None:
     answer = json.loads(output(layout, visitor, "kubectl", "dns", "zones", "--output", "json"))
 
@@ -119,9 +133,9 @@ def test_the_command_line_asks_the_cluster_with_the_account_of_its_pod(layout: L
 def test_pods_are_ready_and_never_restarted_or_lacked_a_right(layout: Layout, kube: Kube, component: str) -> None:
     found = pods(kube, component)
 
-    assert [is_ready(pod) for pod in found] == [True, True]
+    assert [is_ready(pod) for pod in found] == [True] * (1 if component == "bridge" else 2)
     for pod in found:
-        assert pod["status"]["containerStatuses"][0]["restartCount"] == 0
+        assert {one["restartCount"] for one in pod["status"]["containerStatuses"]} == {0}
         assert "is forbidden" not in kubectl(layout, "logs", "--namespace", SYSTEM, pod["metadata"]["name"])
 
 
@@ -140,7 +154,8 @@ def test_a_pod_connects_only_where_its_policy_allows(
 def test_a_pod_is_reached_only_where_its_policy_allows(
     layout: Layout, kube: Kube, visitor: Document, component: str
 ) -> None:
-    address = pods(kube, component)[0]["status"]["podIP"]
+    pod = pods(kube, component)[0]
+    address, health = pod["status"]["podIP"], pod["spec"]["containers"][0]["ports"][0]["containerPort"]
 
-    assert connection(layout, visitor, address, HEALTH_PORT) == "connected"
+    assert connection(layout, visitor, address, health) == "connected"
     assert connection(layout, visitor, address, UNUSED_PORT) == "dropped"  # without a policy: refused

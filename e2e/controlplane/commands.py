@@ -59,6 +59,19 @@ def etcd(binaries: Binaries, directory: Path, ports: Ports) -> list[str]:
     ]
 
 
+def aggregation(directory: Path) -> list[str]:
+    """Return the flags with which an API server identifies itself to the server of an APIService."""
+    return [
+        f"--requestheader-client-ca-file={_pki(directory, 'front-proxy/ca.crt')}",
+        f"--requestheader-allowed-names={PROXY_CLIENT}",
+        "--requestheader-username-headers=X-Remote-User",
+        "--requestheader-group-headers=X-Remote-Group",
+        "--requestheader-extra-headers-prefix=X-Remote-Extra-",
+        f"--proxy-client-cert-file={_pki(directory, 'front-proxy/client.crt')}",
+        f"--proxy-client-key-file={_pki(directory, 'front-proxy/client.key')}",
+    ]
+
+
 def apiserver(binaries: Binaries, directory: Path, ports: Ports, *, audit: bool, watch_cache: bool = True) -> list[str]:
     """RBAC, TLS and client certificates of our own authority; the admission plugins are the defaults."""
     arguments = [
@@ -79,13 +92,7 @@ def apiserver(binaries: Binaries, directory: Path, ports: Ports, *, audit: bool,
         "--service-account-issuer=https://kubernetes.default.svc",
         f"--service-account-key-file={_pki(directory, 'service-accounts.pub')}",
         f"--service-account-signing-key-file={_pki(directory, 'service-accounts.key')}",
-        f"--requestheader-client-ca-file={_pki(directory, 'front-proxy/ca.crt')}",
-        f"--requestheader-allowed-names={PROXY_CLIENT}",
-        "--requestheader-username-headers=X-Remote-User",
-        "--requestheader-group-headers=X-Remote-Group",
-        "--requestheader-extra-headers-prefix=X-Remote-Extra-",
-        f"--proxy-client-cert-file={_pki(directory, 'front-proxy/client.crt')}",
-        f"--proxy-client-key-file={_pki(directory, 'front-proxy/client.key')}",
+        *aggregation(directory),
         "--event-ttl=1h",
         "--shutdown-delay-duration=0s",
         f"--watch-cache={str(watch_cache).lower()}",
