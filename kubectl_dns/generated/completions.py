@@ -185,6 +185,40 @@ undo|--as|text|User to impersonate.
 undo|--request-timeout|text|How long to wait for one request, such as 30s.
 undo|-h||Show this message and exit.
 undo|--help||Show this message and exit.
+init|0|text|
+init|--provider|route53,cloudflare,rfc2136,google,azure,bridge|One of route53, cloudflare, rfc2136, google, azure, bridge. Required.
+init|--zone-id|text|Use the existing zone with this id. Without it, a cloud gets a new zone.
+init|--secret|text|The name of the Secret with the credentials. Default: the controller's own credentials where the provider has such, else the Zone's name with -credentials.
+init|--owner|text|Let a team publish these names, such as 'team-a=*.apps,www'. Without NAMES, it gets NAMESPACE.DOMAIN and the names below that. Can be given several times.
+init|--pipeline||Add a pipeline that publishes Ingresses and Gateway routes.
+init|--name|text|The name of the Zone. Default: its domain.
+init|-n|namespace|The Zone's namespace.
+init|--namespace|namespace|The Zone's namespace.
+init|--create-namespace||Also print the Namespace (the default). Leave it out if you have your own manifest for it.
+init|--no-create-namespace||Also print the Namespace (the default). Leave it out if you have your own manifest for it.
+init|--aws-account-id|text|route53: The AWS account of the zone. Required unless a role names it.
+init|--aws-assume-role|text|route53: A role to assume, such as one in another account.
+init|--aws-assume-role-external-id|text|route53: The external id that the role's trust policy asks for.
+init|--aws-region|text|route53: The region for STS. Default: us-east-1, or one in the role's partition.
+init|--cloudflare-account-id|text|cloudflare: The account. Give it if the token can use several accounts, or if the account has no zones yet.
+init|--rfc2136-host|text|rfc2136: The name or address of the primary server. Required.
+init|--rfc2136-port|text|rfc2136: The server's port. Default: 53.
+init|--rfc2136-tsig-keyname|text|rfc2136: The name of the TSIG key on the server. Required.
+init|--rfc2136-tsig-secret-alg|text|rfc2136: hmac-sha256 (the default), hmac-sha384 or hmac-sha512.
+init|--google-project|text|google: The project of the zone. Required.
+init|--google-impersonate-service-account|text|google: A service account to act as.
+init|--azure-subscription-id|text|azure: The subscription of the zone. Required.
+init|--azure-resource-group|text|azure: The resource group of the zone. Required.
+init|--azure-tenant-id|text|azure: The tenant. Required, except with a managed identity.
+init|--azure-client-id|text|azure: The application or identity. Required, except with a managed identity.
+init|--azure-use-managed-identity||azure: Use the nodes' managed identity instead of Workload Identity.
+init|--azure-cloud|text|azure: Public (the default), USGovernment or China.
+init|--webhook-instance|text|bridge: The instance, a key of the chart value bridge.instances. Required.
+init|--witness|text|bridge: A record in the zone that you manage yourself. Required. Add one for each child zone at this provider.
+init|--webhook-types|text|bridge: The types that the provider writes and lists. Default: A,AAAA,CNAME,TXT.
+init|--webhook-txt|text|bridge: How the provider takes TXT values: Quoted (the default), Bare or QuotedWrites.
+init|-h||Show this message and exit.
+init|--help||Show this message and exit.
 import|0|files|
 import|--zone|zone|The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. A name or domain is looked up in the cluster.
 import|--domain|text|The zone's domain, if FILE does not contain it.

@@ -23,6 +23,7 @@ Commands:
   plan       Show what manifests would change in DNS.
   history    Show what dnsapi wrote at the provider, with old and new content.
   undo       Print the manifests that bring back an earlier state.
+  init       Print the manifests that set up a zone.
   import     Write manifests for the records of an existing zone.
   export     Write the records of a Zone, for a backup or another tool.
   migrate    Move in from ExternalDNS.
@@ -356,6 +357,82 @@ Options:
   --as TEXT                    User to impersonate.
   --request-timeout TEXT       How long to wait for one request, such as 30s.
   -h, --help                   Show this message and exit.
+""",
+    "init": """\
+Usage: kubectl dns init [OPTIONS] DOMAIN
+
+  Print a Namespace, an identity, a ZoneClass and a protected Zone for DOMAIN.
+
+  Pipe the output to `kubectl apply -f -`, or save it in Git. Standard error
+  names the rights that the credentials need, the chart values and the next
+  commands. This command needs no cluster, and never reads or prints a secret.
+
+Options:
+  --provider PROVIDER             One of route53, cloudflare, rfc2136, google,
+                                  azure, bridge. Required.
+  --zone-id ID                    Use the existing zone with this id. Without
+                                  it, a cloud gets a new zone.
+  --secret NAME                   The name of the Secret with the credentials.
+                                  Default: the controller's own credentials
+                                  where the provider has such, else the Zone's
+                                  name with -credentials.
+  --owner NAMESPACE[=NAMES]       Let a team publish these names, such as
+                                  'team-a=*.apps,www'. Without NAMES, it gets
+                                  NAMESPACE.DOMAIN and the names below that.
+                                  Can be given several times.
+  --pipeline                      Add a pipeline that publishes Ingresses and
+                                  Gateway routes.
+  --name TEXT                     The name of the Zone. Default: its domain.
+  -n, --namespace NAMESPACE       The Zone's namespace.  [default: dns-
+                                  platform]
+  --create-namespace / --no-create-namespace
+                                  Also print the Namespace (the default).
+                                  Leave it out if you have your own manifest
+                                  for it.
+  --aws-account-id ID             route53: The AWS account of the zone.
+                                  Required unless a role names it.
+  --aws-assume-role ARN           route53: A role to assume, such as one in
+                                  another account.
+  --aws-assume-role-external-id ID
+                                  route53: The external id that the role's
+                                  trust policy asks for.
+  --aws-region REGION             route53: The region for STS. Default: us-
+                                  east-1, or one in the role's partition.
+  --cloudflare-account-id ID      cloudflare: The account. Give it if the
+                                  token can use several accounts, or if the
+                                  account has no zones yet.
+  --rfc2136-host HOST             rfc2136: The name or address of the primary
+                                  server. Required.
+  --rfc2136-port PORT             rfc2136: The server's port. Default: 53.
+  --rfc2136-tsig-keyname NAME     rfc2136: The name of the TSIG key on the
+                                  server. Required.
+  --rfc2136-tsig-secret-alg NAME  rfc2136: hmac-sha256 (the default), hmac-
+                                  sha384 or hmac-sha512.
+  --google-project ID             google: The project of the zone. Required.
+  --google-impersonate-service-account ADDRESS
+                                  google: A service account to act as.
+  --azure-subscription-id ID      azure: The subscription of the zone.
+                                  Required.
+  --azure-resource-group NAME     azure: The resource group of the zone.
+                                  Required.
+  --azure-tenant-id ID            azure: The tenant. Required, except with a
+                                  managed identity.
+  --azure-client-id ID            azure: The application or identity.
+                                  Required, except with a managed identity.
+  --azure-use-managed-identity    azure: Use the nodes' managed identity
+                                  instead of Workload Identity.
+  --azure-cloud NAME              azure: Public (the default), USGovernment or
+                                  China.
+  --webhook-instance NAME         bridge: The instance, a key of the chart
+                                  value bridge.instances. Required.
+  --witness [DOMAIN=]NAME/TYPE    bridge: A record in the zone that you manage
+                                  yourself. Required. Add one for each child
+                                  zone at this provider.
+  --webhook-types TYPES           bridge: The types that the provider writes
+                                  and lists. Default: A,AAAA,CNAME,TXT.
+  --webhook-txt FORM              bridge: How the provider takes TXT values:
+                                  Quoted (the default), Bare or QuotedWrites.
+  -h, --help                      Show this message and exit.
 """,
     "import": """\
 Usage: kubectl dns import [OPTIONS] FILE

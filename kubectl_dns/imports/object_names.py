@@ -32,6 +32,12 @@ def with_suffix(name: str, suffix: str) -> str:
     return f"{name if len(name) <= room else _shortened(name, name, room)}.{suffix}"
 
 
+def fitted_name(text: str, length: int) -> str:
+    """Return a domain or name as an object name of at most this length. If it must change, it gets a digest."""
+    name = ".".join(map(_label, text.split(".")))
+    return name if name == text and len(name) <= length else _shortened(name, text, length)
+
+
 def _shortened(name: str, identity: str, length: int) -> str:
     return f"{name[: length - 11].rstrip('-.')}-{_digest(identity)}"
 

@@ -8,12 +8,17 @@ from pathlib import Path
 from kubectl_dns.imports import files, formats, protection, summary, terraform
 from kubectl_dns.imports.found import Found, Read, ReadOptions
 from kubectl_dns.imports.manifests import ImportResult, make
-from kubectl_dns.imports.target import ImportOwner, ImportTarget, chosen_provider, given_provider
+from kubectl_dns.imports.target import (
+    ImportTarget,
+    chosen_provider,
+    given_name,
+    given_owner,
+    given_provider,
+)
 from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.dns.names import domain_name_problem
 
 
@@ -51,9 +56,16 @@ def run(  # noqa: PLR0913 — one argument an option
     if problem := domain_name_problem(read.domain):
         raise CommandError(f"{name}: no Zone can have the domain {read.domain}: it {problem}", "Is --domain right?")
     chosen, notes = chosen_provider(given, read)
-    default = _object_name(namespace, "--namespace") if namespace else ""
+    default = given_name(namespace, "--namespace") if namespace else ""
     target = ImportTarget(
-        read.domain, key, default, [_owner(one) for one in owners], chosen, adopt, read.zone_id, _suffix(name_suffix)
+        read.domain,
+        key,
+        default,
+        [given_owner(one) for one in owners],
+        chosen,
+        adopt,
+        read.zone_id,
+        _suffix(name_suffix),
     )
     with files.named(name):
         result = make(read.found, target)
@@ -128,26 +140,10 @@ def _zone(text: str) -> tuple[str, str]:
     namespace, _, name = text.partition("/")
     if not namespace or not name or "/" in name:
         raise CommandError(f"--zone {text}: write NAMESPACE/NAME")
-    return _object_name(namespace, "--zone"), _object_name(name, "--zone")
-
-
-def _object_name(text: str, option: str) -> str:
-    if not is_object_name(text):
-        raise CommandError(
-            f"{option}: {text} is not a name in Kubernetes; write lower-case letters, digits and hyphens"
-        )
-    return text
+    return given_name(namespace, "--zone"), given_name(name, "--zone")
 
 
 def _suffix(text: str) -> str:
     if text and not re.fullmatch(r"[-.]?[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?", text):
         raise CommandError(f"--name-suffix {text}: write up to 63 lower-case letters, digits and inner hyphens")
     return text.lstrip("-.")
-
-
-def _owner(text: str) -> ImportOwner:
-    namespace, _, patterns = text.partition("=")
-    names = tuple(name.strip().lower().rstrip(".") for name in patterns.split(",") if name.strip())
-    if not namespace or not names:
-        raise CommandError(f"--owner {text}: write NAMESPACE=NAMES, such as 'team-a=*.apps,www'")
-    return ImportOwner(_object_name(namespace, "--owner"), names)

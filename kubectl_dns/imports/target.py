@@ -9,6 +9,7 @@ from kubectl_dns.generated.built_in import PROVIDERS
 from kubectl_dns.imports.found import Provider, Read
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, VERSION
 from libdnsapi.dns.names import APEX
 
@@ -62,6 +63,24 @@ class ImportTarget:
             if any(fnmatchcase(relative, pattern) for pattern in owner.patterns):
                 return owner.namespace
         return self.namespace or earlier or self.zone[0]
+
+
+def given_owner(text: str) -> ImportOwner:
+    """Read one value of --owner. Raises CommandError if it has another form."""
+    namespace, _, patterns = text.partition("=")
+    names = tuple(name.strip().lower().rstrip(".") for name in patterns.split(",") if name.strip())
+    if not namespace or not names:
+        raise CommandError(f"--owner {text}: write NAMESPACE=NAMES, such as 'team-a=*.apps,www'")
+    return ImportOwner(given_name(namespace, "--owner"), names)
+
+
+def given_name(text: str, option: str) -> str:
+    """Return the value of an option. Raises CommandError if no object can have this name."""
+    if not is_object_name(text):
+        raise CommandError(
+            f"{option}: {text} is not a name in Kubernetes; write lower-case letters, digits and hyphens"
+        )
+    return text
 
 
 def given_provider(text: str) -> Provider:

@@ -3,12 +3,13 @@
 from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.providers.google import LINK
 from kubectl_dns.migration.reading.shapes import mapping, text
 from kubectl_dns.migration.table.lookup import FLAGS
 from kubectl_dns.migration.target import Target
+from kubectl_dns.terminal.steps import Step
 from libdnsapi.api.google._pipeline import IMPERSONATE
 
 SETTINGS = "sources.settings"

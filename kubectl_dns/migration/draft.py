@@ -8,14 +8,7 @@ from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate, Note, Option
 from kubectl_dns.migration.reading.shapes import merged, nested
 from kubectl_dns.migration.request import Request
-
-
-@dataclass(frozen=True, slots=True)
-class Step:
-    """Something that the user does, with lines to copy."""
-
-    text: str
-    lines: tuple[str, ...] = ()
+from kubectl_dns.terminal.steps import Step
 
 
 @dataclass(slots=True)

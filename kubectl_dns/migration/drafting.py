@@ -3,20 +3,21 @@
 from collections import Counter
 from collections.abc import Sequence
 
-from kubectl_dns.migration import controller_settings, sharing, target, zones
+from kubectl_dns.migration import controller_settings, sharing, zones
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.request import Request
 from kubectl_dns.migration.target import Target
 from kubectl_dns.migration.translation import translate
+from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import CommandError
 
 
 def drafted(found: Sequence[Installation], request: Request, installed: Target) -> list[Draft]:
     """Translate installations, and choose the Zones of each."""
     _check_scopes(found, request)
-    release = installed.namespace or target.NAMESPACE
+    release = installed.namespace or manual.NAMESPACE
     home = request.pipeline_namespace or next(iter(installed.setting("sources", "pipeline-namespace")), release)
     drafts = [
         Draft(one, request.of(one.name, one.title), request.name or name, home, release)

@@ -2,15 +2,14 @@
 
 import re
 import shlex
-import textwrap
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.terminal import manual, yaml_output
+from kubectl_dns.terminal.steps import Step, indented, numbered, wrapped
 
-WIDTH = 118
 PAGE = "docs/reference/external-dns.md"
 _STOPS = {
     "DaemonSet": ("delete", "daemonset"),
@@ -25,13 +24,12 @@ def lines(drafts: Sequence[Draft], values: Document, unchecked: Sequence[str]) -
     for draft in drafts:
         yield from _section(draft)
     if printed := [one for one in drafts if not one.has(Fate.REFUSED)]:
-        yield from ("Values for the chart dnsapi:", *_indented(yaml_output.text(values).splitlines(), 4), "")
+        yield from ("Values for the chart dnsapi:", *indented(yaml_output.text(values).splitlines(), 4), "")
         yield "Next steps:"
-        for number, step in enumerate(_steps(printed), 1):
-            yield from _step(step, f"{number:>3}. ")
+        yield from numbered(_steps(printed))
         yield ""
     for text in unchecked:
-        yield from _wrapped(f"{text}.", "")
+        yield from wrapped(f"{text}.", "")
     for draft in drafts:
         yield from _summary(draft)
 
@@ -67,12 +65,12 @@ def _section(draft: Draft) -> Iterator[str]:
         if subjects:
             yield "Can be translated:" if is_refused and fate is Fate.TRANSLATED else f"{fate.value}:"
             for text, names in subjects.items():
-                yield from _wrapped(f"{', '.join(names)}: {text}", "  - ")
+                yield from wrapped(f"{', '.join(names)}: {text}", "  - ")
             yield ""
     if draft.rights and not is_refused:
         yield "Rights that the credentials need:"
         for step in draft.rights:
-            yield from _step(step, "  - ")
+            yield from step.shown("  - ")
         yield ""
 
 
@@ -97,23 +95,3 @@ def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
         f"Switch. To finish or go back, see {manual.page('how-to/migrate.md')}:",
         tuple(f"{patch % one.name} --field-manager=dnsapi" for one in drafts),
     )
-
-
-def _step(step: Step, sign: str) -> Iterator[str]:
-    yield from _wrapped(step.text, sign)
-    yield from _indented(step.lines, len(sign) + 2)
-
-
-def _wrapped(text: str, sign: str) -> list[str]:
-    return textwrap.wrap(
-        text,
-        WIDTH,
-        initial_indent=sign,
-        subsequent_indent=" " * len(sign),
-        break_on_hyphens=False,
-        break_long_words=False,
-    )
-
-
-def _indented(texts: Iterable[str], width: int) -> Iterator[str]:
-    return (" " * width + text for text in texts)

@@ -17,7 +17,7 @@ from kubectl_dns.migration.request import Request
 from kubectl_dns.migration.target import Target
 from kubectl_dns.migration.translation import API_VERSION, manifest
 from kubectl_dns.start.program import called
-from kubectl_dns.terminal import output, yaml_output
+from kubectl_dns.terminal import manual, output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 
@@ -44,7 +44,7 @@ def run(connection: ConnectionOptions, request: Request) -> int:
     values = chart_values.joined(printed(drafts), installed) if printed(drafts) else {}
     _write(drafts, values, request.values_file)
     if not installed.namespace and values:
-        installed.unchecked.append(f"The steps assume that dnsapi runs in the namespace {target.NAMESPACE}")
+        installed.unchecked.append(f"The steps assume that dnsapi runs in the namespace {manual.NAMESPACE}")
     for line in report.lines(drafts, values, installed.unchecked):
         output.say(line)
     for line in next_call.lines(f"{called()} migrate external-dns", connection.flags, request, drafts):

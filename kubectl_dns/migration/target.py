@@ -20,8 +20,6 @@ from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PRO
 
 SOURCES = "dnsapi-sources"
 """The Lease of the sources controller."""
-NAMESPACE = "dns-system"
-"""The namespace in which the manual installs dnsapi."""
 UNSEEN = "that dnsapi's upgrade has finished, the existing Zones and pipelines, and the API server's own rules"
 
 

@@ -5,13 +5,14 @@ from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration import zone_types
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate, Option
 from kubectl_dns.migration.providers.aws import MATCH_PARENT
 from kubectl_dns.migration.reading.shapes import at, mapping, text, texts
 from kubectl_dns.migration.table.lookup import FLAGS, VARIABLES
 from kubectl_dns.migration.target import Target
 from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.steps import Step
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.bridge._pipeline import zones_of as bridged_zones
 from libdnsapi.api.externaldns._described import SETTINGS

@@ -11,6 +11,7 @@ COMMANDS = {
     "plan": "Show what manifests would change in DNS.",
     "history": "Show what dnsapi wrote at the provider, with old and new content.",
     "undo": "Print the manifests that bring back an earlier state.",
+    "init": "Print the manifests that set up a zone.",
     "import": "Write manifests for the records of an existing zone.",
     "export": "Write the records of a Zone, for a backup or another tool.",
     "migrate": "Move in from ExternalDNS.",

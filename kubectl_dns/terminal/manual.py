@@ -1,5 +1,7 @@
 """Names pages of the manual by their titles, because an installed program has no copy of the repository."""
 
+NAMESPACE = "dns-system"
+"""The namespace in which the manual installs dnsapi."""
 TITLES = {
     "how-to/install.md": "Install",
     "how-to/kubectl-dns.md": "kubectl dns",

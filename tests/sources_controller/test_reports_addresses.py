@@ -6,8 +6,8 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ResourceType
+from libdnsapi.api.route53._account import region
 from sources_controller.objects.cluster_domain import cluster_domain
-from sources_controller.pipelines.accounts.aws import region
 from tests.sources_controller.services import ELB, named, service
 from tests.sources_controller.world import (
     ENDPOINT_SLICES,

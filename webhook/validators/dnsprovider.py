@@ -19,6 +19,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
     ZoneSelection,
 )
 from libdnsapi.api.reasons import ReasonTable
+from libdnsapi.dns._pipeline_config import config_problems, idle_settings
 from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.patterns import pattern_problem
 from libdnsapi.dns.problems import Problem
@@ -27,7 +28,6 @@ from webhook.documents import text_at
 from webhook.review import Operation, Review
 from webhook.validators import shape, statuses
 from webhook.validators.items import enough
-from webhook.validators.pipelineconfig import config_problems, idle_settings
 from webhook.validators.pipelines import PipelineObject, filter_problems
 from webhook.validators.references import reference_problems
 from webhook.validators.selectors import selector_problems

@@ -10,10 +10,11 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.reading.shapes import text, texts
 from kubectl_dns.migration.reading.workloads import TEMPLATES
+from kubectl_dns.terminal.steps import Step
 
 _ALL = '{{$s := ""}}{{range $k, $v := .%s}}{{$s}}{{printf "%%q:%%q" $k $v}}{{$s = ","}}{{end}}'
 _EXPANDED = re.compile(r"\$[$(]")

@@ -1,25 +1,24 @@
 """Route 53: the account, the credentials, and the actions that ExternalDNS's policy lacks. Pure."""
 
-import json
 import re
 from collections.abc import Mapping
 
 from kubectl_dns.migration import zone_types
 from kubectl_dns.migration.domains import listed
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.installation import missing_variables, unresolved
 from kubectl_dns.migration.notes import Fate, Option, variable
 from kubectl_dns.migration.providers import secrets
 from kubectl_dns.migration.providers.ttls import seconds
+from kubectl_dns.scaffold.providers.route53 import actions_without, policy
+from kubectl_dns.terminal.steps import Step
 
 TTL = 300
 """ExternalDNS's default at Route 53."""
-MISSING_ACTIONS = {
-    "*": ["route53:ListHostedZonesByName"],
-    "hostedzone/*": ["route53:GetHostedZone", "route53:ListTagsForResource", "route53:ChangeTagsForResource"],
-    "change/*": ["route53:GetChange"],
-}
+MISSING_ACTIONS = actions_without(
+    "ChangeResourceRecordSets", "ListResourceRecordSets", "ListHostedZones", "CreateHostedZone", "DeleteHostedZone"
+)
 """By resource: what dnsapi calls, and the policy in ExternalDNS's documentation does not allow."""
 IRSA, KUBE2IAM = "eks.amazonaws.com/role-arn", "iam.amazonaws.com/role"
 MATCH_PARENT = "aws-zone-match-parent"
@@ -80,7 +79,7 @@ def _identity(draft: Draft) -> None:
         draft.revise("aws-assume-role-external-id", Fate.NOT_NEEDED, "no effect without --aws-assume-role")
     draft.put("route53.aws.roleARN", own)
     holder = f"the role {assumed or own}" if assumed or own else "the role or user of ExternalDNS"
-    draft.rights.append(Step(f"Add these statements to the policy of {holder}:", _statements(partition)))
+    draft.rights.append(Step(f"Add these statements to the policy of {holder}:", policy(MISSING_ACTIONS, partition)))
     if keys := _keys(draft):
         secrets.require(draft, keys, "the access key")
     else:
@@ -121,20 +120,6 @@ def _region(draft: Draft, *, is_needed: bool) -> None:
         draft.notes = [one for one in draft.notes if one.subject not in names]
         subject = ", ".join(filter(variables.get, names))
         draft.note(Fate.NOT_NEEDED, subject, "its value is not known here, and Route 53 is a global service")
-
-
-def _statements(partition: str) -> tuple[str, ...]:
-    resources = {part: part if part == "*" else f"arn:{partition}:route53:::{part}" for part in MISSING_ACTIONS}
-    statements = [
-        json.dumps({"Effect": "Allow", "Action": actions, "Resource": resources[part]})
-        for part, actions in MISSING_ACTIONS.items()
-    ]
-    return (
-        '{"Version": "2012-10-17", "Statement": [',
-        *(f"  {one}," for one in statements[:-1]),
-        f"  {statements[-1]}",
-        "]}",
-    )
 
 
 def _trust(draft: Draft, own: str) -> Step:

@@ -7,12 +7,14 @@ import re
 from collections.abc import Mapping
 
 from kubectl_dns.migration import domains
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.installation import missing_variables, unresolved
 from kubectl_dns.migration.notes import Fate, setting
 from kubectl_dns.migration.providers import secrets
 from kubectl_dns.migration.providers.ttls import seconds
+from kubectl_dns.scaffold.providers.azure import POD_LABELS
+from kubectl_dns.terminal.steps import Step
 from libdnsapi.api.azure import _pipeline as keys
 
 TTL = 300
@@ -138,7 +140,7 @@ def _managed_identity(draft: Draft) -> None:
 
 
 def _workload_identity(draft: Draft) -> None:
-    draft.put("azure.podLabels", {f"{_PREFIX}/use": "true"})
+    draft.put("azure.podLabels", dict(POD_LABELS))
     draft.put("azure.settings.runtimeIdentityNamespaces", [draft.home])
     words = "Give the identity of ExternalDNS a second federated credential, with this subject:"
     draft.rights.append(Step(words, (f"system:serviceaccount:{draft.release_namespace}:dnsapi-azure",)))

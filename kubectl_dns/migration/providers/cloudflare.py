@@ -2,10 +2,11 @@
 
 from collections.abc import Mapping
 
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.providers import secrets
 from kubectl_dns.migration.providers.ttls import seconds
+from kubectl_dns.terminal.steps import Step
 
 AUTO = 1
 """ExternalDNS's default TTL, which Cloudflare shows as Auto."""

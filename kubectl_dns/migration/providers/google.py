@@ -1,15 +1,16 @@
 """Google Cloud DNS: the project, the visibility, and a key or Workload Identity. Pure."""
 
 import re
-import shlex
 from collections.abc import Mapping
 
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.notes import Fate, setting
 from kubectl_dns.migration.providers import secrets
 from kubectl_dns.migration.providers.ttls import seconds
 from kubectl_dns.migration.table.google import KEY_VARIABLE
+from kubectl_dns.scaffold.secrets import create_command
+from kubectl_dns.terminal.steps import Step
 from libdnsapi.api.google._pipeline import KEY_FILE, PROJECT, VISIBILITY
 from libdnsapi.api.google.identity import PROJECT_PATTERN, PROJECT_WORDS, SERVICE_ACCOUNT_PATTERN
 
@@ -65,12 +66,12 @@ def _project(draft: Draft) -> None:
 def _key(draft: Draft) -> None:
     """Ask for the key file. It is mounted, so no variable names its Secret."""
     secrets.require(draft, {KEY_FILE: ""}, "the key")
-    create = ["kubectl", "create", "secret", "generic", draft.spec["credentialsRef"]["name"], "--namespace", draft.home]
+    create = create_command(draft.spec["credentialsRef"]["name"], draft.home, [KEY_FILE])
     words = (
         f"Store the service account's key. FILE is the JSON file that {KEY_VARIABLE} names. If that configures "
         "federation, remove spec.credentialsRef and follow the manual's page on Google Cloud DNS instead:"
     )
-    draft.steps[-1] = Step(words, (shlex.join([*create, f"--from-file={KEY_FILE}=FILE"]),))
+    draft.steps[-1] = Step(words, (create,))
 
 
 def _workload_identity(draft: Draft) -> None:

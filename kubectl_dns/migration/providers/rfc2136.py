@@ -4,16 +4,17 @@ import re
 from collections.abc import Mapping
 
 from kubectl_dns.migration import domains
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given, variable_of
 from kubectl_dns.migration.notes import Fate, setting
 from kubectl_dns.migration.providers import secrets
 from kubectl_dns.migration.providers.ttls import seconds
+from kubectl_dns.scaffold.providers.rfc2136 import ALGORITHM, allow_transfer
+from kubectl_dns.terminal.steps import Step
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL
 from libdnsapi.api.externaldns.rfc2136 import HOST, KEY_NAME, PORT, ZONE
 from libdnsapi.api.rfc2136.identity import KEY_NAME_PATTERN, PORT_PATTERN
 
-ALGORITHM = "rfc2136-tsig-secret-alg"
 _SHAPES = {
     HOST: (r"[\w.-]+|[0-9a-fA-F:.]+", "must be the name or address of the server"),
     PORT: (f"|{PORT_PATTERN}", "must be a port such as 53"),
@@ -55,4 +56,4 @@ def _server(draft: Draft) -> None:
     draft.put(f"spec.config.{ZONE}", ",".join(zones))
     secrets.require(draft, {"secret": variable_of("rfc2136-tsig-secret")}, "the TSIG secret")
     words = "The key must be allowed to update and to transfer each zone, from the addresses of dnsapi's pods. In BIND:"
-    draft.rights.append(Step(words, (f'allow-transfer {{ key "{draft.one(KEY_NAME)}"; }};',)))
+    draft.rights.append(Step(words, (allow_transfer(draft.one(KEY_NAME)),)))

@@ -4,9 +4,11 @@ import json
 import shlex
 from collections.abc import Mapping
 
-from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import PREFIX
 from kubectl_dns.migration.installation import Installation, SecretKey, unresolved
+from kubectl_dns.scaffold.secrets import create_command, store_step
+from kubectl_dns.terminal.steps import Step
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 
 _CONTAINERS = "{{range .spec.template.spec.containers}}%s{{end}}"
@@ -17,7 +19,7 @@ def require(draft: Draft, variables: Mapping[str, str], what: str) -> None:
     name, found = f"{draft.name[:240].rstrip('.-')}-credentials", draft.installation
     draft.put("spec.credentialsRef.name", name)
     draft.put(f"{PIPELINE_PROVIDERS[draft.spec['type']].name}.settings.secretNamespaces", [draft.home])
-    create = shlex.join(["kubectl", "create", "secret", "generic", name, "--namespace", draft.home])
+    create = create_command(name, draft.home)
     stored = {key: source for key, variable in variables.items() if (source := _stored(found, variable))}
     written = {key: template for key, variable in variables.items() if (template := _written(found, variable))}
     if len(stored) == len(variables):
@@ -27,8 +29,7 @@ def require(draft: Draft, variables: Mapping[str, str], what: str) -> None:
         read = _get(found, found.kind.lower(), found.name, template)
         step = Step(f"Copy {what}; this prints no value:", (f"{read} | {create} --from-env-file=/dev/stdin",))
     else:
-        files = " ".join(f"--from-file={key}=FILE" for key in variables)
-        step = Step(f"Store {what}. Each FILE has one value, without a line break:", (f"{create} {files}",))
+        step = store_step(what, name, draft.home, variables)
     draft.steps.append(step)
 
 

@@ -53,8 +53,3 @@ def discovery(spec: PipelineSpec) -> JsonObject:
     if spec.domain_filter is not None and spec.domain_filter.include:
         found["domains"] = [suffix.removeprefix(".") for suffix in spec.domain_filter.include]
     return found
-
-
-def secret_ref(spec: PipelineSpec, key: str) -> JsonObject:
-    """Return a reference to one key of the pipeline's Secret."""
-    return {"name": spec.credentials_ref.name if spec.credentials_ref is not None else "", "key": key}

@@ -1,54 +1,15 @@
 """Managed pipelines of the type aws: the identity lists the hosted zones of its account. Pure."""
 
-import re
-
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.route53._account import ROLE_ACCOUNT, account_id, identity_spec
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITY_KIND, DiscoveredHostedZone, Route53Identity
 from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 from sources_controller.pipelines.visibility import ZONE_TYPE, Visibility, wanted_visibilities
 
-REGIONS = {
-    "aws": "us-east-1",
-    "aws-cn": "cn-northwest-1",
-    "aws-eusc": "eusc-de-east-1",
-    "aws-iso": "us-iso-east-1",
-    "aws-iso-b": "us-isob-east-1",
-    "aws-iso-e": "eu-isoe-west-1",
-    "aws-iso-f": "us-isof-south-1",
-    "aws-us-gov": "us-gov-west-1",
-}
-"""The default region of each AWS partition: the one that serves its global services."""
-_ROLE_ACCOUNT = re.compile(r"arn:(?P<partition>aws[a-z-]*):iam::(?P<account>[0-9]{12}):role/.+")
-
-
-def account_id(config: dict[str, str]) -> str | None:
-    """Return the AWS account: the one that is given, else that of the role."""
-    if "aws-account-id" in config:
-        return config["aws-account-id"]
-    found = _ROLE_ACCOUNT.fullmatch(config.get("aws-assume-role", ""))
-    return found["account"] if found is not None else None
-
-
-def region(config: dict[str, str]) -> str:
-    """Return the AWS region: the one that is given, else one of the role's partition."""
-    found = _ROLE_ACCOUNT.fullmatch(config.get("aws-assume-role", ""))
-    partition = found["partition"] if found is not None else "aws"
-    return config.get("aws-region") or REGIONS.get(partition, REGIONS["aws"])
-
 
 def _identity(spec: PipelineSpec) -> JsonObject:
-    config, secret = spec.config or {}, spec.credentials_ref
-    role: JsonObject = {"roleARN": config.get("aws-assume-role")}
-    if "aws-assume-role-external-id" in config:
-        role["externalID"] = config["aws-assume-role-external-id"]
-    return {
-        "accountID": account_id(config),
-        "region": region(config),
-        "credentials": {"runtime": {}} if secret is None else {"secretRef": {"name": secret.name}},
-        "assumeRoleChain": [role] if "aws-assume-role" in config else None,
-        "zoneDiscovery": _discovery(spec),
-    }
+    return {**identity_spec(spec), "zoneDiscovery": _discovery(spec)}
 
 
 def _discovery(spec: PipelineSpec) -> JsonObject:
@@ -83,7 +44,7 @@ def _found(zone: DiscoveredHostedZone) -> FoundZone:
 
 def _problem(config: dict[str, str]) -> str | None:
     role = config.get("aws-assume-role")
-    if role is not None and _ROLE_ACCOUNT.fullmatch(role) is None:
+    if role is not None and ROLE_ACCOUNT.fullmatch(role) is None:
         return "config aws-assume-role is not the ARN of an IAM role"
     if account_id(config) is None:
         return "config aws-account-id is needed where no aws-assume-role names the account"

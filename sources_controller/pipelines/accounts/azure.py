@@ -1,29 +1,15 @@
 """Managed pipelines at Azure: the identity lists the public or the private zones of a resource group. Pure."""
 
-from libdnsapi.api.azure import _pipeline as keys
+from libdnsapi.api.azure._account import identity_spec
 from libdnsapi.api.azure._identity import AZURE_IDENTITY_KIND, AzureIdentity
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
-from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery, secret_ref
+from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 from sources_controller.pipelines.visibility import is_private
 
 
 def _identity(spec: PipelineSpec) -> JsonObject:
-    config = spec.config or {}
-    runtime = "ManagedIdentity" if config.get(keys.MANAGED_IDENTITY) == "true" else "WorkloadIdentity"
-    credentials: JsonObject = {"runtime": {"type": runtime}}
-    if spec.credentials_ref is not None:
-        credentials = {"secretRef": secret_ref(spec, keys.SECRET_KEY)}
-    return {
-        "cloud": config.get(keys.CLOUD, "Public"),
-        "tenantID": config.get(keys.TENANT),
-        "subscriptionID": config[keys.SUBSCRIPTION],
-        "resourceGroup": config[keys.GROUP],
-        "visibility": "Private" if is_private(spec) else "Public",
-        "clientID": config.get(keys.CLIENT),
-        "credentials": credentials,
-        "zoneDiscovery": discovery(spec),
-    }
+    return {**identity_spec(spec, is_private=is_private(spec)), "zoneDiscovery": discovery(spec)}
 
 
 def _zones(_: PipelineSpec, identity: AzureIdentity) -> list[FoundZone]:

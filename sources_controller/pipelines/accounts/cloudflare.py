@@ -1,17 +1,14 @@
 """Managed pipelines of the type cloudflare: the identity lists the zones of its token. Pure."""
 
+from libdnsapi.api.cloudflare._account import identity_spec
 from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITY_KIND, CloudflareIdentity
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
-from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery, secret_ref
+from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 
 
 def _identity(spec: PipelineSpec) -> JsonObject:
-    return {
-        "accessToken": {"secretRef": secret_ref(spec, "token")},
-        "accountID": (spec.config or {}).get("cloudflare-account-id"),
-        "zoneDiscovery": discovery(spec),
-    }
+    return {**identity_spec(spec), "zoneDiscovery": discovery(spec)}
 
 
 def _zones(_: PipelineSpec, identity: CloudflareIdentity) -> list[FoundZone]:

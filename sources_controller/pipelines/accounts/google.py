@@ -1,22 +1,15 @@
 """Managed pipelines of the type google: the identity lists the public or the private zones of its project. Pure."""
 
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
-from libdnsapi.api.google._pipeline import IMPERSONATE, KEY_FILE, PROJECT
+from libdnsapi.api.google._account import identity_spec
 from libdnsapi.api.google.identity import GOOGLE_IDENTITY_KIND, DiscoveredManagedZone, GoogleIdentity
 from libdnsapi.api.meta import JsonObject
-from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery, secret_ref
+from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 from sources_controller.pipelines.visibility import is_private
 
 
 def _identity(spec: PipelineSpec) -> JsonObject:
-    config = spec.config or {}
-    return {
-        "projectID": config[PROJECT],
-        "visibility": "Private" if is_private(spec) else "Public",
-        "credentials": {"runtime": {}} if spec.credentials_ref is None else {"secretRef": secret_ref(spec, KEY_FILE)},
-        "impersonate": {"serviceAccount": config[IMPERSONATE]} if IMPERSONATE in config else None,
-        "zoneDiscovery": discovery(spec),
-    }
+    return {**identity_spec(spec, is_private=is_private(spec)), "zoneDiscovery": discovery(spec)}
 
 
 def _adoption(spec: PipelineSpec, zone: DiscoveredManagedZone) -> JsonObject:

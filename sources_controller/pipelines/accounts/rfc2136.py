@@ -1,20 +1,10 @@
 """Managed pipelines of the type rfc2136. DNS cannot list the zones of a server, so the pipeline names them. Pure."""
 
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
-from libdnsapi.api.externaldns.rfc2136 import missing_settings, server_of, zones_of
-from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.externaldns.rfc2136 import missing_settings, zones_of
+from libdnsapi.api.rfc2136._account import identity_spec
 from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITY_KIND, Rfc2136Identity
-from sources_controller.pipelines.accounts.account import AccountType, FoundZone, secret_ref
-
-
-def _identity(spec: PipelineSpec) -> JsonObject:
-    config = spec.config or {}
-    tsig: JsonObject = {
-        "keyName": config["rfc2136-tsig-keyname"].removesuffix("."),
-        "algorithm": config.get("rfc2136-tsig-secret-alg", "hmac-sha256"),
-        "secretRef": secret_ref(spec, "secret"),
-    }
-    return {"server": server_of(config), "tsig": tsig}
+from sources_controller.pipelines.accounts.account import AccountType, FoundZone
 
 
 def _zones(spec: PipelineSpec, _: Rfc2136Identity) -> list[FoundZone]:
@@ -26,4 +16,4 @@ def _problem(config: dict[str, str]) -> str | None:
     return f"without spec.zones, config needs {', '.join(missing)}" if missing else None
 
 
-ACCOUNT = AccountType(RFC2136_IDENTITY_KIND, _identity, _zones, _problem, matches_zone_names=lambda _: False)
+ACCOUNT = AccountType(RFC2136_IDENTITY_KIND, identity_spec, _zones, _problem, matches_zone_names=lambda _: False)

@@ -1,22 +1,12 @@
 """Managed pipelines of the type webhook. The protocol cannot list zones, so the pipeline names them. Pure."""
 
-from libdnsapi.api.bridge._pipeline import INSTANCE, RECORD_TYPES, TXT, entries, zones_of
+from libdnsapi.api.bridge._account import identity_spec
+from libdnsapi.api.bridge._pipeline import INSTANCE
 from libdnsapi.api.bridge.identity import BRIDGE_IDENTITY_KIND, BridgeIdentity
 from libdnsapi.api.bridge.names import controller_name
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
-from libdnsapi.api.meta import JsonObject
 from sources_controller.pipelines.accounts.account import AccountType, FoundZone
-
-
-def _identity(spec: PipelineSpec) -> JsonObject:
-    config = spec.config or {}
-    return {
-        "instance": config[INSTANCE],
-        "zones": [zone.to_json() for zone in zones_of(config)],
-        "types": [*dict.fromkeys(entries(config.get(RECORD_TYPES, "")))] or None,
-        "txt": config.get(TXT),
-    }
 
 
 def _zones(_: PipelineSpec, identity: BridgeIdentity) -> list[FoundZone]:
@@ -37,7 +27,7 @@ def _unchecked(_: PipelineSpec, identity: BridgeIdentity) -> str:
 
 ACCOUNT = AccountType(
     BRIDGE_IDENTITY_KIND,
-    _identity,
+    identity_spec,
     _zones,
     matches_zone_names=lambda _: False,
     controller_name=lambda spec: controller_name((spec.config or {})[INSTANCE]),

@@ -1,0 +1,94 @@
+"""What `init` says on standard error: what the manifests do, what they need, and the next commands."""
+
+import shlex
+from collections.abc import Iterator, Mapping
+from fnmatch import fnmatchcase
+from typing import Any
+
+from kubectl_dns.scaffold import teams
+from kubectl_dns.scaffold.model import ZoneRequest
+from kubectl_dns.scaffold.providers.table import SETUPS
+from kubectl_dns.terminal.steps import Step, numbered, wrapped
+from libdnsapi.api.names import GROUP
+from libdnsapi.dns.names import APEX, fqdn, fqdn_problem
+
+
+def lines(request: ZoneRequest) -> Iterator[str]:
+    """Yield the whole text."""
+    yield f"These manifests describe the protected Zone {request.namespace}/{request.name}."
+    for text in (*_zone_facts(request), *_publishers(request)):
+        yield from wrapped(text, "  - ")
+    yield from ("", "The Zone needs these steps, before or after kubectl apply. Skip those that are done:")
+    yield from numbered(_needs(request))
+    yield from ("", "After kubectl apply:")
+    yield from numbered(_next_steps(request))
+
+
+def _zone_facts(request: ZoneRequest) -> Iterator[str]:
+    if (ids := SETUPS[request.provider].zone_ids) and not request.zone_id:
+        yield (
+            f"dnsapi creates a NEW public zone {request.domain}. If the zone exists already, run this command again "
+            f"with --zone-id and {ids.words}."
+        )
+    else:
+        yield f"dnsapi uses the existing zone {request.domain}, and leaves its present records alone."
+    yield "If you delete the Zone, the zone stays at the provider."
+
+
+def _publishers(request: ZoneRequest) -> Iterator[str]:
+    if not request.owners:
+        yield f"Only the namespace {request.namespace} may publish records. To admit a team, add --owner NAMESPACE."
+    for team in request.owners:
+        names = ", ".join(fqdn(name, request.domain) for name in team.patterns)
+        yield f"The namespace {team.namespace} may publish {', '.join(teams.TYPES)} at {names}."
+        if any(fnmatchcase(name, pattern) for name in (APEX, "_acme-challenge") for pattern in team.patterns):
+            yield f"WARNING: with these names, {team.namespace} can get certificates for {request.domain} itself."
+    if request.has_pipeline:
+        yield "The pipeline publishes the hosts of existing and new Ingresses and routes, if the Zone admits them."
+
+
+def _needs(request: ZoneRequest) -> Iterator[Step]:
+    setup = SETUPS[request.provider]
+    yield from setup.preparations(request)
+    if request.secret and setup.secret_step:
+        if request.creates_namespace:
+            words = "If you have not applied the manifests yet, create the namespace. The next two steps need it:"
+            yield Step(words, (f"kubectl create namespace {request.namespace} --save-config",))
+        yield setup.secret_step(request)
+    options = " ".join(_helm_options(_values(request)))
+    words = "Give the chart dnsapi these values, with helm install or with helm upgrade --reset-then-reuse-values."
+    yield Step(words + " Helm replaces a list, so add its present entries." * ("{" in options), (options,))
+
+
+def _values(request: ZoneRequest) -> dict[str, Any]:
+    runtime = None if request.secret else SETUPS[request.provider].runtime_values
+    own = runtime(request) if runtime else {"settings": {"secretNamespaces": [request.namespace]}}
+    sources = {"sources": {"enabled": True}} if request.has_pipeline else {}
+    return {request.provider.name: {"enabled": True, **own}, **sources}
+
+
+def _helm_options(values: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
+    """Yield an option for each value. --set-string keeps Helm from reading a text as a number or a boolean."""
+    for key, value in values.items():
+        path = prefix + key.replace(".", r"\.")
+        if isinstance(value, dict):
+            yield from _helm_options(value, f"{path}.")
+        elif value is True:
+            yield f"--set {path}=true"
+        else:
+            text = f"{{{','.join(value)}}}" if isinstance(value, list) else value
+            yield shlex.join(["--set-string", f"{path}={text}"])
+
+
+def _next_steps(request: ZoneRequest) -> Iterator[Step]:
+    zone, where = f"zones.{GROUP}/{request.name}", f"--namespace {request.namespace}"
+    words = f"Wait for the Zone. If that fails, `kubectl dns zones {where}` says why:"
+    yield Step(words, (f"kubectl wait {zone} {where} --for=condition=Programmed --timeout=5m",))
+    if SETUPS[request.provider].zone_ids and not request.zone_id:
+        command = f"kubectl get {zone} {where} --output 'jsonpath={{.status.nameServers}}'"
+        yield Step("When the zone has all its records, delegate the domain to these name servers:", (command,))
+    if not fqdn_problem("test", request.domain):
+        chosen = f" --zone {request.name}" * (request.name != request.domain)
+        yield Step(
+            "Publish a record:", (f"kubectl dns create test.{request.domain} A 192.0.2.10 {where}{chosen} --wait",)
+        )

@@ -1,0 +1,36 @@
+"""Cloudflare: the API token and its permissions."""
+
+import re
+from collections.abc import Iterator
+
+from kubectl_dns.scaffold.model import ProviderOption, ProviderSetup, ZoneIds, ZoneRequest
+from kubectl_dns.scaffold.secrets import store_step
+from kubectl_dns.terminal.steps import Step
+from libdnsapi.api.cloudflare._account import SECRET_KEY, identity_spec
+from libdnsapi.api.cloudflare.identity import CloudflareIdentity
+from libdnsapi.api.cloudflare.payloads import ID_PATTERN
+from libdnsapi.api.meta import JsonObject
+
+ACCOUNT = "cloudflare-account-id"
+_NEEDS_ACCOUNT = "if the token can use several accounts, or if the account has no zones yet"
+
+
+def _preparations(request: ZoneRequest) -> Iterator[Step]:
+    permissions = ("Zone, DNS, Edit", "Zone, Zone, Read", *(() if request.zone_id else ("Zone, Zone, Edit",)))
+    yield Step("Create an API token with these permissions. A global API key does not work.", permissions)
+    if ACCOUNT not in request.config:
+        yield Step(f"Add --{ACCOUNT} ID {_NEEDS_ACCOUNT}.")
+
+
+def _adoption(_: ZoneRequest, text: str) -> JsonObject | None:
+    return {"zoneID": text} if re.fullmatch(ID_PATTERN, text) else None
+
+
+SETUP = ProviderSetup(
+    options=(ProviderOption(ACCOUNT, "ID", f"The account. Give it {_NEEDS_ACCOUNT}."),),
+    model=CloudflareIdentity,
+    identity=identity_spec,
+    preparations=_preparations,
+    secret_step=lambda request: store_step("the API token", request.secret, request.namespace, [SECRET_KEY]),
+    zone_ids=ZoneIds(_adoption, "the Zone ID from Cloudflare's dashboard: 32 digits and letters a to f"),
+)

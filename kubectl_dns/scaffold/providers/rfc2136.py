@@ -1,0 +1,39 @@
+"""DNS servers: the server, its TSIG key, and what the key must be allowed to do."""
+
+from collections.abc import Iterator
+
+from kubectl_dns.scaffold.model import ProviderOption, ProviderSetup, ZoneRequest
+from kubectl_dns.scaffold.secrets import store_step
+from kubectl_dns.terminal.steps import Step
+from libdnsapi.api.externaldns.rfc2136 import HOST, KEY_NAME, PORT, ZONE
+from libdnsapi.api.rfc2136._account import SECRET_KEY, identity_spec
+from libdnsapi.api.rfc2136.identity import Rfc2136Identity
+
+ALGORITHM = "rfc2136-tsig-secret-alg"
+_STORED = "the TSIG secret, in base64 as in the server's configuration"
+
+
+def allow_transfer(key: str) -> str:
+    """Return the statement with which BIND lets a key transfer a zone."""
+    return f'allow-transfer {{ key "{key}"; }};'
+
+
+def _preparations(request: ZoneRequest) -> Iterator[Step]:
+    key = request.config[KEY_NAME]
+    words = f"Allow the key to update and to transfer {request.domain}. In BIND, the zone needs these statements:"
+    yield Step(words, (f'update-policy {{ grant "{key}" zonesub ANY; }};', allow_transfer(key)))
+
+
+SETUP = ProviderSetup(
+    options=(
+        ProviderOption(HOST, "HOST", "The name or address of the primary server. Required."),
+        ProviderOption(PORT, "PORT", "The server's port. Default: 53."),
+        ProviderOption(KEY_NAME, "NAME", "The name of the TSIG key on the server. Required."),
+        ProviderOption(ALGORITHM, "NAME", "hmac-sha256 (the default), hmac-sha384 or hmac-sha512."),
+    ),
+    model=Rfc2136Identity,
+    identity=identity_spec,
+    preparations=_preparations,
+    secret_step=lambda request: store_step(_STORED, request.secret, request.namespace, [SECRET_KEY]),
+    completed=lambda config, domain: {**config, ZONE: domain},
+)

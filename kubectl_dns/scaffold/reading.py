@@ -1,0 +1,131 @@
+"""Checks the options of `init`, and reports all mistakes together."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+
+from kubectl_dns.imports.found import canonical
+from kubectl_dns.imports.object_names import NAME_LENGTH, fitted_name
+from kubectl_dns.imports.target import ImportOwner, given_provider
+from kubectl_dns.scaffold import teams
+from kubectl_dns.scaffold.model import ZoneRequest
+from kubectl_dns.scaffold.providers.table import NAMES, OPTIONS, SETUPS
+from kubectl_dns.terminal import manual
+from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api._providers import ProviderRow
+from libdnsapi.api.dns.references import is_namespace_name, is_object_name
+from libdnsapi.dns._pipeline_config import PATH, config_problems
+from libdnsapi.dns.names import LABEL_MAX_LENGTH, domain_name_problem
+
+_EXISTING_NAMESPACES = (manual.NAMESPACE, "default", "kube-system")
+"""These are never printed: deleting the output must not delete them."""
+
+
+@dataclass(frozen=True, slots=True)
+class InitOptions:
+    """The options as they were typed. An option that is not given is None, so that an empty value is a mistake."""
+
+    domain: str | None
+    provider: str | None
+    zone_id: str | None
+    secret: str | None
+    name: str | None
+    namespace: str
+    create_namespace: bool
+    owners: Sequence[str]
+    pipeline: bool
+    config: Mapping[str, str]
+
+
+def read(options: InitOptions) -> ZoneRequest:
+    """Return the request. Raises CommandError with a line for each mistake."""
+    domain, owners, row = _domain(options.domain or ""), list[ImportOwner](), _provider(options.provider or "")
+    problems = [*_name_problems(options, domain)]
+    for text in options.owners:
+        try:
+            owners.append(teams.owner(text, domain))
+        except CommandError as error:
+            problems.append(error.message)
+    if row is None:
+        raise _refusal([*problems, f"--provider must be one of {NAMES}"])
+    request = _request(options, row, domain, owners)
+    problems += [*_provider_problems(options, request), *_config_problems(request)]
+    if problems:
+        raise _refusal(problems)
+    return request
+
+
+def _domain(text: str) -> str:
+    with suppress(ValueError):
+        return canonical(text)
+    return text
+
+
+def _provider(text: str) -> ProviderRow | None:
+    with suppress(CommandError):
+        group, _ = given_provider(text)
+        return next((row for row in SETUPS if row.group == group), None)
+    return None
+
+
+def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequence[ImportOwner]) -> ZoneRequest:
+    setup, name = SETUPS[row], options.name or fitted_name(domain, LABEL_MAX_LENGTH)
+    own = {key: value for key, value in options.config.items() if OPTIONS[key][0] == row}
+    secret = options.secret or ("" if setup.runtime_values else fitted_name(f"{name}-credentials", NAME_LENGTH))
+    return ZoneRequest(
+        domain=domain,
+        provider=row,
+        namespace=options.namespace,
+        name=name,
+        config=setup.completed(own, domain),
+        secret=secret if setup.secret_step else "",
+        zone_id=options.zone_id,
+        owners=owners,
+        has_pipeline=options.pipeline,
+        creates_namespace=options.create_namespace and options.namespace not in _EXISTING_NAMESPACES,
+    )
+
+
+def _name_problems(options: InitOptions, domain: str) -> Iterator[str]:
+    """Yield no value in a message: somebody may have given --secret the secret itself."""
+    if options.domain is None:
+        yield "DOMAIN is required, such as example.com"
+    elif problem := domain_name_problem(domain):
+        yield f"DOMAIN {problem}"
+    if not is_namespace_name(options.namespace):
+        yield "--namespace must be the name of a namespace: up to 63 lower-case letters, digits and hyphens"
+    for flag, kind, name in (("--name", "Zone", options.name), ("--secret", "Secret", options.secret)):
+        if name is not None and not is_object_name(name):
+            yield f"{flag} must be the name of a {kind}: up to 253 lower-case letters, digits, dots and hyphens"
+
+
+def _provider_problems(options: InitOptions, request: ZoneRequest) -> Iterator[str]:
+    setup, name = SETUPS[request.provider], request.provider.name
+    for row, option in (OPTIONS[key] for key in options.config):
+        if row != request.provider:
+            yield f"{option.flag} is for the provider {row.name}, not for {name}"
+    if options.secret is not None and setup.secret_step is None:
+        yield f"--secret is not for the provider {name}, whose credentials are set in the chart"
+    if options.zone_id is not None:
+        if setup.zone_ids is None:
+            yield f"--zone-id is not for the provider {name}, which finds the existing zone by its domain"
+        elif setup.zone_ids.adoption(request, options.zone_id) is None:
+            yield f"--zone-id must be {setup.zone_ids.words}"
+
+
+def _config_problems(request: ZoneRequest) -> Iterator[str]:
+    """Apply admission's rules for a managed pipeline, and name options in place of its settings."""
+    setup, found = SETUPS[request.provider], dict[str, str]()
+    admission = ((one.path.removeprefix(f"{PATH}."), one.message) for one in config_problems(request.as_pipeline))
+    for key, words in (*setup.problems(request), *admission):
+        found.setdefault(key, words.removesuffix(" without spec.zones"))
+    flags = {option.key: option.flag for option in setup.options}
+    for key in filter(found.get, flags):
+        yield re.sub(r"[\w-]+", lambda word: flags.get(word[0], word[0]), f"{key} {found[key]}")
+
+
+def _refusal(problems: Sequence[str]) -> CommandError:
+    if len(problems) == 1:
+        return CommandError(problems[0])
+    return CommandError(f"the command has {len(problems)} problems:", *(f"  - {one}" for one in problems))
