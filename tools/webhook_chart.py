@@ -50,16 +50,43 @@ NOT_BUILT_IN: JsonObject = {
     "expression": f"request.operation != 'CREATE' || !(request.name in {_NAMES})",
 }
 """The chart creates the built-in Providers in the same breath as this configuration, when nobody answers yet."""
+_KEEPS_VERSIONS = (
+    f"request.operation == 'UPDATE' && request.name in {_NAMES}"
+    " && oldObject.spec.versions.all(was, object.spec.versions.exists(now, now.name == was.name"
+    " && (now.served || !was.served) && (has(now.storage) && now.storage) == (has(was.storage) && was.storage)))"
+)
+"""An edit of a built-in Provider that takes no version from any object, so the guard of versions in use would pass."""
+
+
+def _provider_hooks(hook: JsonObject) -> list[JsonObject]:
+    """Split the entry for Providers, so that an upgrade or a rollback can replace a webhook that is down.
+
+    Both edit the built-in Providers. An edit that keeps all versions is checked only if the webhook answers.
+    """
+    conditions = cast("list[JsonObject]", hook["matchConditions"])
+    keeps: JsonObject = {"name": "built-in-and-keeps-its-versions", "expression": _KEEPS_VERSIONS}
+    others: JsonObject = {"name": "outside-or-withdraws-a-version", "expression": f"!({_KEEPS_VERSIONS})"}
+    return [
+        {**hook, "matchConditions": [*conditions, NOT_BUILT_IN, others]},
+        {
+            **hook,
+            "name": f"built-in-{hook['name']}",
+            "matchConditions": [*conditions, keeps],
+            "failurePolicy": "Ignore",
+        },
+    ]
 
 
 def template() -> str:
     """Return the template's text. Raises ValueError where a replacement no longer fits the configuration."""
     document = configuration(service_client(_NAMESPACE, _SERVICE), b"", [_ACCOUNTS], name=_NAME, acme=True)
+    hooks: list[JsonObject] = []
     for hook in cast("list[JsonObject]", document["webhooks"]):
         cast("JsonObject", hook["clientConfig"])["caBundle"] = _BUNDLE
         rules = cast("list[dict[str, list[str]]]", hook["rules"])
-        if "providers" in rules[0]["resources"] and "CREATE" in rules[0]["operations"]:
-            cast("list[JsonObject]", hook["matchConditions"]).append(NOT_BUILT_IN)
+        writes_providers = "providers" in rules[0]["resources"] and "CREATE" in rules[0]["operations"]
+        hooks += _provider_hooks(hook) if writes_providers else [hook]
+    document["webhooks"] = [*hooks]
     text = ORDER_ENTRY.sub(r'  {{- if include "dnsapi.acme" . }}\n\g<0>  {{- end }}\n', to_yaml(document))
     for found, replacement in REPLACEMENTS.items():
         if found not in text:

@@ -79,7 +79,8 @@ def test_the_chart_can_create_its_provider_before_anybody_answers(render: Render
     )
 
 
-def test_only_warnings_are_left_out_while_nobody_answers(render: Render) -> None:
+def test_only_warnings_and_the_charts_own_edits_pass_while_nobody_answers(render: Render) -> None:
     policies = {hook["name"]: hook["failurePolicy"] for hook in named(render(), KIND, NAME)["webhooks"]}
 
+    assert policies.pop("built-in-provider.validate.dns.appthrust.io") == "Ignore"
     assert all((policy == "Ignore") == (".warn." in name) for name, policy in policies.items())

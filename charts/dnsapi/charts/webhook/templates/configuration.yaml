@@ -41,7 +41,45 @@ webhooks:
         expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec))"
       - name: "not-the-built-in-provider"
         expression: "request.operation != 'CREATE' || !(request.name in ['route53.dns.appthrust.io', 'cloudflare.dns.appthrust.io', 'rfc2136.dns.appthrust.io', 'google.dns.appthrust.io', 'azure.dns.appthrust.io', 'bridge.dns.appthrust.io'])"
+      - name: "outside-or-withdraws-a-version"
+        expression: "!(request.operation == 'UPDATE' && request.name in ['route53.dns.appthrust.io', 'cloudflare.dns.appthrust.io', 'rfc2136.dns.appthrust.io', 'google.dns.appthrust.io', 'azure.dns.appthrust.io', 'bridge.dns.appthrust.io'] && oldObject.spec.versions.all(was, object.spec.versions.exists(now, now.name == was.name && (now.served || !was.served) && (has(now.storage) && now.storage) == (has(was.storage) && was.storage))))"
     failurePolicy: "Fail"
+    sideEffects: "None"
+    admissionReviewVersions:
+      - "v1"
+    matchPolicy: "Equivalent"
+    timeoutSeconds: {{ .Values.timeoutSeconds }}
+  - name: "built-in-provider.validate.dns.appthrust.io"
+    clientConfig:
+      service:
+        namespace: {{ .Release.Namespace }}
+        name: {{ include "dnsapi.fullname" . }}
+        path: "/validate-dns-appthrust-io-v1alpha1-provider"
+        port: 443
+      {{- with (include "webhook.caBundle" .) }}
+      caBundle: {{ . }}
+      {{- end }}
+    rules:
+      - apiGroups:
+          - "dns.appthrust.io"
+        apiVersions:
+          - "v1alpha1"
+        operations:
+          - "CREATE"
+          - "UPDATE"
+        resources:
+          - "providers"
+        scope: "Cluster"
+    matchConditions:
+      - name: "not-by-our-controllers"
+        expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
+      - name: "not-being-deleted"
+        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
+      - name: "spec-or-status-changes"
+        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec))"
+      - name: "built-in-and-keeps-its-versions"
+        expression: "request.operation == 'UPDATE' && request.name in ['route53.dns.appthrust.io', 'cloudflare.dns.appthrust.io', 'rfc2136.dns.appthrust.io', 'google.dns.appthrust.io', 'azure.dns.appthrust.io', 'bridge.dns.appthrust.io'] && oldObject.spec.versions.all(was, object.spec.versions.exists(now, now.name == was.name && (now.served || !was.served) && (has(now.storage) && now.storage) == (has(was.storage) && was.storage)))"
+    failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
       - "v1"
