@@ -23,7 +23,7 @@ nav:
   - Install:
       - Install: how-to/install.md
       - Upgrade: how-to/upgrade.md
-      - Prepare a rollback: how-to/rollback.md
+      - Roll back: how-to/rollback.md
       - Uninstall: how-to/uninstall.md
       - Images: how-to/images.md
       - Components: how-to/components.md

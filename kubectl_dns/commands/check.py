@@ -8,6 +8,7 @@ import click
 
 from kubectl_dns.check import findings, pods, requirements, solver
 from kubectl_dns.check.finding import Finding
+from kubectl_dns.check.rollback import report as rollback
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
@@ -24,20 +25,27 @@ SIGNS = {"ok": "ok", "wait": "warn", "fail": "FAIL", "info": "info", "unknown": 
 )
 @click.option("--pre", is_flag=True, help="Check whether dnsapi can be installed here.")
 @click.option(
+    "--rollback-to", type=click.Choice(["0.3.0"]), help="Find the objects that a rollback to this release would harm."
+)
+@click.option(
     "--dns/--no-dns", "ask", default=True, show_default=True, help="Check that the parent zones delegate to the Zones."
 )
 @click.option("--strict", is_flag=True, help="Exit with 1 for warnings, too.")
 @output_option("text", "json", "yaml")
 @connected
-def command(connection: ConnectionOptions, *, wait: str, pre: bool, ask: bool, strict: bool, shape: str) -> int:
+def command(  # noqa: PLR0913 — one argument for each option
+    connection: ConnectionOptions, *, wait: str, pre: bool, rollback_to: str | None, ask: bool, strict: bool, shape: str
+) -> int:
     """Check the installation: API, webhook, controllers, accounts, Zones and records. Nothing is written.
 
     Exit status: 0 nothing failed, 1 a check failed. Credentials that do not work are a failure.
     """
+    if pre and rollback_to:
+        raise click.UsageError("--pre and --rollback-to cannot be used together")
     namespace, until = namespace_of(connection), time.monotonic() + seconds("--wait", wait)
     with connection.open() as cluster:
         while True:
-            found = list(_looked(cluster, namespace, pre=pre, ask=ask))
+            found = list(_looked(cluster, namespace, pre=pre, rollback_to=rollback_to, ask=ask))
             if all(one.result != "fail" for one in found) or time.monotonic() >= until:
                 break
             time.sleep(PAUSE_SECONDS)
@@ -57,9 +65,12 @@ def command(connection: ConnectionOptions, *, wait: str, pre: bool, ask: bool, s
     return ExitCode.NO if failed or (strict and warned) else ExitCode.DONE
 
 
-def _looked(cluster: Cluster, namespace: str, *, pre: bool, ask: bool) -> Iterator[Finding]:
+def _looked(cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | None, ask: bool) -> Iterator[Finding]:
     if pre:
         yield from requirements.findings(cluster)
+        return
+    if rollback_to:
+        yield from rollback.findings(cluster)
         return
     yield from findings.findings(cluster, namespace)
     yield from solver.findings(cluster)

@@ -6,6 +6,7 @@ TITLES = {
     "how-to/install.md": "Install",
     "how-to/kubectl-dns.md": "kubectl dns",
     "how-to/restore.md": "Back up and restore",
+    "how-to/rollback.md": "Roll back",
     "how-to/migrate.md": "Migrate",
     "how-to/upgrade.md": "Upgrade",
     "how-to/zones.md": "Zones",

@@ -68,6 +68,7 @@ REASONS = {
         "sources_controller/records/contents.py",
         "sources_controller/records/differences.py",
     ),
+    "0.3.0 refuses some aliases of Route 53.": ("kubectl_dns/check/rollback/rules.py",),
     "Released charts always let the sources get Route 53's identities.": (
         "charts/dnsapi/charts/sources/templates/rbac.yaml",
     ),

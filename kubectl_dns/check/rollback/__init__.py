@@ -1,0 +1,1 @@
+"""What would go wrong after a rollback to 0.3.0."""

@@ -1,0 +1,51 @@
+"""Everything that 0.3.0 does differently with today's objects, and what to do about it."""
+
+from enum import Enum
+
+_DELETE_PIPELINE = "Delete the pipeline; its RecordSets stay."
+
+
+class Hazard(Enum):
+    """The name is the id of a finding, and the value is its advice."""
+
+    CERTIFICATES = "0.3.0 has no solver and cleans up no tokens. Switch off certificates."
+    RESTORE = "0.3.0 would trust what only the ledger asks for. Run `kubectl dns restore`."
+    UNPROVEN_RECORD = (
+        "0.3.0 could overwrite somebody else's record. Wait until the RecordSet is Programmed, or retain and delete it."
+    )
+    REPLACED_RECORDS = "0.3.0 would not put back a record whose replacement fails. Wait until the change is complete."
+    WAITING_DELETION = "0.3.0 could delete the record early. Apply the RecordSet again, or run `kubectl dns confirm`."
+    HELD_DELETIONS = "0.3.0 could send the held deletions. Run `kubectl dns confirm` or `kubectl dns keep`."
+    DELETION = "0.3.0 could complete this deletion without waiting. Resolve what its status says."
+    PARENT_ZONE = "0.3.0 would delete this record, because a child Zone has the name too. Delegate the child Zone."
+    ALIAS = "0.3.0 refuses this alias. Retain and delete the RecordSet."
+    KEEP_TTL = "0.3.0 refuses spec.adoption.keepTTL. Stop the sources, and remove the field."
+    COMPATIBILITY = f"0.3.0 ignores spec.compatibility, and could publish other names and addresses. {_DELETE_PIPELINE}"
+    GATEWAYS = f"0.3.0 would select other Gateways for spec.gateways. {_DELETE_PIPELINE}"
+    ZONE_ID_FILTER = f"0.3.0 cannot read an id of more than 63 characters in spec.zoneIDFilter. {_DELETE_PIPELINE}"
+    INHERITED = (
+        "0.3.0 would not update what a renamed pipeline inherited, and would create objects that conflict with it. "
+        "Delete that pipeline; its Zones and RecordSets stay."
+    )
+
+    PROTECTION = "0.3.0 ignores spec.protection. Review deletions and adoptions yourself until you upgrade again."
+    IMMEDIATE = "0.3.0 does not know deletion-policy: Immediate. Remove the annotation, or a deletion will wait."
+    MOVE = "0.3.0 ignores the annotation move-to. Finish the move first."
+    KEPT_RECORD = "0.3.0 lets no other RecordSet replace a kept record. To change it, create its RecordSet again."
+    POLICY = "0.3.0 deletes records with their namespace, whatever spec.policy says. Retain them before you delete one."
+    HANDOVER = "0.3.0 ignores spec.namespaceHandover. To move a name, delete its old RecordSet."
+    ALIAS_TYPES = "0.3.0 ignores aliasTypes. Retain and delete the RecordSets that need it."
+
+
+WARNINGS = frozenset(
+    {
+        Hazard.PROTECTION,
+        Hazard.IMMEDIATE,
+        Hazard.MOVE,
+        Hazard.KEPT_RECORD,
+        Hazard.POLICY,
+        Hazard.HANDOVER,
+        Hazard.ALIAS_TYPES,
+    }
+)
+"""A feature is lost, but the rollback itself changes no record."""

@@ -1,0 +1,59 @@
+"""Reads all objects, and reports their hazards. It only reads, so it needs neither webhook nor controllers."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+
+from kubectl_dns.check import solver
+from kubectl_dns.check.finding import Finding, some
+from kubectl_dns.check.rollback import rules
+from kubectl_dns.check.rollback.hazards import WARNINGS, Hazard
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.restores import ledgers
+from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
+
+PAGE = "how-to/rollback.md"
+PIPELINES = f"{EXTERNALDNS_GROUP}/{EXTERNALDNS_VERSION}"
+
+
+def findings(cluster: Cluster) -> Iterator[Finding]:
+    """Yield a failure for each object that needs work, and a warning for each lost feature.
+
+    Raises RequestError if a kind cannot be listed: a partial answer could hide a hazard.
+    """
+    found = defaultdict[Hazard, set[str]](set)
+    for title, hazards in _judged(cluster):
+        for hazard in filter(hazards.get, hazards):
+            found[hazard].add(title)
+    for hazard in filter(found.get, Hazard):
+        name, titles = hazard.name.lower().replace("_", "-"), sorted(found[hazard])
+        if hazard in WARNINGS:
+            yield Finding(name, ExplanationResult.WAIT, f"{some(titles)}: {hazard.value}")
+        else:
+            yield from (Finding(name, ExplanationResult.FAIL, f"{title}: {hazard.value}") for title in titles)
+    if found.keys() <= WARNINGS:
+        yield Finding("rollback", ExplanationResult.OK, "no object blocks a rollback to 0.3.0", PAGE)
+    else:
+        yield Finding("rollback", ExplanationResult.INFO, "resolve the failures before you roll back", PAGE)
+
+
+def _judged(cluster: Cluster) -> Iterator[tuple[str, rules.Hazards]]:
+    zones, record_sets = cluster.list("zones"), cluster.list("recordsets")
+    pipelines = [one for kind in ("dnsproviders", "clusterdnsproviders") for one in cluster.list(kind, group=PIPELINES)]
+    yield (
+        f"APIService {solver.SOLVER_VERSION}.{solver.SOLVER_GROUP}",
+        {Hazard.CERTIFICATES: any(solver.findings(cluster))},
+    )
+    yield from ((_title(one), rules.of_provider(one)) for one in cluster.list("providers"))
+    yield from ((_title(one), rules.of_zone(one)) for one in zones)
+    yield from ((_title(one), rules.of_record_set(one)) for one in record_sets)
+    yield from ((_title(one), rules.of_pipeline(one)) for one in pipelines)
+    yield from ((_title(one), {Hazard.PARENT_ZONE: True}) for one in rules.copies_in_parents(record_sets, zones))
+    for ledger in ledgers.grouped(one for kind in ledgers.RESOURCES.values() for one in cluster.list(kind)):
+        yield f"Zone {'/'.join(ledger.key)}", rules.of_ledger(ledger)
+        yield from ((_title(ledger.as_claim(item)), rules.of_item(item)) for item, _ in ledger.pairs())
+
+
+def _title(one: Document) -> str:
+    return f"{one['kind']} " + "/".join(filter(None, (one["metadata"].get("namespace"), one["metadata"]["name"])))

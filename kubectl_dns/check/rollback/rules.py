@@ -1,0 +1,113 @@
+"""Finds the hazards of stored objects. Pure.
+
+The rules prefer specs to statuses, because the release that should write the statuses may be broken.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+
+from kubectl_dns.check.rollback.hazards import Hazard
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claimed_record import DUE_AT, KEPT
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.restores.ledgers import Ledger, annotations
+from libdnsapi.api import names
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.externaldns import names as sources
+
+Hazards = Mapping[Hazard, object]
+"""A hazard applies if its value is true."""
+
+_ALIAS_TARGET = re.compile(r"([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+")
+_LONGEST_ZONE_ID = 63
+
+
+def of_provider(provider: Document) -> Hazards:
+    """Judge a Provider. The rollback replaces the built-in ones."""
+    is_outside = all(row.group != provider["metadata"]["name"] for row in BUILT_IN)
+    versions = provider["spec"]["versions"]
+    return {Hazard.ALIAS_TYPES: is_outside and any(one.get("recordSet", {}).get("aliasTypes") for one in versions)}
+
+
+def of_zone(zone: Document) -> Hazards:
+    """Judge a Zone."""
+    return {
+        Hazard.DELETION: "deletionTimestamp" in zone["metadata"],
+        Hazard.INHERITED: sources.FORMER_PIPELINES_ANNOTATION in annotations(zone),
+        Hazard.PROTECTION: zone_facts.is_protected(zone),
+    }
+
+
+def of_record_set(claim: Document) -> Hazards:
+    """Judge a RecordSet."""
+    spec, noted = claim["spec"], annotations(claim)
+    return {
+        Hazard.CERTIFICATES: names.ACME_CHALLENGE_LABEL in claim["metadata"].get("labels", {}),
+        Hazard.DELETION: "deletionTimestamp" in claim["metadata"],
+        Hazard.ALIAS: _is_newer_alias(spec),
+        Hazard.KEEP_TTL: "keepTTL" in spec.get("adoption", {}),
+        Hazard.INHERITED: noted.get(sources.FIRST_OWNER_ANNOTATION) not in {None, noted.get(sources.OWNER_ANNOTATION)},
+        Hazard.IMMEDIATE: noted.get(names.DELETION_POLICY_ANNOTATION) == "Immediate",
+        Hazard.MOVE: names.MOVE_TO_ANNOTATION in noted,
+    }
+
+
+def _is_newer_alias(spec: Document) -> bool:
+    options = spec.get("options", {})
+    if spec["provider"]["name"] != names.ROUTE53_GROUP or not isinstance(alias := options.get("alias"), dict):
+        return False
+    return (
+        spec["type"] not in {"A", "AAAA"}
+        or not _ALIAS_TARGET.fullmatch(str(alias.get("dnsName")))
+        or ("failover" in options and not alias.get("evaluateTargetHealth"))
+    )
+
+
+def of_pipeline(pipeline: Document) -> Hazards:
+    """Judge a DNSProvider or ClusterDNSProvider."""
+    spec, gateways = pipeline["spec"], pipeline["spec"].get("gateways", {})
+    anywhere = "namespace" not in pipeline["metadata"] and any(
+        "namespace" not in one for one in gateways.get("refs", ())
+    )
+    return {
+        Hazard.COMPATIBILITY: "compatibility" in spec,
+        Hazard.GATEWAYS: anywhere or gateways.get("matchAll") or gateways.get("namespaces"),
+        Hazard.ZONE_ID_FILTER: any(len(one) > _LONGEST_ZONE_ID for one in spec.get("zoneIDFilter", ())),
+        Hazard.PROTECTION: "protection" in spec,
+        Hazard.POLICY: spec.get("policy", "sync") != "sync",
+        Hazard.HANDOVER: spec.get("namespaceHandover"),
+    }
+
+
+def of_ledger(ledger: Ledger) -> Hazards:
+    """Judge the ledger of a Zone as a whole."""
+    state = ledger.unit.get("status", {}).get("provider", {}).get("state", {})
+    return {
+        Hazard.RESTORE: ledger.is_unfinished,
+        Hazard.REPLACED_RECORDS: state.get("replacedRecords"),
+        Hazard.HELD_DELETIONS: ledger.holds_deletions,
+    }
+
+
+def of_item(item: Document) -> Hazards:
+    """Judge an item of a ledger. Its RecordSet may be gone."""
+    is_claimed = DUE_AT not in item and not item.get(KEPT)
+    return {
+        Hazard.WAITING_DELETION: DUE_AT in item,
+        Hazard.DELETION: DUE_AT not in item and (item.get("deletionRequested") or "deletionRevokedAt" in item),
+        Hazard.UNPROVEN_RECORD: is_claimed and (item.get("returned") or item.get("restored", {}).get("confirmed")),
+        Hazard.KEPT_RECORD: item.get(KEPT),
+    }
+
+
+def copies_in_parents(record_sets: Sequence[Document], zones: Sequence[Document]) -> Iterator[Document]:
+    """Yield the RecordSets whose pipeline has their name in a public Zone below too, and may delete them."""
+    domains = claims.domains(zone for zone in zones if not zone_facts.is_private(zone))
+    by_name = defaultdict[tuple[str, str], list[tuple[str, Document]]](list)
+    for claim in record_sets:
+        noted, domain = annotations(claim), domains.get(claims.zone_of(claim))
+        if domain and sources.PIPELINE_ANNOTATION in noted and sources.POLICY_ANNOTATION not in noted:
+            by_name[noted[sources.PIPELINE_ANNOTATION], noted.get(sources.HOSTNAME_ANNOTATION, "")] += [(domain, claim)]
+    for found in by_name.values():
+        yield from (claim for domain, claim in found if any(other.endswith(f".{domain}") for other, _ in found))

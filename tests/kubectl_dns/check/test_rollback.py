@@ -1,0 +1,137 @@
+"""`kubectl dns check --rollback-to` names each object that 0.3.0 would harm, and no other."""
+
+import json
+
+import pytest
+
+from kubectl_dns.check.rollback.hazards import Hazard
+from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.terminal.errors import RequestError
+from libdnsapi.api import names
+from libdnsapi.api.externaldns import names as sources
+from tests.apiserver.manifests import ITEM, PROVIDER_OBJECT, ZONE_UNIT, ZONE_UNIT_SLICE, changed
+from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim, zone
+
+TIME = "2026-01-01T00:00:00Z"
+CHILD = zone("child", "www.example.com")
+ALIAS_TYPES = changed(PROVIDER_OBJECT, spec__versions__0__recordSet__aliasTypes=["TXT"])
+
+
+class ReadOnly(MemoryCluster):
+    """Has objects of any kind, and refuses the paths in `errors`."""
+
+    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document, **errors: int) -> None:
+        super().__init__(monkeypatch)
+        self.objects = {(f"{one['kind'].lower()}s", "", str(number)): one for number, one in enumerate(objects)}
+        self.errors = errors
+
+    def request(self, method: str, path: str, body: object = None, content_type: str = "") -> ClusterAnswer:
+        assert method == "GET"
+        if status := next((status for word, status in self.errors.items() if word in path), None):
+            raise RequestError("refused", status)
+        return super().request(method, path, body, content_type)
+
+
+def check(*more: str) -> Ended:
+    return called("check", "--rollback-to=0.3.0", "--no-dns", "--namespace=dns", *more)
+
+
+def pipeline(namespace: str = "", **spec: object) -> Document:
+    metadata = {"name": "main"} | ({"namespace": namespace} if namespace else {})
+    return {"kind": "DNSProvider" if namespace else "ClusterDNSProvider", "metadata": metadata, "spec": spec}
+
+
+def item(**fields: object) -> list[Document]:
+    return [changed(ZONE_UNIT, spec__recordSets=[]), changed(ZONE_UNIT_SLICE, spec__recordSets=[ITEM | fields])]
+
+
+def alias(target: str = "lb.example.net.", type_: str = "A", **options: object) -> Document:
+    options["alias"] = {"dnsName": target, "evaluateTargetHealth": False}
+    return claim("www", spec__type=type_, spec__options=options)
+
+
+def annotated(key: str, value: str) -> Document:
+    return claim("www", metadata__annotations={key: value})
+
+
+def in_both(child: Document, more: Document | None = None) -> list[Document]:
+    made = {sources.PIPELINE_ANNOTATION: "main", sources.HOSTNAME_ANNOTATION: "www.example.com", **(more or {})}
+    return [PUBLIC, child, *(claim(name, name, metadata__annotations=made) for name in ("public", "child"))]
+
+
+CASES: list[tuple[str, list[Document]]] = [
+    ("fail certificates", [claim("www", metadata__labels={names.ACME_CHALLENGE_LABEL: "true"})]),
+    ("fail restore", [changed(ZONE_UNIT, metadata__annotations={names.RESTORE_ANNOTATION: "review"})]),
+    ("fail restore", item(orphaned=True)),
+    ("fail restore", item(restored={"confirmed": False})),
+    ("fail unproven-record", item(restored={"confirmed": True})),
+    ("fail unproven-record", item(returned=True)),
+    ("fail replaced-records", [changed(ZONE_UNIT, status__provider__state__replacedRecords=[{"name": "www"}])]),
+    ("fail waiting-deletion", item(deletionDueAt=TIME)),
+    ("fail held-deletions", [changed(ZONE_UNIT, status__zone__heldDeletions={"count": 9})]),
+    ("fail deletion", [claim("www", metadata__deletionTimestamp=TIME), *item(deletionRequested=True)]),
+    ("fail deletion", [changed(PUBLIC, metadata__deletionTimestamp=TIME)]),
+    ("fail deletion", item(deletionRevokedAt=TIME)),
+    ("fail parent-zone", in_both(CHILD)),
+    ("", in_both(changed(CHILD, status__visibility="Private"))),
+    ("", in_both(CHILD, {sources.POLICY_ANNOTATION: "upsert-only"})),
+    ("fail alias", [alias(type_="TXT")]),
+    ("fail alias", [alias("_a.example.net.")]),
+    ("fail alias", [alias(failover="Primary")]),
+    ("fail keep-ttl", [claim("www", spec__adoption={"keepTTL": False})]),
+    ("fail compatibility", [pipeline(compatibility={"level": 1})]),
+    ("fail gateways", [pipeline(gateways={"refs": [{"name": "edge"}]})]),
+    ("fail gateways", [pipeline("app", gateways={"namespaces": ["edge"]})]),
+    ("fail gateways", [pipeline(gateways={"classNames": ["edge"], "matchAll": True})]),
+    ("fail zone-id-filter", [pipeline(zoneIDFilter=["z" * 64])]),
+    ("fail inherited", [annotated(sources.FIRST_OWNER_ANNOTATION, "former")]),
+    ("fail inherited", [changed(PUBLIC, metadata__annotations={sources.FORMER_PIPELINES_ANNOTATION: "former"})]),
+    ("warn protection", [changed(PUBLIC, spec__protection={}), pipeline(protection={})]),
+    ("warn immediate", [annotated(names.DELETION_POLICY_ANNOTATION, "Immediate")]),
+    ("warn move", [annotated(names.MOVE_TO_ANNOTATION, "team-b")]),
+    ("warn kept-record", item(kept=True)),
+    ("warn policy", [pipeline(policy="upsert-only")]),
+    ("warn handover", [pipeline(namespaceHandover=True)]),
+    ("warn alias-types", [ALIAS_TYPES]),
+    ("", [changed(ALIAS_TYPES, metadata__name=names.ROUTE53_GROUP), PUBLIC, alias(), *item()]),
+    ("", [pipeline("app", gateways={"refs": [{"name": "edge"}]}, zoneIDFilter=["z" * 63], policy="sync")]),
+]
+
+
+@pytest.mark.parametrize(("expected", "objects"), CASES, ids=[expected for expected, _ in CASES])
+def test_a_hazard_is_reported_once(monkeypatch: pytest.MonkeyPatch, expected: str, objects: list[Document]) -> None:
+    ReadOnly(monkeypatch, *objects)
+
+    ended = check("--output=json")
+
+    *found, _ = json.loads(ended.out)["findings"]
+    assert ", ".join(f"{one['result']} {one['id']}" for one in found) == expected
+    assert ended.status == expected.startswith("fail")
+    assert check("--strict").status == bool(expected)
+
+
+def test_each_hazard_has_a_case() -> None:
+    assert {Hazard[said.split()[1].upper().replace("-", "_")] for said, _ in CASES if said} == set(Hazard)
+
+
+def test_the_record_set_in_the_parent_is_named_with_advice(monkeypatch: pytest.MonkeyPatch) -> None:
+    ReadOnly(monkeypatch, *in_both(CHILD))
+
+    assert f"RecordSet team-a/public: {Hazard.PARENT_ZONE.value}" in check().out
+
+
+def test_a_solver_is_found_while_it_is_down(monkeypatch: pytest.MonkeyPatch) -> None:
+    ReadOnly(monkeypatch, acme=503)
+
+    assert "APIService v1alpha1.acme.dns.appthrust.io: " in check().out
+
+
+def test_a_partial_read_gives_no_answer(monkeypatch: pytest.MonkeyPatch) -> None:
+    ReadOnly(monkeypatch, zoneunitslices=403)
+
+    assert (check().status, check().out) == (2, "")
+
+
+def test_two_kinds_of_check_are_refused() -> None:
+    assert "cannot be used together" in check("--pre").err
