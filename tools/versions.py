@@ -15,8 +15,8 @@ CHARTS = ROOT / "charts"
 PAGES = (ROOT / "README.md", ROOT / "examples/backup/cronjob.yaml", *sorted((ROOT / "docs").rglob("*.md")))
 _OF_A_CHART = re.compile(r'^( *(?:version|appVersion): "?)[\w.+-]+', re.MULTILINE)
 _IMAGES = "|".join(("core", "webhook", "cli", *(row.name for row in BUILT_IN)))
-_ON_A_PAGE = re.compile(rf"(\bdnsapi-(?:(?:{_IMAGES}):)?)\d+\.\d+\.\d+[\w.]*")
-"""The tag of an image, or the version in the name of a wheel."""
+_ON_A_PAGE = re.compile(rf"(\bdnsapi-(?:crds-|(?:{_IMAGES}):)?)\d+\.\d+\.\d+(?:(?!\.tgz)[\w.])*")
+"""The tag of an image, or the version in the name of a wheel or a packaged chart."""
 
 
 def files() -> dict[Path, str]:

@@ -1,4 +1,4 @@
-# A tag v1.2.3: all checks, then images for two architectures with provenance and SBOM, and both charts, pushed beside each other.
+# A tag v1.2.3 runs all checks, pushes and signs the images of `make images`, and uploads the files of `make dist`.
 name: release
 on:
   push:
@@ -6,7 +6,7 @@ on:
 permissions:
   contents: read
 env:
-  REGISTRY: ghcr.io
+  REGISTRY_HOST: ghcr.io
 jobs:
   checks:
     uses: ./.github/workflows/ci.yaml
@@ -40,47 +40,41 @@ jobs:
       - uses: docker/setup-buildx-action@37fe631027851001ddb9b187196cc803df7f5f0e # v4.3.0
       - uses: docker/login-action@4907a6ddec9925e35a0a9e82d7399ccc52663121 # v4.1.0
         with:
-          registry: ${{ env.REGISTRY }}
+          registry: ${{ env.REGISTRY_HOST }}
           username: ${{ github.actor }}
           password: ${{ secrets.GITHUB_TOKEN }}
-      - id: names
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
+        with:
+          python-version: "3.13"
+      - id: build
         env:
           COMPONENT: ${{ matrix.component }}
         run: |
-          echo "image=${REGISTRY}/$(echo "${GITHUB_REPOSITORY_OWNER}" | tr A-Z a-z)/dnsapi-${COMPONENT}" >> "$GITHUB_OUTPUT"
-          echo "version=${GITHUB_REF_NAME#v}" >> "$GITHUB_OUTPUT"
-          file="Dockerfile.${COMPONENT}"
-          [ -f "$file" ] || file=providers/Dockerfile
-          echo "file=$file" >> "$GITHUB_OUTPUT"
-      - id: build
-        uses: docker/build-push-action@53b7df96c91f9c12dcc8a07bcb9ccacbed38856a # v7.3.0
-        with:
-          file: ${{ steps.names.outputs.file }}
-          build-args: PROVIDER=${{ matrix.component }}
-          platforms: linux/amd64,linux/arm64
-          push: true
-          provenance: mode=max
-          sbom: true
-          tags: ${{ steps.names.outputs.image }}:${{ steps.names.outputs.version }}
-          labels: |
-            org.opencontainers.image.source=${{ github.server_url }}/${{ github.repository }}
-            org.opencontainers.image.revision=${{ github.sha }}
-            org.opencontainers.image.version=${{ steps.names.outputs.version }}
+          registry="$REGISTRY_HOST/${GITHUB_REPOSITORY_OWNER,,}"
+          options=(
+            --provenance=mode=max --sbom=true "--metadata-file=$RUNNER_TEMP/image.json"
+            "--label=org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+            "--label=org.opencontainers.image.revision=$GITHUB_SHA"
+            "--label=org.opencontainers.image.version=${GITHUB_REF_NAME#v}"
+          )
+          make images REGISTRY="$registry" IMAGES="$COMPONENT" PLATFORMS=linux/amd64,linux/arm64 BUILD_ARGS="${options[*]}"
+          digest=$(jq --exit-status --raw-output '."containerimage.digest"' "$RUNNER_TEMP/image.json")
+          echo "image=$registry/dnsapi-$COMPONENT@$digest" >> "$GITHUB_OUTPUT"
       # The list of packages, signed as a statement about the image; buildx adds its own beside it.
       - uses: anchore/sbom-action@e22c389904149dbc22b58101806040fa8d37a610 # v0.24.0
         with:
-          image: ${{ steps.names.outputs.image }}@${{ steps.build.outputs.digest }}
+          image: ${{ steps.build.outputs.image }}
           format: spdx-json
           output-file: sbom.spdx.json
           upload-artifact: true
       - uses: sigstore/cosign-installer@7e8b541eb2e61bf99390e1afd4be13a184e9ebc5 # v3.10.1
       - name: sign the image and its SBOM
         env:
-          IMAGE: ${{ steps.names.outputs.image }}@${{ steps.build.outputs.digest }}
+          IMAGE: ${{ steps.build.outputs.image }}
         run: |
           cosign sign --yes "$IMAGE"
           cosign attest --yes --type spdxjson --predicate sbom.spdx.json "$IMAGE"
-  charts:
+  dist:
     needs: images
     runs-on: ubuntu-latest
     timeout-minutes: 15
@@ -89,17 +83,41 @@ jobs:
       packages: write
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
-      - name: package and push
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
+        with:
+          python-version: "3.13"
+      - run: make dist REGISTRY="$REGISTRY_HOST/${GITHUB_REPOSITORY_OWNER,,}"
+      - name: push the charts
         env:
-          OWNER: ${{ github.repository_owner }}
-          ACTOR: ${{ github.actor }}
           TOKEN: ${{ secrets.GITHUB_TOKEN }}
         run: |
-          version="${GITHUB_REF_NAME#v}"
-          owner=$(echo "$OWNER" | tr A-Z a-z)
-          sed -i "s/^appVersion: .*/appVersion: \"$version\"/" charts/dnsapi/charts/*/Chart.yaml
-          echo "$TOKEN" | helm registry login "$REGISTRY" --username "$ACTOR" --password-stdin
-          for chart in dnsapi-crds dnsapi; do
-            helm package "charts/$chart" --version "$version" --app-version "$version"
-            helm push "$chart-$version.tgz" "oci://$REGISTRY/$owner/charts"
+          echo "$TOKEN" | helm registry login "$REGISTRY_HOST" --username "$GITHUB_ACTOR" --password-stdin
+          for chart in dist/*.tgz; do
+            helm push "$chart" "oci://$REGISTRY_HOST/${GITHUB_REPOSITORY_OWNER,,}/charts"
           done
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        with:
+          name: dist
+          path: dist
+          if-no-files-found: error
+  # Creating a release needs write access to the repository, so this job runs none of its code or dependencies.
+  upload:
+    needs: dist
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
+        with:
+          name: dist
+          path: dist
+      - env:
+          GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          if gh release view "$GITHUB_REF_NAME"; then
+            gh release upload "$GITHUB_REF_NAME" dist/*
+          else
+            gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --notes "CHANGELOG.md lists the changes."
+          fi

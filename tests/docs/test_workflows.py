@@ -51,9 +51,17 @@ def test_an_action_by_its_tag_is_found() -> None:
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.name)
 def test_a_workflow_may_read_the_code_and_a_job_no_more_than_it_says(file: Path) -> None:
     assert yaml.safe_load(file.read_text())["permissions"] == {"contents": "read"}
-    for job in jobs(file).values():
+    for name, job in jobs(file).items():
         assert "uses" in job or job["timeout-minutes"] <= 60
-        assert job.get("permissions", {}).get("contents", "read") == "read"
+        creates_the_release = (file.name, name) == ("release.yaml", "upload")
+        assert job.get("permissions", {}).get("contents", "read") == ("write" if creates_the_release else "read")
+
+
+def test_the_job_that_creates_the_release_has_no_checkout_and_no_other_right() -> None:
+    job = jobs(ROOT / ".github/workflows/release.yaml")["upload"]
+
+    assert job["permissions"] == {"contents": "write"}
+    assert [step["uses"].partition("@")[0] for step in job["steps"] if "uses" in step] == ["actions/download-artifact"]
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.name)
@@ -81,6 +89,9 @@ def test_a_release_is_checked_signed_and_says_what_is_in_it() -> None:
     text = "\n".join(scripts(file))
 
     assert jobs(file)["images"]["needs"] == "checks"
+    assert re.findall(r"make (\w+) REGISTRY=", text) == ["images", "dist"]
+    assert "--provenance=mode=max --sbom=true" in text
+    assert "helm push" in text
     assert "cosign sign" in text
     assert "cosign attest" in text
     assert "linux/amd64,linux/arm64" in file.read_text()

@@ -1,0 +1,89 @@
+"""The files of `make dist`. tests/apiserver/test_documented_commands.py installs them."""
+
+import hashlib
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+from e2e.kube import load_documents
+from libdnsapi import __version__
+from tests.charts.conftest import CHART, Render
+from tests.charts.values import OPTIONAL, switched
+from tools.generated import ROOT
+from tools.release import dist, images
+
+REGISTRY = "localhost:5000/dns"
+PACKAGED = f"dnsapi-{__version__}.tgz"
+
+
+def pulled(text: str) -> set[str]:
+    return set(re.findall(r'^[ -]+image: "?([^"\s]+)', text, re.MULTILINE))
+
+
+@pytest.fixture(scope="module")
+def release(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("dist")
+    (folder / "dnsapi-0.0.1.tgz").touch()
+    dist.build(folder, REGISTRY)
+    return folder
+
+
+def test_a_release_has_a_checksum_for_each_file_and_no_file_of_an_earlier_build(release: Path) -> None:
+    sums = {line[66:]: line[:64] for line in (release / "SHA256SUMS").read_text().splitlines()}
+    files = [file for file in release.iterdir() if file.name != "SHA256SUMS"]
+
+    assert sums == {file.name: hashlib.sha256(file.read_bytes()).hexdigest() for file in files}
+    assert set(sums) == {
+        *(PACKAGED, f"dnsapi-crds-{__version__}.tgz", "values-small.yaml"),
+        *("dnsapi.yaml", "dnsapi-crds.yaml", f"dnsapi-{__version__}-py3-none-any.whl"),
+    }
+    assert REGISTRY not in (CHART / "values.yaml").read_text()
+
+
+def test_every_pod_and_hook_pulls_an_image_that_make_images_pushes(release: Path, render: Render) -> None:
+    values = {one: switched(one) for one in (*OPTIONAL, "acme")} | {"uninstall": {"release": True}}
+    make = ["make", "--old-file=.venv/.synced", "images", f"REGISTRY={REGISTRY}", "ENGINE=echo"]
+    calls = subprocess.run(make, cwd=ROOT, capture_output=True, text=True, check=True).stdout  # noqa: S603 — our own command
+    pushed = set(re.findall(r"^push (\S+)$", calls, re.MULTILINE))
+
+    documents = render(values, chart=release / PACKAGED)
+    used = pulled(yaml.safe_dump(documents))
+
+    assert {"Job", "Pod"} <= {one["kind"] for one in documents}
+    assert len(pushed) == len(images.COMPONENTS)
+    assert pushed - used == {f"{REGISTRY}/dnsapi-cli:{__version__}"}
+    assert used - pushed == {"registry.example/webhook:v1"}, "the user's own container at the bridge"
+    assert set() < pulled((release / "dnsapi.yaml").read_text()) < pushed
+
+
+def test_the_plain_manifests_begin_with_the_namespace_and_have_no_hook_or_secret(release: Path) -> None:
+    text = (release / "dnsapi.yaml").read_text()
+    kinds = [one["kind"] for one in load_documents(text)]
+
+    assert kinds[0] == "Namespace"
+    assert not {"Job", "Pod", "Secret"} & set(kinds)
+    assert re.findall(r"helm\.sh/hook|managed-by: Helm|caBundle:", text) == []
+
+
+def test_without_a_registry_the_build_names_none_and_says_so(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(dist, "DIST", tmp_path)
+
+    assert dist.main([]) == 0
+    assert "name no registry" in capsys.readouterr().out
+    assert f"dnsapi-core:{__version__}" in pulled((tmp_path / "dnsapi.yaml").read_text())
+
+
+def test_charts_of_another_version_fail_the_build_and_leave_no_files(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(dist, "DIST", tmp_path)
+    monkeypatch.setattr(dist, "__version__", "99.0.0")
+
+    assert dist.main([]) == 1
+    assert "run make generate" in capsys.readouterr().err
+    assert not tmp_path.exists()

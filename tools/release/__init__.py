@@ -1,0 +1,1 @@
+"""Builds a release: `make dist` writes its files, and `make images` pushes its images."""

@@ -1,0 +1,101 @@
+"""`make dist`: write the charts, plain manifests, wheel and checksums of a release into dist/."""
+
+import argparse
+import hashlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import yaml
+from uv import find_uv_bin
+
+from e2e.toolchain.helm import HelmMissingError, find_helm
+from libdnsapi import __version__
+from tools.generated import ROOT
+from tools.release.inputs import ReleaseError, checked_registry
+
+CHARTS = ROOT / "charts"
+DIST = ROOT / "dist"
+NAMESPACE = "dns-system"
+NO_REGISTRY = """\
+The charts and manifests name no registry, so the images must already be on the nodes.
+To pull them, run `make dist REGISTRY=HOST/PATH`, or install the chart with --set global.image.registry=HOST/PATH.
+"""
+_HELM_LABELS = re.compile(r"^ +(?:app\.kubernetes\.io/managed-by: Helm|helm\.sh/chart: .*)\n", re.MULTILINE)
+
+
+def build(folder: Path, registry: str) -> None:
+    """Replace the folder with a release. A failed build leaves no folder. Raises ReleaseError, HelmMissingError."""
+    if folder.exists():
+        shutil.rmtree(folder)
+    with tempfile.TemporaryDirectory() as scratch:
+        charts, output = Path(scratch, "charts"), Path(scratch, "output")
+        shutil.copytree(CHARTS, charts, ignore=shutil.ignore_patterns(".*", "*~", "__pycache__", "*.tgz"))
+        _check_versions(charts)
+        _set_registry(charts / "dnsapi" / "values.yaml", registry)
+        _run(find_helm(), "package", charts / "dnsapi-crds", charts / "dnsapi", "--destination", output)
+        shutil.copy(charts / "dnsapi" / "values-small.yaml", output)
+        namespace = yaml.safe_dump({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+        (output / "dnsapi-crds.yaml").write_text(_manifests(charts / "dnsapi-crds"))
+        (output / "dnsapi.yaml").write_text(namespace + _manifests(charts / "dnsapi"))
+        _run(Path(find_uv_bin()), "build", "--wheel", "--no-create-gitignore", "--out-dir", output, ROOT)
+        (output / "SHA256SUMS").write_text("".join(map(_checksum, sorted(output.iterdir()))))
+        shutil.move(output, folder)
+
+
+def _check_versions(charts: Path) -> None:
+    """Refuse a chart that would pull the images of another version."""
+    for file in sorted(charts.rglob("Chart.yaml")):
+        chart = yaml.safe_load(file.read_text())
+        if {chart["version"], chart.get("appVersion", __version__)} != {__version__}:
+            raise ReleaseError(f"the chart {chart['name']} does not have the version {__version__}: run make generate")
+
+
+def _set_registry(values: Path, registry: str) -> None:
+    """Set `global.image.registry` by editing the text, so that `helm show values` keeps its comments."""
+    text = values.read_text().replace('    registry: ""\n', f'    registry: "{registry}"\n', 1)
+    if yaml.safe_load(text)["global"]["image"]["registry"] != registry:
+        raise ReleaseError('global.image.registry must be "" in charts/dnsapi/values.yaml: pass REGISTRY instead')
+    values.write_text(text)
+
+
+def _manifests(chart: Path) -> str:
+    """Render a chart for kubectl, without Helm's labels. Hooks are left out, because kubectl would run them at once."""
+    oldest = yaml.safe_load((chart / "Chart.yaml").read_text())["kubeVersion"].removeprefix(">=")
+    options = ("--namespace", NAMESPACE, "--kube-version", oldest, "--no-hooks")
+    return _HELM_LABELS.sub("", _run(find_helm(), "template", chart.name, chart, *options))
+
+
+def _checksum(file: Path) -> str:
+    return f"{hashlib.sha256(file.read_bytes()).hexdigest()}  {file.name}\n"
+
+
+def _run(program: Path, *arguments: str | Path) -> str:
+    done = subprocess.run([program, *arguments], capture_output=True, text=True, check=False)  # noqa: S603 — composed here
+    if done.returncode != 0:
+        raise ReleaseError(f"{program.name} {arguments[0]} failed:\n{done.stderr.strip()}")
+    return done.stdout
+
+
+def main(arguments: list[str]) -> int:
+    """Build the release, list its files and return the exit status."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--registry", default="")
+    given = parser.parse_args(arguments).registry
+    try:
+        registry = checked_registry(given) if given else ""
+        build(DIST, registry)
+    except (ReleaseError, HelmMissingError, OSError) as error:
+        sys.stderr.write(f"error: {error}\n")
+        return 1
+    sys.stdout.writelines(f"{DIST.name}/{file.name}\n" for file in sorted(DIST.iterdir()))
+    pulls = f"The charts and manifests pull the images that `make images REGISTRY={registry}` pushes.\n"
+    sys.stdout.write(pulls if registry else NO_REGISTRY)
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
