@@ -97,9 +97,7 @@ def test_the_chart_runs_it_with_its_options(copy: Path, documents: list[Document
 
     assert run(copy, sys.executable, "-c", program, *arguments(documents, "dummy")) == "0:01:00\n"
     assert named(documents, "Provider", GROUP)["spec"]["display"] == {"name": "Dummy DNS"}
-    assert (
-        "| `settings.nap` |  | Time between two naps. Default: 2m. |" in (copy / "docs/reference/values.md").read_text()
-    )
+    assert "| `settings.nap` | `2m` | Time between two naps. |" in (copy / "docs/reference/values.md").read_text()
 
 
 def test_the_chart_refuses_what_its_options_refuse(copy: Path, helm: Path) -> None:

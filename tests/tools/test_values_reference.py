@@ -25,5 +25,15 @@ def test_what_all_components_have_is_told_once() -> None:
     page = values_reference.PAGE.read_text()
 
     assert page.count("| `priorityClassName` |") == 1
-    assert "| `settings.maxDeleteCount` |  | Deletions in ten minutes" in page
+    assert "| `settings.maxDeleteCount` | `100` | Deletions in ten minutes" in page
     assert "| `replicas` | `2` | Number of pods." in page
+
+
+def test_each_item_of_a_list_has_its_own_line_and_examples_are_code() -> None:
+    page = values_reference.PAGE.read_text()
+
+    assert "<br>• `certManager`: " in page
+    assert "| `- 443`<br>`- 6443` |" in page
+    assert "| `runAsNonRoot: true`<br>`runAsUser: 65532`<br>" in page
+    assert "credentials: `[{name: registry}]`." in page
+    assert "Default: `<release>-<component>`." in page

@@ -81,16 +81,21 @@ settings:
   logLevel: info
   # Serve /debug on the health port, for local callers only. It shows queues, caches, lease, tasks and recent errors.
   debugPage: false
-  # Kinds of sources. The controller gets rights for these only. Possible: gateway-httproute, gateway-grpcroute,
-  # gateway-tlsroute, gateway-tcproute, gateway-udproute, service, ingress, crd (DNSEndpoint), istio-gateway,
-  # istio-virtualservice, traefik-proxy and openshift-route.
+  # Kinds of sources. The controller gets rights for these only. Choose from:
+  # - Kubernetes: `service`, `ingress`
+  # - Gateway API: `gateway-httproute`, `gateway-grpcroute`, `gateway-tlsroute`, `gateway-tcproute`, `gateway-udproute`
+  # - Istio: `istio-gateway`, `istio-virtualservice`
+  # - Others: `crd` (DNSEndpoint), `traefik-proxy`, `openshift-route`
   source: [gateway-httproute, gateway-grpcroute, gateway-tlsroute, service, ingress]
-  # Publish only source objects that match these selectors for labels and annotations. Default: all.
+  # Publish only source objects whose labels match this selector. Default: all.
   labelFilter: null
+  # Publish only source objects whose annotations match this selector. Default: all.
   annotationFilter: null
-  # Publish only routes of Gateways with this name, namespace and labels. Default: all.
+  # Publish only routes of Gateways with this name. Default: all.
   gatewayName: null
+  # Publish only routes of Gateways in this namespace. Default: all.
   gatewayNamespace: null
+  # Publish only routes of Gateways whose labels match this selector. Default: all.
   gatewayLabelFilter: null
   # Publish only Routes that this router of OpenShift admits. Default: the first router that admits a Route.
   openshiftRouterName: null
@@ -100,11 +105,13 @@ settings:
   traefikDisableNew: null
   # Ignore the annotation hostname. Default: false.
   ignoreHostnameAnnotation: null
-  # Go template for the names of objects without a name of their own, and whether all other objects get these names too.
+  # Go template for the DNS names of objects that have no hostname.
   fqdnTemplate: null
+  # Also give the names of fqdnTemplate to objects that have a hostname. Default: false.
   combineFqdnAnnotation: null
-  # Publish only addresses of these networks (CIDR), and never addresses of those.
+  # Publish only addresses in these networks (CIDR). Empty: all.
   targetNetFilter: []
+  # Never publish addresses in these networks (CIDR).
   excludeTargetNet: []
   # Time that records stay after their Gateway or load balancer has lost its addresses. Default: 5m.
   gatewayAddressGrace: null

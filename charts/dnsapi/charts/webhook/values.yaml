@@ -77,10 +77,9 @@ hostNetwork: false
 
 tls:
   # Where the certificate comes from:
-  #   selfSigned   the webhook makes its own authority and certificate, keeps them in a Secret, renews them and writes
-  #                caBundle into its configuration; nothing else is needed
-  #   certManager  a cert-manager Certificate of an issuer that is named below
-  #   secret       an existing Secret of type kubernetes.io/tls
+  # - `selfSigned`: The webhook creates and renews its own CA and certificate, and keeps them in a Secret.
+  # - `certManager`: cert-manager issues the certificate with tls.certManager.issuerRef.
+  # - `secret`: You provide a Secret of type kubernetes.io/tls.
   mode: selfSigned
   # Name of the Secret. Empty: <release>-webhook-tls. In mode secret it must exist.
   secretName: ""
