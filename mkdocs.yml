@@ -25,7 +25,7 @@ nav:
       - Upgrade: how-to/upgrade.md
       - Roll back: how-to/rollback.md
       - Uninstall: how-to/uninstall.md
-      - Images: how-to/images.md
+      - Build a release: how-to/images.md
       - Components: how-to/components.md
   - Providers:
       - Route 53: providers/route53.md

@@ -1,7 +1,13 @@
 """Which commands of the documentation an API server without nodes can run: those of helm and kubectl on the charts."""
 
-from e2e.pages import words
+from pathlib import Path
 
+from e2e.pages import commands, words
+
+_INSTALL = Path(__file__).parents[2] / "docs" / "how-to" / "install.md"
+FIRST_RECORD = commands(_INSTALL)[:4]
+"""The commands from an empty cluster to a live record. test_documented_commands.py types them, and the next list."""
+WITHOUT_HELM = commands(_INSTALL, "Without Helm")
 _NEEDS_PODS = {"helm": ("test",), "kubectl": ("wait", "get", "describe", "edit", "annotate")}
 _PLACEHOLDERS = frozenset({"NAME", "ZONE", "NAMESPACE", "IMAGE"})
 

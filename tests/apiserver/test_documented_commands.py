@@ -1,10 +1,12 @@
 """Installation, upgrade and uninstallation as the pages tell it, typed into a shell against a fresh API server."""
 
 import os
+import re
 import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -13,17 +15,20 @@ import yaml
 from e2e.controlplane import ControlPlane, find_binaries
 from e2e.kube import Kube
 from e2e.pages import commands, inline
+from e2e.route53_records import Route53Reader
 from e2e.toolchain.helm import find_helm, find_oldest_helm
-from tests.apiserver.documented import runs_on_an_api_server
+from tests.apiserver.documented import FIRST_RECORD, WITHOUT_HELM, runs_on_an_api_server
+from tests.apiserver.on_moto import controllers_on_moto
+from tests.package.installed import install
+from tools.release import dist
 
 ROOT = Path(__file__).parents[2]
 PAGES = (
-    "README.md",
-    "docs/how-to/install.md",
     "docs/how-to/components.md",
     "docs/how-to/upgrade.md",
     "docs/how-to/uninstall.md",
 )
+REGISTRY = "localhost:5000/dns"
 EXTENSIONS = "apiextensions.k8s.io/v1"
 RELEASE = [
     "helm install dnsapi-crds charts/dnsapi-crds -n dns-system --create-namespace --wait",
@@ -53,9 +58,17 @@ def plane(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControlPlane]:
         started.stop()
 
 
+@pytest.fixture(scope="module")
+def release(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("dist")
+    dist.build(folder, REGISTRY)
+    return folder
+
+
 @pytest.fixture
-def desk(plane: ControlPlane, tmp_path: Path) -> Iterator[Path]:
+def desk(plane: ControlPlane, release: Path, tmp_path: Path) -> Iterator[Path]:
     """A folder as the reader has it, with values of their own; the cluster is emptied afterwards."""
+    shutil.copytree(release, tmp_path, dirs_exist_ok=True)
     for name in ("charts", "core_controller", "libdnsapi"):
         (tmp_path / name).symlink_to(ROOT / name)
     (tmp_path / "values.yaml").write_text(yaml.safe_dump({"route53": {"replicas": 1}}))
@@ -76,7 +89,14 @@ def desk(plane: ControlPlane, tmp_path: Path) -> Iterator[Path]:
 
 def shell(command: str, plane: ControlPlane, folder: Path) -> subprocess.CompletedProcess[str]:
     """Run a line in a shell that answers yes to what is asked."""
-    paths = [str(find_helm().parent), str(Path(sys.executable).parent), os.environ["PATH"]]
+    if re.match(r"helm \w+ dnsapi ", command):  # No pod becomes ready here.
+        command = command.replace(" --wait", "")
+    paths = [
+        str(folder / "plugin" / "bin"),
+        str(find_helm().parent),
+        str(Path(sys.executable).parent),
+        os.environ["PATH"],
+    ]
     environment = dict(os.environ) | {"KUBECONFIG": str(folder / "kubeconfig"), "PATH": os.pathsep.join(paths)}
     return subprocess.run(  # noqa: S602 — lines of our own pages
         command,
@@ -96,6 +116,37 @@ def typed(command: str, plane: ControlPlane, folder: Path) -> str:
     answer = shell(command, plane, folder)
     assert answer.returncode == 0, f"{command}\n{answer.stdout}{answer.stderr}"
     return answer.stdout
+
+
+def test_the_plain_manifests_install_with_kubectl_alone(plane: ControlPlane, desk: Path) -> None:
+    for line in WITHOUT_HELM:
+        typed(line, plane, desk)
+
+    images = typed("kubectl get deployments -n dns-system -o jsonpath={..image}", plane, desk).split()
+    typed("kubectl get provider route53.dns.appthrust.io", plane, desk)
+    kinds = "validatingwebhookconfiguration,deployment,service,serviceaccount,role,rolebinding,networkpolicy,pdb"
+    typed(f"kubectl delete {kinds} -n dns-system --selector app.kubernetes.io/part-of=dnsapi", plane, desk)
+
+    assert [image.rpartition("/")[0] for image in images] == [REGISTRY] * 3
+
+
+def test_four_commands_lead_from_the_files_of_a_release_to_a_live_record(plane: ControlPlane, desk: Path) -> None:
+    """Processes replace the controllers' pods. The webhook is taken out, because its Service has no pods."""
+    (wheel,) = desk.glob("*.whl")
+    install(desk / "plugin", f"{wheel}[cli]")
+    crds, chart, init, create = FIRST_RECORD
+    for line in (crds, chart, "kubectl delete validatingwebhookconfiguration dnsapi-webhook"):
+        typed(line, plane, desk)
+
+    try:
+        with controllers_on_moto(plane.kubeconfig) as url, closing(Route53Reader(url)) as route53:
+            for line in (init, create, "kubectl wait --for=condition=Programmed zone/example.com -n dns-platform"):
+                typed(line, plane, desk)
+            (zone_id,) = route53.zones()
+
+            assert set(route53.records(zone_id)["test.example.com.", "A"].shown()) == {"192.0.2.10"}
+    finally:
+        typed("dnsapi-core release --all-namespaces --yes", plane, desk)
 
 
 @pytest.mark.parametrize("page", PAGES)

@@ -9,12 +9,23 @@ import pytest
 from tests.charts.conftest import CHART
 
 
-def warnings(helm: Path, chart: Path, values: str) -> list[str]:
-    """Return the first word of each warning, which is the value that it is about."""
+def notes(helm: Path, chart: Path, values: str) -> str:
     command = [str(helm), "install", "dnsapi", str(chart), "--dry-run=client", "--output=json", f"--set={values}"]
     answer = subprocess.run(command, capture_output=True, text=True, check=True)  # noqa: S603 — our own command
-    notes: str = json.loads(answer.stdout)["info"]["notes"]
-    return [line.split()[1] for line in notes.splitlines() if line.startswith("WARNING: ")]
+    return str(json.loads(answer.stdout)["info"]["notes"])
+
+
+def warnings(helm: Path, chart: Path, values: str) -> list[str]:
+    """Return the first word of each warning, which is the value that it is about."""
+    return [line.split()[1] for line in notes(helm, chart, values).splitlines() if line.startswith("WARNING: ")]
+
+
+@pytest.mark.parametrize("registry", ["", "localhost:5000"])
+def test_the_notes_name_init_for_the_enabled_provider_and_a_missing_registry(helm: Path, registry: str) -> None:
+    text = notes(helm, CHART, f"route53.enabled=false,google.enabled=true,global.image.registry={registry}")
+
+    assert [line.split()[5] for line in text.splitlines() if "kubectl dns init" in line] == ["google"]
+    assert ("names no image registry" in text) == (not registry)
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from e2e.pages import commands, inline, words
-from tests.apiserver.documented import runs_on_an_api_server
+from tests.apiserver.documented import FIRST_RECORD
 from tests.docs.test_links import PAGES, ROOT
 
 TARGETS = frozenset(re.findall(r"^([a-z0-9-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
@@ -50,14 +50,16 @@ def test_blocks_that_are_read_as_commands_begin_with_a_program(page: Path) -> No
 
 def is_run(command: str) -> bool:
     """Whether a test or a workflow runs a command of the README."""
-    name = program(command)
-    if name == "kubectl" and not runs_on_an_api_server(command):
+    if command in FIRST_RECORD:
+        return True
+    if program(command) == "kubectl":
         return f'"{command}"' in SUITE
-    return runs_on_an_api_server(command) or re.search(rf"{re.escape(command)}(?![\w-])", WORKFLOWS) is not None
+    return re.search(rf"{re.escape(command)}(?![\w-])", WORKFLOWS) is not None
 
 
 def test_the_readme_tells_the_way_from_nothing_to_an_installed_chart() -> None:
     assert {program(command) for command in told(README)} == {"make", "kubectl", "helm"}
+    assert [command for command in told(README) if command in FIRST_RECORD] == FIRST_RECORD
 
 
 @pytest.mark.parametrize("command", told(README))
