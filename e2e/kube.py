@@ -58,7 +58,7 @@ class Kube:
         address = urlsplit(str(cluster["server"]))
         self._host, self._port = address.hostname or "", address.port or 443
         self._ssl = _ssl_context(cluster, user)
-        self._token = str(user.get("token", ""))
+        self._authorization = {"Authorization": f"Bearer {user['token']}"} if user.get("token") else {}
         self._plurals: dict[str, dict[str, tuple[str, bool]]] = {}
         self._connection: http.client.HTTPSConnection | None = None
 
@@ -71,16 +71,26 @@ class Kube:
         no cache yet, a server that starts is not whole. Raises KubeError for a status of 400 and more, OSError where
         nothing answers.
         """
-        headers = {"Accept": "application/json", "Content-Type": content_type}
-        if self._token:
-            headers["Authorization"] = f"Bearer {self._token}"
+        headers = {"Accept": "application/json", "Content-Type": content_type, **self._authorization}
         content = None if body is None else json.dumps(body).encode()
         return _decode(_checked(self._patiently(method, path, content, headers)))
 
     def text(self, path: str) -> str:
         """GET a path that answers plain text, such as /metrics."""
-        headers = {"Authorization": f"Bearer {self._token}"} if self._token else {}
-        return _checked(self._patiently("GET", path, None, headers)).decode()
+        return _checked(self._patiently("GET", path, None, self._authorization)).decode()
+
+    def stream(self, path: str) -> http.client.HTTPSConnection:
+        """Send a GET on a new connection. The caller reads the answer and closes the connection."""
+        connection = self._connect()
+        try:
+            connection.request("GET", path, headers=self._authorization)
+        except OSError:
+            connection.close()
+            raise
+        return connection
+
+    def _connect(self) -> http.client.HTTPSConnection:
+        return http.client.HTTPSConnection(self._host, self._port, timeout=self._timeout, context=self._ssl)
 
     def _patiently(self, method: str, path: str, content: bytes | None, headers: Mapping[str, str]) -> _Answer:
         for _ in range(_ATTEMPTS - 1):
@@ -92,9 +102,7 @@ class Kube:
 
     def _exchange(self, method: str, path: str, content: bytes | None, headers: Mapping[str, str]) -> _Answer:
         reused = self._connection is not None
-        connection = self._connection or http.client.HTTPSConnection(
-            self._host, self._port, timeout=self._timeout, context=self._ssl
-        )
+        connection = self._connection or self._connect()
         self._connection = None
         try:
             connection.request(method, path, body=content, headers=dict(headers))

@@ -5,6 +5,8 @@ import time
 from collections.abc import Callable
 from typing import TypeVar
 
+from e2e.watching import follow, waiting
+
 T = TypeVar("T")
 
 POLL_SECONDS = 0.1
@@ -19,6 +21,7 @@ class DeadlineError(AssertionError):
     """The state was not reached in time; the message says what was seen last."""
 
 
+@waiting()
 def eventually(
     observe: Callable[[], T],
     holds: Callable[[T], bool] = bool,
@@ -29,6 +32,7 @@ def eventually(
 ) -> T:
     """Call `observe` until `holds` is true of its result, and return that result.
 
+    A `WatchingKube` answers the repeated reads of `observe` from watches.
     Raises DeadlineError after `within` seconds, with the last result or error.
     """
     deadline = time.monotonic() + within
@@ -43,4 +47,5 @@ def eventually(
             last = repr(seen)
         if time.monotonic() > deadline:
             raise DeadlineError(f"{what} was not reached within {within:g} s; last seen: {last[:4000]}")
+        follow()
         time.sleep(pause)

@@ -12,6 +12,7 @@ from e2e.kube import Document, Kube, load_documents
 from e2e.polling import eventually
 from e2e.protection import unprotect
 from e2e.stack.layout import ROOT
+from e2e.watching import follow, waiting
 from libdnsapi.api._providers import BUILT_IN
 
 QUICKSTART = ROOT / "examples" / "quickstart"
@@ -105,23 +106,25 @@ def _gone(kube: Kube, document: Document) -> bool:
     return kube.find(*_address(document)) is None
 
 
+@waiting()
 def apply_and_wait(kube: Kube, manifests: list[Document]) -> tuple[dict[Key, float], dict[Key, float]]:
     """Return when each claim was applied, and when it became Programmed. Raises DemoError."""
     applied: dict[Key, float] = {}
     for one in manifests:
         applied[_key(one)] = time.monotonic()
         kube.apply(one, manager="quickstart")
-    waiting = {_key(one) for one in manifests if one["kind"] in _CLAIMS}
+    claims = {_key(one) for one in manifests if one["kind"] in _CLAIMS}
     programmed: dict[Key, float] = {}
     deadline = time.monotonic() + WITHIN_SECONDS
-    while waiting - programmed.keys():
-        seen = [one for kind in _CLAIMS for one in _list(kube, kind) if _key(one) in waiting]
+    while claims - programmed.keys():
+        seen = [one for kind in _CLAIMS for one in _list(kube, kind) if _key(one) in claims]
         now = time.monotonic()
         programmed |= {_key(one): now for one in seen if is_true(one, "Programmed") and _key(one) not in programmed}
         if now > deadline:
             raise DemoError("not Programmed in time:\n" + "\n".join(f"  {summary(one)}" for one in seen))
+        follow()
         time.sleep(_POLL_SECONDS)
-    return {key: applied[key] for key in waiting}, programmed
+    return {key: applied[key] for key in claims}, programmed
 
 
 def _list(kube: Kube, kind: str) -> list[Document]:

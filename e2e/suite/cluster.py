@@ -4,6 +4,7 @@ import os
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import partial
+from itertools import dropwhile
 
 from e2e.claims import DNS, is_true, owner_name, summary, title, verdict
 from e2e.emulators.route53.remote import Remote
@@ -76,8 +77,13 @@ class Cluster:
         for one in documents:
             metadata = one["metadata"]
             self.kube.delete(one["apiVersion"], one["kind"], metadata.get("namespace", ""), metadata["name"])
-        for one in documents if wait else ():
-            eventually(partial(self.is_gone, one), within=within, what=f"the end of {title(one)}")
+        left = list(documents) if wait else []
+
+        def look() -> list[str]:
+            left[:] = dropwhile(self.is_gone, left)
+            return [title(one) for one in left]
+
+        eventually(look, lambda titles: not titles, within=within, what="the end of the deleted objects")
 
     def delete_when_unused(self, document: Document) -> None:
         """Delete an object whose last user has just gone. The webhook refuses that until its cache has followed."""

@@ -10,13 +10,13 @@ import pytest
 
 from e2e.emulators.route53.remote import Remote
 from e2e.guard.fixtures import only_loopback  # noqa: F401 — a fixture; `make e2e` starts the guard
-from e2e.kube import Kube
 from e2e.polling import eventually
 from e2e.route53_records import Route53Reader
 from e2e.stack import Stack
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.provider import Provider
+from e2e.watching import WatchingKube
 
 collect_ignore = ["test_rollouts.py"] if "DNSAPI_STACK" in os.environ else []
 """On the local stack the services are processes: there is nothing to roll out."""
@@ -28,7 +28,7 @@ def cluster() -> Iterator[Cluster]:
     try:
         kubeconfig, emulator = os.environ["KUBECONFIG"], os.environ["ROUTE53_EMULATOR_URL"]
         found = Cluster(
-            Kube(Path(kubeconfig)),
+            WatchingKube(Path(kubeconfig)),
             Remote(emulator, os.environ.get("DNS_ADDRESS", "")),
             Route53Reader(emulator),
             os.environ["AWS_ACCOUNT_ID"],

@@ -1,6 +1,6 @@
 """The examples of sources on a cluster: what they need beside themselves, what their table promises, and their end."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from e2e.claims import DNS
@@ -114,14 +114,13 @@ def withdraw_managed(cluster: Cluster, namespaces: tuple[str, ...] = (*TENANTS, 
 
 
 def _all(
-    cluster: Cluster, kind: tuple[str, str], labels: Mapping[str, str], namespaces: Iterable[str]
+    cluster: Cluster, kind: tuple[str, str], labels: Mapping[str, str], namespaces: tuple[str, ...]
 ) -> list[Document]:
     """Return all objects of a kind with these labels in some namespaces."""
     return [
         one | {"apiVersion": kind[0], "kind": kind[1]}
-        for namespace in namespaces
-        for one in cluster.kube.list(*kind, namespace)
-        if labels.items() <= one["metadata"].get("labels", {}).items()
+        for one in cluster.kube.list(*kind)
+        if one["metadata"]["namespace"] in namespaces and labels.items() <= one["metadata"].get("labels", {}).items()
     ]
 
 

@@ -1,9 +1,11 @@
 """The plain client of the suite: it is as patient with a starting API server as kubectl is, and no more."""
 
 import http.server
+import json
 import ssl
 import threading
 from collections.abc import Iterator
+from contextlib import closing
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import ClassVar
@@ -13,6 +15,8 @@ import trustme
 
 from e2e.controlplane.kubeconfig import write_token_kubeconfig
 from e2e.kube import Kube, KubeError
+from e2e.polling import eventually
+from e2e.watching import WatchingKube
 
 GOOD = (200, {}, b'{"items": []}')
 LATER = (429, {"Retry-After": "0"}, b'{"reason": "TooManyRequests", "message": "storage is (re)initializing"}')
@@ -101,3 +105,29 @@ def test_what_is_no_answer_counts_as_nobody_there(kube: Kube, script: Script) ->
     with pytest.raises(OSError, match="no HTTP"):
         kube.request("GET", "/apis/x")
     assert not kube.ready()
+
+
+def listed(*names: str) -> tuple[int, dict[str, str], bytes]:
+    items = [{"metadata": {"name": name}} for name in names]
+    return 200, {}, json.dumps({"metadata": {"resourceVersion": "7"}, "items": items}).encode()
+
+
+ENDS_OF_A_WATCH = {
+    "timed out": (200, {}, b""),
+    "expired": (200, {}, b'{"type": "ERROR", "object": {"code": 410}}\n'),
+    "cut off": (200, {}, b'{"type": "ADD'),
+    "refused": LATER,
+    "no HTTP": None,
+}
+
+
+@pytest.mark.parametrize("end", ENDS_OF_A_WATCH)
+def test_a_wait_lists_again_after_its_watch_has_ended_until_the_server_is_back(
+    kube: Kube, script: Script, end: str
+) -> None:
+    discovery = 200, {}, b'{"resources": [{"kind": "Node", "name": "nodes", "namespaced": false}]}'
+    script.answers = [discovery, listed("old"), ENDS_OF_A_WATCH[end], (500, {}, b"starting"), listed("new")]
+    with closing(WatchingKube(kube.kubeconfig)) as watching:
+        found = eventually(lambda: watching.list("v1", "Node"), lambda nodes: "old" not in str(nodes), pause=0.001)
+    assert found == [{"metadata": {"name": "new"}}]
+    assert ["watch=true&resourceVersion=7" in path for path in script.asked[1:]] == [False, True, False, False]
