@@ -16,6 +16,8 @@ from tests.charts.values import OPTIONAL, switched
 CHART = Path(__file__).parents[2] / "charts" / "dnsapi"
 Render = Callable[..., list[Document]]
 ALERTS_ON: dict[str, Any] = {"global": {"prometheusRule": {"enabled": True}}}
+_ANSWERS: dict[tuple[Path, str, str], subprocess.CompletedProcess[str]] = {}
+"""Helm's answers by program, release and values. Many tests render the same values."""
 
 
 class RenderError(AssertionError):
@@ -39,7 +41,11 @@ def rendered(
     file = folder / "values.json"
     file.write_text(json.dumps(values or {}))
     command = [str(helm), "template", release, str(chart), "--namespace", "dns-system", "--values", str(file)]
-    answer = subprocess.run([*command, *arguments], capture_output=True, text=True, check=False)  # noqa: S603 — our own command
+    key = helm, release, file.read_text()
+    answers = _ANSWERS if chart == CHART and not arguments else {}  # a test may change other charts and files
+    if key not in answers:
+        answers[key] = subprocess.run([*command, *arguments], capture_output=True, text=True, check=False)  # noqa: S603 — our own command
+    answer = answers[key]
     if answer.returncode != 0:
         raise RenderError(answer.stderr)
     return load_documents(answer.stdout)

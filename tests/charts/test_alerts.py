@@ -38,9 +38,14 @@ def question(name: str, case: Case, series: Series, fires: bool) -> dict[str, An
 
 
 def answered(rules: Path, folder: Path, *tests: dict[str, Any]) -> str:
-    """Return what promtool has against the tests."""
-    file = folder / "test.yaml"
-    file.write_text(json.dumps({"rule_files": [str(rules)], "tests": list(tests)}))
+    """Return what promtool has against the tests. It evaluates each rule every minute, so it gets no other alerts."""
+    asked = {one["alertname"] for test in tests for one in test["alert_rule_test"]}
+    groups = json.loads(rules.read_text())["groups"]
+    for group in groups:
+        group["rules"] = [rule for rule in group["rules"] if "record" in rule or rule["alert"] in asked]
+    chosen, file = folder / "chosen.json", folder / "test.yaml"
+    chosen.write_text(json.dumps({"groups": groups}))
+    file.write_text(json.dumps({"rule_files": [str(chosen)], "tests": list(tests)}))
     return promtool("test", "rules", str(file))
 
 
