@@ -62,9 +62,17 @@ $(OWN_UV):
 	  echo "       (on Debian and Ubuntu: apt-get install python3 python3-venv)" >&2; exit 1; }
 	@"$(CACHE)/uv-$(UV_VERSION)/bin/pip" install --quiet --disable-pip-version-check "uv==$(UV_VERSION)"
 
+# The tests are CPU-bound, so an environment that `make test` creates gets an optimized Python, if there is one.
+# An existing environment and UV_PYTHON take precedence.
+ifeq ($(realpath $(PY)),)
+.PHONY: $(VENV)# also if its Python was deleted with the cache
+test: FIND_PYTHON = $(if $(UV_PYTHON),,$(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null \
+  && $(PYTHON3) -m e2e.toolchain.python)
+endif
+
 $(VENV): pyproject.toml uv.lock | $(UV)
 	$(call say,Python environment .venv)
-	@"$(UV)" sync --frozen --all-extras --quiet
+	@python=$$($(FIND_PYTHON)); "$(UV)" sync --frozen --all-extras --quiet $${python:+--python "$$python"}
 	@touch $(VENV)
 
 # ---- the stack on this machine --------------------------------------------------------------------------------------
@@ -134,7 +142,7 @@ contracts: $(VENV) ## who may import whom (import-linter)
 
 drift: $(VENV) ## generated files equal what the models say
 	$(call say,generated files)
-	@status=0; for generator in $(GENERATORS); do $(PY) -m $$generator --check || status=1; done; exit $$status
+	@$(PY) -m tools.drift $(GENERATORS)
 
 unit: $(VENV) ## tests that need no API server
 	@$(MAKE) --no-print-directory --keep-going -j2 --output-sync=target unit-route53 unit-others unit-plugin

@@ -6,6 +6,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).parent.parent
 """The checkout."""
+CHECK = "--check"
 
 
 def drift(files: Mapping[Path, str], owned: Sequence[Path] = ()) -> list[str]:
@@ -30,7 +31,7 @@ def write(files: Mapping[Path, str], owned: Sequence[Path] = ()) -> None:
 def run(module: str, files: Mapping[Path, str], owned: Sequence[Path] = (), argv: Sequence[str] | None = None) -> int:
     """Be the main function of a generator: `--check` returns 1 where files drifted, otherwise files are written."""
     arguments = sys.argv[1:] if argv is None else list(argv)
-    if arguments not in ([], ["--check"]):
+    if arguments not in ([], [CHECK]):
         _tell(f"usage: python -m {module} [--check]")
         return 2
     if not arguments:
