@@ -4,8 +4,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
+from e2e.kube import load_documents
 from e2e.suite.sources_examples import names, promised
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.externaldns.dnsprovider import (
@@ -51,7 +51,7 @@ FILES = sorted(EXAMPLES.rglob("*.yaml"))
 
 def documents(*folders: str) -> list[dict[str, Any]]:
     files = [file for file in FILES if not folders or file.parent.name in folders]
-    return [one for file in files for one in yaml.safe_load_all(file.read_text())]
+    return [one for file in files for one in load_documents(file.read_text())]
 
 
 @pytest.mark.parametrize("document", documents(), ids=lambda one: f"{one['kind']}-{one['metadata']['name']}")

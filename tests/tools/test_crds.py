@@ -3,8 +3,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
+from e2e.kube import load_documents
 from tools import crds
 from tools.generated import drift, run
 from tools.kinds import KINDS, Kind
@@ -36,7 +36,7 @@ def test_a_file_is_plain_yaml_for_helm_and_kubectl_alike(path: Path) -> None:
     text = FILES[path]
 
     assert "{{" not in text
-    annotations = yaml.safe_load(text)["metadata"]["annotations"]
+    annotations = load_documents(text)[0]["metadata"]["annotations"]
     assert annotations["helm.sh/resource-policy"] == "keep"
     assert annotations["argocd.argoproj.io/sync-options"] == "Prune=false,Delete=false"
     assert annotations["kustomize.toolkit.fluxcd.io/prune"] == "disabled"
@@ -105,7 +105,7 @@ def test_writing_brings_files_up_to_date_and_removes_stale_ones(tmp_path: Path) 
 
 
 def test_only_groups_below_k8s_io_carry_a_word_on_their_approval() -> None:
-    texts = [yaml.safe_load(text) for text in FILES.values()]
+    texts = [load_documents(text)[0] for text in FILES.values()]
 
     approved = {one["spec"]["group"] for one in texts if "api-approved.kubernetes.io" in one["metadata"]["annotations"]}
 

@@ -5,8 +5,7 @@ import copy
 from pathlib import Path
 from typing import Any
 
-import yaml
-
+from e2e.kube import load_documents
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.contract.cel import default_engine
 from libdnsapi.contract.versions import Contract, compile_contract
@@ -113,5 +112,5 @@ def contract(provider: dict[str, Any] | None = None) -> Contract:
 
 
 def route53_document() -> dict[str, Any]:
-    loaded: dict[str, Any] = yaml.safe_load(ROUTE53.read_text())
+    (loaded,) = load_documents(ROUTE53.read_text())
     return loaded

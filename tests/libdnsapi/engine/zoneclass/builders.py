@@ -3,8 +3,7 @@
 from collections.abc import Mapping
 from pathlib import Path
 
-import yaml
-
+from e2e.kube import load_documents
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneclass import ZoneClass
 
@@ -38,6 +37,6 @@ def zone_class(
 
 def provider() -> Provider:
     """Return the Provider object that the chart installs."""
-    document = yaml.safe_load(PROVIDER_FILE.read_text())
+    (document,) = load_documents(PROVIDER_FILE.read_text())
     document["metadata"] |= {"uid": "uid-3", "generation": 1}
     return Provider.model_validate(document)
