@@ -41,7 +41,7 @@ class Reply:
 
 
 class Dispatcher:
-    """Sends each path of the table to its rules."""
+    """Passes each admission request to the rules for its URL path."""
 
     def __init__(self, lookup: Lookup, measures: Measures) -> None:
         """Store the source of snapshots and the counter of reviews."""

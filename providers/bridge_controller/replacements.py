@@ -24,7 +24,7 @@ PAUSES = (0, 0, 1, 2, 4, 8)
 
 @dataclass(slots=True)
 class Writer:
-    """Makes the calls of one `submit`."""
+    """Sends one batch to the webhook provider, and undoes failed replacements."""
 
     webhook: Webhook
     caller: str

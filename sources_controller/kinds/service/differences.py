@@ -9,7 +9,7 @@ from sources_controller.objects.claimant import Rules
 
 
 def differences(view: ServiceView, rules: Rules) -> Iterator[Difference]:
-    """Yield the differences that can affect any of its names."""
+    """Yield the differences from ExternalDNS that can affect any of a Service's names."""
     is_internal = view.claimant.annotations.get("internal-hostname") is not None
     if is_internal and rules.fqdn_template is not None:
         yield Difference.TEMPLATE_NAMES
