@@ -19,7 +19,7 @@ UNAVAILABLE = Finding(
     ExplanationResult.FAIL,
     "the API server cannot reach it, so certificates wait and no namespace can finish deletion. "
     "If the webhook runs, check that the firewall admits its port (webhook.acmePort, default 9444)",
-    "runbooks/DnsapiAcmeSolverUnavailable.md",
+    "troubleshooting.md",
     f"kubectl describe apiservice {SOLVER_VERSION}.{SOLVER_GROUP}",
 )
 
@@ -44,4 +44,4 @@ def _controller(cluster: Cluster) -> Finding:
     except RequestError as error:
         return Finding(CONTROLLER, ExplanationResult.UNKNOWN, error.message)
     leases = [one for one in listed if one["metadata"]["name"] in {CONTROLLER, SOURCES}]
-    return leader(CONTROLLER, leases, datetime.now(UTC), "runbooks/DnsapiAcmeAbsent.md")
+    return leader(CONTROLLER, leases, datetime.now(UTC), "troubleshooting.md")

@@ -30,7 +30,8 @@ def promtool(*arguments: str) -> str:
 def question(name: str, case: Case, series: Series, fires: bool) -> dict[str, Any]:
     """Return one test in promtool's form."""
     alert = ALERTS[name]
-    annotations = {"summary": case.summary, "runbook_url": f"docs/runbooks/{name}.md"}
+    link = alert["annotations"]["runbook_url"].replace("RUNBOOKS/", "docs/runbooks/")
+    annotations = {"summary": case.summary, "runbook_url": link}
     expected = {"exp_labels": {**alert["labels"], **case.labels}, "exp_annotations": annotations}
     asked = {"alertname": name, "eval_time": f"{case.minute}m", "exp_alerts": [expected] if fires else []}
     listed = [{"series": one, "values": values} for one, values in series.items()]

@@ -14,7 +14,9 @@ from tests.charts.values import COMPONENTS, INSTANCE, VALUES, named, of_kind, sw
 from tools.metrics import names
 
 RUNBOOKS = CHART.parents[1] / "docs" / "runbooks"
-"""A small file for each alert, at the address that installed releases link to; it leads to the section of the alert."""
+"""A small file at each address that the alerts of releases up to 0.3.0 link to; it leads to the alert's section."""
+WITHOUT_A_FILE = frozenset({"DnsapiAcmeAbsent", "DnsapiAcmeSolverUnavailable"})
+"""Later alerts link to their section directly."""
 TROUBLESHOOTING = (CHART.parents[1] / "docs" / "troubleshooting.md").read_text()
 ALERTS: list[dict[str, Any]] = [
     rule for group in yaml.safe_load((CHART / "files" / "alerts.yaml").read_text())["groups"] for rule in group["rules"]
@@ -52,9 +54,13 @@ def test_an_alert_asks_for_metrics_that_are_served(alert: dict[str, Any]) -> Non
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: alert["alert"])
 def test_an_alert_links_to_its_section_on_troubleshooting(alert: dict[str, Any]) -> None:
     name, severity = alert["alert"], alert["labels"]["severity"]
+    section = f"../troubleshooting.md#{name.lower()}"
 
-    assert alert["annotations"]["runbook_url"] == f"RUNBOOKS/{name}.md"
-    assert f"(../troubleshooting.md#{name.lower()})" in (RUNBOOKS / f"{name}.md").read_text()
+    if name in WITHOUT_A_FILE:
+        assert alert["annotations"]["runbook_url"] == f"RUNBOOKS/{section}"
+    else:
+        assert alert["annotations"]["runbook_url"] == f"RUNBOOKS/{name}.md"
+        assert f"({section})" in (RUNBOOKS / f"{name}.md").read_text()
     assert severity in {"warning", "critical"}
     assert f"\n### {name}\n\n*{severity.capitalize()}.* " in TROUBLESHOOTING
 
@@ -62,7 +68,7 @@ def test_an_alert_links_to_its_section_on_troubleshooting(alert: dict[str, Any])
 def test_every_section_and_every_linked_file_is_of_an_alert() -> None:
     names = {alert["alert"] for alert in ALERTS}
 
-    assert {page.stem for page in RUNBOOKS.glob("Dnsapi*.md")} == names
+    assert {page.stem for page in RUNBOOKS.glob("*.md")} == names - WITHOUT_A_FILE
     assert {*re.findall(r"^### (Dnsapi\w+)$", TROUBLESHOOTING, re.MULTILINE)} == names
 
 

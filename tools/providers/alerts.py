@@ -1,6 +1,7 @@
 """The alerts of a provider: those that every provider has, and its own."""
 
 from libdnsapi.api.meta import JsonObject
+from tools.generated import ROOT
 from tools.providers.package import ProviderPackage
 from tools.providers.packaging import Alert
 
@@ -86,5 +87,11 @@ def _rule(name: str, alert: Alert) -> JsonObject:
         "expr": alert.expr,
         **({"for": alert.wait} if alert.wait else {}),
         "labels": {"severity": alert.severity},
-        "annotations": {"summary": alert.summary, "runbook_url": f"RUNBOOKS/{name}.md"},
+        "annotations": {"summary": alert.summary, "runbook_url": f"RUNBOOKS/{_runbook(name)}"},
     }
+
+
+def _runbook(name: str) -> str:
+    """Return an alert's link, relative to docs/runbooks. Only the alerts of releases up to 0.3.0 have a file there."""
+    file = f"{name}.md"
+    return file if (ROOT / "docs" / "runbooks" / file).exists() else f"../troubleshooting.md#{name.lower()}"

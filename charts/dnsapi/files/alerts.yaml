@@ -1,4 +1,5 @@
-# Alerts, each with a page in docs/runbooks. The chart (templates/monitoring.yaml) takes the groups of the components that
+# Alerts, each with a section in docs/troubleshooting.md. Those of releases up to 0.3.0 keep their link to docs/runbooks.
+# The chart (templates/monitoring.yaml) takes the groups of the components that
 # are switched on and `controllers`, and replaces RUNBOOKS/ by its value prometheusRule.runbookURL and NAMESPACE by its own.
 # What is absent is asked for by namespace: elsewhere another release may have the same component, and be well.
 # A provider's alerts come from tools/providers/alerts.py and from packaging.yaml in its folder.
@@ -401,11 +402,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The API server does not reach the ACME solver in NAMESPACE: certificates wait, and no namespace can finish deletion."
-          runbook_url: RUNBOOKS/DnsapiAcmeSolverUnavailable.md
+          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapiacmesolverunavailable
       - alert: DnsapiAcmeAbsent
         expr: absent(leader_election_master_status{namespace="NAMESPACE",name=~"dnsapi-(acme|sources)"})
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "No pod of the ACME controller in {{ $labels.namespace }} reports metrics: certificates wait."
-          runbook_url: RUNBOOKS/DnsapiAcmeAbsent.md
+          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapiacmeabsent
