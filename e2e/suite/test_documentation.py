@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from e2e import first_zone
 from e2e.kube import Document
 from e2e.pages import commands, manifests
 from e2e.stack import demo
@@ -26,7 +27,7 @@ LISTING = "kubectl get rset -n team-a"
 def platform(cluster: Cluster) -> Iterator[list[Document]]:
     """Make the quick start's namespaces with what `zones.md` makes in them, and the record of the README."""
     namespaces = [one for one in demo.documents() if one["kind"] == "Namespace"]
-    wanted = [*namespaces, *manifests(OWN_ZONES), *manifests(README)]
+    wanted = [*namespaces, *first_zone.objects(), *manifests(README)]
     demo.remove(cluster.kube, wanted, print)
     cluster.apply(*wanted)
     yield wanted
@@ -67,7 +68,8 @@ def test_the_record_of_the_readme_is_programmed_and_listed_as_it_shows(
 
 
 def test_who_follows_the_page_for_owners_of_zones_gets_name_servers(platform: list[Document], desk: Path) -> None:
-    outputs = [typed(command, desk) for command in commands(OWN_ZONES)]
+    _init, _apply, *rest = commands(OWN_ZONES, "Create a zone")  # the fixture has done these two
+    outputs = [typed(command, desk) for command in rest]
 
     assert len(outputs) == 2
     assert "condition met" in outputs[0]

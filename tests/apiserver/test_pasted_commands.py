@@ -16,6 +16,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from e2e import first_zone
 from e2e.certificates import played
 from e2e.certificates.objects import ACME_API
 from e2e.kube import MERGE, Document, Kube
@@ -26,7 +27,7 @@ from tests.apiserver.documented import FIRST_RECORD, WITHOUT_HELM, runs_on_an_ap
 
 ROOT = Path(__file__).parents[2]
 HOW_TO = ROOT / "docs" / "how-to"
-CLAIMS = [*manifests(HOW_TO / "zones.md"), *manifests(HOW_TO / "records.md")]
+(RECORD,) = manifests(HOW_TO / "records.md")
 SHOWN = ("kubectl", "jq")
 NOT_HERE = re.compile(r"\b(NAME|TOKEN|dns.restore|filename.manifests|port-forward|pods|events)\b")
 """Placeholders, objects of a cluster that was lost, and what needs a node or a controller."""
@@ -49,7 +50,7 @@ PAGES = [page for page in (ROOT / "README.md", *sorted(HOW_TO.glob("*.md"))) if 
 def programmed(kube: Kube) -> None:
     """Say of every claim what a controller says of one that is well."""
     for kind in ("Zone", "RecordSet"):
-        for claim in kube.list(CLAIMS[-1]["apiVersion"], kind):
+        for claim in kube.list(RECORD["apiVersion"], kind):
             metadata = claim["metadata"]
             condition = {"type": "Programmed", "status": "True", "reason": "Programmed", "message": ""}
             condition |= {"lastTransitionTime": "2026-01-01T00:00:00Z", "observedGeneration": metadata["generation"]}
@@ -59,8 +60,13 @@ def programmed(kube: Kube) -> None:
             kube.request("PATCH", f"{path}/status", {"status": status}, content_type=MERGE)
 
 
+@pytest.fixture(scope="module")
+def platform() -> list[Document]:
+    return first_zone.objects()
+
+
 @pytest.fixture
-def desk(kube: Kube, kubeconfig: Path, tmp_path: Path) -> Iterator[Path]:
+def desk(kube: Kube, platform: list[Document], kubeconfig: Path, tmp_path: Path) -> Iterator[Path]:
     """The reader's folder: their files, and a kubeconfig whose current namespace is not even there."""
     if shutil.which("kubectl") is None and "GITHUB_ACTIONS" not in os.environ:
         pytest.skip("kubectl is not installed")
@@ -69,14 +75,14 @@ def desk(kube: Kube, kubeconfig: Path, tmp_path: Path) -> Iterator[Path]:
     for context in config["contexts"]:
         context["context"]["namespace"] = "elsewhere"
     (tmp_path / "kubeconfig").write_text(yaml.safe_dump(config))
-    (tmp_path / "www.yaml").write_text(yaml.safe_dump(CLAIMS[-1]))
+    (tmp_path / "www.yaml").write_text(yaml.safe_dump(RECORD))
     (tmp_path / "zone.json").write_text(json.dumps(LISTED))
     (tmp_path / "example.com.zone").write_text("$ORIGIN example.com.\nwww 300 IN A 192.0.2.1\n")
     (tmp_path / "examples").symlink_to(ROOT / "examples")
-    kube.apply_all(CLAIMS)
+    kube.apply_all([*platform, RECORD])
     yield tmp_path
     kube.delete("v1", "ResourceQuota", "team-a", "dns")
-    for claim in (*kube.list(CLAIMS[-1]["apiVersion"], "RecordSet"), *reversed(CLAIMS[:-1])):
+    for claim in (*kube.list(RECORD["apiVersion"], "RecordSet"), *reversed(platform)):
         metadata = claim["metadata"]
         kube.delete(claim["apiVersion"], claim.get("kind", "RecordSet"), metadata["namespace"], metadata["name"])
 

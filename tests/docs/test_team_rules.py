@@ -25,16 +25,19 @@ FOREIGN = dict.fromkeys(("@", *NEIGHBOURS), "A") | BELOW
 FOREIGN |= {f"{name}.{team}": type_ for name, type_ in BELOW.items() for team in NEIGHBOURS}
 
 
-@pytest.mark.parametrize("file", ["docs/how-to/zones.md", "examples/rfc2136/zone.yaml"])
-def test_a_team_gets_exactly_the_names_below_its_own(file: str) -> None:
+@pytest.mark.parametrize(("file", "more"), [("docs/how-to/zones.md", {"www"}), ("examples/rfc2136/zone.yaml", set())])
+def test_a_team_gets_exactly_the_names_below_its_own_and_those_listed(file: str, more: set[str]) -> None:
     text = (ROOT / file).read_text()
     block = re.search(r"```yaml\n(.*?)```", text, re.DOTALL)
-    (zone,) = (one for one in yaml.safe_load_all(block[1] if block else text) if one["kind"] == "Zone")
+    (zone,) = (
+        one for one in yaml.safe_load_all(block[1] if block else text) if "allowedRecordSets" in one.get("spec", {})
+    )
     rules = [AllowedRecordSetsRule.model_validate(one) for one in zone["spec"]["allowedRecordSets"]]
     labels = {"kubernetes.io/metadata.name": "team-a"}
 
     tried = (OWN | FOREIGN).items()
-    assert {name for name, type_ in tried if not policy_refusal(rules, labels, name, RecordType(type_))} == set(OWN)
+    admitted = {name for name, type_ in tried if not policy_refusal(rules, labels, name, RecordType(type_))}
+    assert admitted == set(OWN) | more
 
 
 def test_the_pattern_that_is_suggested_for_a_glob_does_the_same() -> None:

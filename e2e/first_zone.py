@@ -1,0 +1,23 @@
+"""The Zone that a reader has after following docs/how-to/zones.md. The other pages build on it."""
+
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+from e2e.kube import Document, load_documents
+from e2e.pages import commands, words
+
+PAGE = Path(__file__).parents[1] / "docs" / "how-to" / "zones.md"
+
+
+def objects() -> list[Document]:
+    """Return the identity, class and Zone that the page's `init` prints, with the page's rule for a team."""
+    arguments = words(commands(PAGE)[0].removeprefix("kubectl dns").partition(">")[0])
+    program = Path(sys.executable).with_name("kubectl-dns")
+    printed = subprocess.check_output([program, *arguments], text=True)  # noqa: S603 — a line of our own page
+    found = [one for one in load_documents(printed) if one["kind"] != "Namespace"]
+    (zone,) = (one for one in found if one["kind"] == "Zone")
+    (team,) = load_documents(re.findall(r"```yaml\n(.*?)```", PAGE.read_text(), re.DOTALL)[0])
+    zone["spec"] |= team["spec"]
+    return found
