@@ -321,7 +321,7 @@ class UnitState(WireModel):
         return self.model_copy(update={"pending_record_set_changes": changes})
 
     def with_own_markers(self, hashes: Iterable[bytes]) -> Self:
-        """Return a copy of the state that lists these names as ExternalDNS markers written by RecordSets."""
+        """Return a copy of the state with these name hashes of the ExternalDNS markers that RecordSets wrote."""
         return self.model_copy(update={"own_markers": b64encode(b"".join(hashes)).decode()})
 
     @property
