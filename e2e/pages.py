@@ -55,6 +55,11 @@ def words(command: str) -> list[str]:
     return shlex.split(command)
 
 
+def from_checkout(command: str) -> str:
+    """Return a command with the charts of the checkout in place of the packaged ones."""
+    return re.sub(r"\b(dnsapi(?:-crds)?)-\d\S*\.tgz", r"charts/\1", command)
+
+
 def _section(text: str, heading: str) -> str:
     """Return the text under a heading, with its subsections. Raises LookupError."""
     found = re.search(rf"^(#+) {re.escape(heading)}$", text, re.MULTILINE)

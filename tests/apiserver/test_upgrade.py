@@ -17,7 +17,7 @@ import yaml
 
 from e2e.controlplane import ControlPlane, find_binaries
 from e2e.kube import MERGE, Document, Kube, KubeError
-from e2e.pages import commands, words
+from e2e.pages import commands, from_checkout, words
 from e2e.polling import eventually
 from e2e.toolchain.helm import find_helm
 from tests.apiserver.manifests import API, NAMESPACE, RECORD_SET, ZONE, changed
@@ -25,7 +25,11 @@ from tests.apiserver.manifests import API, NAMESPACE, RECORD_SET, ZONE, changed
 ROOT = Path(__file__).parents[2]
 PAGES = ROOT / "docs" / "how-to"
 DEFINITIONS, SERVICES = (
-    next(words(line) for line in commands(PAGES / "upgrade.md") if line.startswith(f"helm upgrade {release} "))
+    next(
+        words(from_checkout(line))
+        for line in commands(PAGES / "upgrade.md")
+        if line.startswith(f"helm upgrade {release} ")
+    )
     for release in ("dnsapi-crds", "dnsapi")
 )
 """The page's two lines."""
@@ -213,7 +217,7 @@ def test_the_last_upgrade_before_an_uninstall_takes_values_of_an_earlier_release
 ) -> None:
     (line,) = (one for one in commands(PAGES / "uninstall.md") if "uninstall.release" in one)
 
-    typed(words(line), plane, desk)
+    typed(words(from_checkout(line)), plane, desk)
     hooks = typed(["helm", "get", "hooks", "dnsapi", *HERE], plane, desk)
 
     assert "kind: Job" in hooks
