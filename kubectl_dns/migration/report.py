@@ -9,6 +9,7 @@ from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.terminal import manual, yaml_output
 from kubectl_dns.terminal.steps import Step, indented, numbered, wrapped
+from libdnsapi import __version__
 
 PAGE = "docs/reference/external-dns.md"
 _STOPS = {
@@ -78,10 +79,11 @@ def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
     if any(one.rights for one in drafts):
         yield Step("Grant the rights above.")
     file = drafts[0].request.values_file
-    upgrade = ["helm", "upgrade", "--install", "dnsapi", "charts/dnsapi", "--namespace", drafts[0].release_namespace]
+    chart = f"dnsapi-{__version__}.tgz"
+    upgrade = ["helm", "upgrade", "--install", "dnsapi", chart, "--namespace", drafts[0].release_namespace]
     yield Step(
         f"Set the values{'' if file else ' (--values-file FILE writes them)'}. Helm replaces lists as a whole. "
-        "Without a checkout, replace charts/dnsapi with oci://REGISTRY/OWNER/charts/dnsapi --version VERSION:",
+        f"If you installed dnsapi from another chart than {chart}, name that chart instead:",
         (shlex.join([*upgrade, "--reset-then-reuse-values", "--values", file or "FILE"]),),
     )
     yield from (step for one in drafts for step in one.steps)
