@@ -25,7 +25,11 @@ OTHER_TESTS := tests/acceptance tests/apiserver tests/charts tests/dns_servers t
 # The unit tests run in three parts, so that two cores stay busy: the engine and Route 53, kubectl dns, and all others.
 ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 PLUGIN_TESTS := tests/kubectl_dns
-QUICK_CHECKS := unit-others unit-route53 unit-plugin types drift contracts
+STATIC_CHECKS := types drift contracts
+# `make quick` runs the unit tests with fixed input and no event loop: those of planners, rules, commands and the manual.
+# It leaves out the tests of our tooling and packaging, recorded releases, and the planner under load.
+QUICK_TESTS := -m 'not asyncio and not hypothesis'
+NOT_QUICK := tests/harness tests/tools tests/benchmarks tests/package tests/golden tests/libdnsapi/engine/zoneunit/plan/test_pace.py
 # These need promtool, whose first build takes minutes.
 ALERT_TESTS := tests/charts/test_alerts.py tests/charts/test_instances.py::test_an_absent_instance_is_told_while_another_runs
 # The simulation runs in two parts of about the same length.
@@ -34,7 +38,7 @@ SEEDS := no_story_breaks_a_promise and not route53
 # The parts of `make test`, longest first; its end prints their times. Some mostly wait for servers, and the others use
 # the processor meanwhile.
 WAITING := e2e apiserver dns-servers acceptance gitops certificates faults upgrade-later kubernetes-versions upgrade-first
-COMPUTING := unit-others $(SIMULATION) unit-route53 alerts long charts-others unit-plugin types drift contracts
+COMPUTING := unit-others $(SIMULATION) unit-route53 alerts long charts-others unit-plugin $(STATIC_CHECKS)
 PARTS = $(PY) -m tools.parts --make "$(MAKE)"
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
 
@@ -124,8 +128,16 @@ test: $(VENV) ## everything: check, long tests, the simulation, API server tests
 	@$(PARTS) --first programs lint --waiting $(WAITING) --computing $(COMPUTING)
 	$(call say,everything passed)
 
-check: $(VENV) ## the fast half: lint, types, import contracts, generated files, unit tests
-	@$(PARTS) --first lint --computing $(QUICK_CHECKS)
+check: $(VENV) ## lint, types, import contracts, generated files, unit tests
+	@$(PARTS) --first lint --computing unit-others unit-route53 unit-plugin $(STATIC_CHECKS)
+
+.PHONY: quick unit-quick
+quick: $(VENV) ## for everyday edits: check, but only with the unit tests of planners, rules, commands and the manual
+	@$(PARTS) --first lint --computing unit-quick unit-plugin $(STATIC_CHECKS)
+
+unit-quick: $(VENV)
+	$(call say,unit tests: the quick ones)
+	@$(BIN)/pytest -q $(QUICK_TESTS) $(addprefix --ignore=,$(LONG_TESTS) $(OTHER_TESTS) $(PLUGIN_TESTS) $(NOT_QUICK)) tests
 
 lint: $(VENV) ## ruff: rules and format
 	$(call say,lint)
@@ -148,7 +160,7 @@ unit: $(VENV) ## tests that need no API server
 	@$(MAKE) --no-print-directory --keep-going -j2 --output-sync=target unit-route53 unit-others unit-plugin
 
 # Seeded tests repeat only if sets have the same order. PYTHONHASHSEED=n tries another one.
-unit-route53 unit-plugin unit-others long: export PYTHONHASHSEED ?= 0
+unit-route53 unit-plugin unit-others long unit-quick: export PYTHONHASHSEED ?= 0
 unit-route53: $(VENV)
 	$(call say,unit tests: the engine and the Route 53 controller)
 	@$(BIN)/pytest -q $(addprefix --ignore=,$(LONG_TESTS)) $(ENGINE_TESTS)
