@@ -3,7 +3,8 @@
 
 global:
   image:
-    # Registry and path of the images. Empty: the container runtime's default registry.
+    # Registry and path of the images. Empty: the registry of the release, which `helm show chart` shows, unless
+    # image.repository has a slash. A chart from a checkout has no such registry.
     registry: ""
     # Tag of all images. Empty: the chart's appVersion.
     tag: ""

@@ -40,7 +40,7 @@ def test_a_release_has_a_checksum_for_each_file_and_no_file_of_an_earlier_build(
         *(PACKAGED, f"dnsapi-crds-{__version__}.tgz", "values-small.yaml"),
         *("dnsapi.yaml", "dnsapi-crds.yaml", f"dnsapi-{__version__}-py3-none-any.whl"),
     }
-    assert REGISTRY not in (CHART / "values.yaml").read_text()
+    assert REGISTRY not in (CHART / "Chart.yaml").read_text()
 
 
 def test_every_pod_and_hook_pulls_an_image_that_make_images_pushes(release: Path, render: Render) -> None:
@@ -57,6 +57,21 @@ def test_every_pod_and_hook_pulls_an_image_that_make_images_pushes(release: Path
     assert pushed - used == {f"{REGISTRY}/dnsapi-cli:{__version__}"}
     assert used - pushed == {"registry.example/webhook:v1"}, "the user's own container at the bridge"
     assert set() < pulled((release / "dnsapi.yaml").read_text()) < pushed
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"global": {"image": {"registry": "localhost/own"}}},
+        {"core": {"image": {"registry": "localhost/own"}}},
+        {"core": {"image": {"repository": "localhost/own/dnsapi-core"}}},
+        {"global": {"image": {"registry": "localhost"}}, "core": {"image": {"repository": "own/dnsapi-core"}}},
+    ],
+)
+def test_a_registry_in_the_users_values_wins(values: dict[str, object], release: Path, render: Render) -> None:
+    used = pulled(yaml.safe_dump(render(values, chart=release / PACKAGED)))
+
+    assert {image for image in used if "dnsapi-core" in image} == {f"localhost/own/dnsapi-core:{__version__}"}
 
 
 def test_the_plain_manifests_begin_with_the_namespace_and_have_no_hook_or_secret(release: Path) -> None:

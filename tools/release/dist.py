@@ -35,7 +35,8 @@ def build(folder: Path, registry: str) -> None:
         charts, output = Path(scratch, "charts"), Path(scratch, "output")
         shutil.copytree(CHARTS, charts, ignore=shutil.ignore_patterns(".*", "*~", "__pycache__", "*.tgz"))
         _check_versions(charts)
-        _set_registry(charts / "dnsapi" / "values.yaml", registry)
+        if registry:
+            _set_registry(charts / "dnsapi", registry)
         _run(find_helm(), "package", charts / "dnsapi-crds", charts / "dnsapi", "--destination", output)
         shutil.copy(charts / "dnsapi" / "values-small.yaml", output)
         namespace = yaml.safe_dump({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
@@ -54,12 +55,15 @@ def _check_versions(charts: Path) -> None:
             raise ReleaseError(f"the chart {chart['name']} does not have the version {__version__}: run make generate")
 
 
-def _set_registry(values: Path, registry: str) -> None:
-    """Set `global.image.registry` by editing the text, so that `helm show values` keeps its comments."""
-    text = values.read_text().replace('    registry: ""\n', f'    registry: "{registry}"\n', 1)
-    if yaml.safe_load(text)["global"]["image"]["registry"] != registry:
-        raise ReleaseError('global.image.registry must be "" in charts/dnsapi/values.yaml: pass REGISTRY instead')
-    values.write_text(text)
+def _set_registry(chart: Path, registry: str) -> None:
+    """Annotate a chart and its components with the registry of their images.
+
+    A default for `global.image.registry` would also be put before a user's `image.repository` that has a registry.
+    """
+    for file in chart.rglob("Chart.yaml"):
+        metadata = yaml.safe_load(file.read_text())
+        metadata.setdefault("annotations", {})["dns.appthrust.io/registry"] = registry
+        file.write_text(yaml.safe_dump(metadata))
 
 
 def _manifests(chart: Path) -> str:

@@ -384,7 +384,9 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 
 {{- define "dnsapi.image" -}}
-{{- $registry := .Values.image.registry | default .Values.global.image.registry | trimSuffix "/" -}}
+{{- /* `make dist` writes this annotation. A repository with a slash is already a whole name. */ -}}
+{{- $released := ternary "" (index .Chart.Annotations "dns.appthrust.io/registry") (contains "/" .Values.image.repository) -}}
+{{- $registry := .Values.image.registry | default .Values.global.image.registry | default $released | trimSuffix "/" -}}
 {{- $tag := .Values.image.tag | default .Values.global.image.tag | default .Chart.AppVersion -}}
 {{- if $registry }}{{ $registry }}/{{ end }}{{ .Values.image.repository }}
 {{- if .Values.image.digest }}@{{ .Values.image.digest }}{{ else }}:{{ $tag }}{{ end }}
