@@ -111,6 +111,18 @@ def hand_over(stack: Stack) -> Stack:
     return today
 
 
+def take_back(stack: Stack) -> None:
+    """Have the stack's own version go on after `hand_over`. Today's definitions stay, as in a rollback.
+
+    No webhook runs when the earlier Providers return.
+    """
+    stop_services(stack)
+    rendered = _install(stack, {})
+    start_services(stack)
+    with closing(stack.kube()) as kube:
+        installation.admission(kube, rendered.webhooks(f"127.0.0.1:{stack.runner.ports.webhook}"))
+
+
 def services_of(stack: Stack) -> list[Service]:
     """Return the services that are installed in a stack."""
     return [one for one in (*SERVICES, *OPTIONAL.values(), SOURCES) if one.name in stack.runner.chart_arguments]

@@ -1,4 +1,7 @@
-"""What an earlier version settled goes on under today's services: nothing is sent, nothing turns, little is written."""
+"""What an earlier version settled goes on under today's services: nothing is sent, nothing turns, little is written.
+
+0.3.0 then takes the cluster back.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -10,12 +13,13 @@ from benchmarks.rig import object_writes
 from e2e import releases
 from e2e.claims import DNS, title
 from e2e.conditions import conditions_of
-from e2e.kube import Document, Kube
+from e2e.kube import Document, Kube, KubeError
 from e2e.polling import eventually
 from e2e.stack.stack import Stack
 from tests.golden import pipelines
-from tests.golden.cluster import at_rest, await_word
+from tests.golden.cluster import at_rest, await_word, claim
 from tests.golden.sites import Site, settle, side_by_side
+from tests.kubectl_dns.calls import called
 
 CLAIMS = ("Zone", "RecordSet")
 RELEASES = {"0.1.0": releases.FIRST, "0.2.0": releases.SECOND, "0.3.0": releases.THIRD}
@@ -83,6 +87,55 @@ def work_during_the_upgrade(released: Released) -> None:
         assert site.backend.ttls()["host-4"] == 120
 
 
+def edit_and_delete(released: Released, ttl: int, name: str) -> None:
+    kube, changes = released.kube, released.changes()
+    for site in released.sites:
+        edited = kube.merge_patch(DNS, "RecordSet", "app", f"{site.prefix}host-5", {"spec": {"ttl": ttl}})
+        deleted = (DNS, "RecordSet", "app", f"{site.prefix}{name}")
+        kube.delete(*deleted)
+        await_word(kube, edited, "True/Programmed")
+        eventually(lambda deleted=deleted: kube.find(*deleted) is None, what=f"the end of {deleted}")
+        ttls = site.backend.ttls()
+        assert ttls["host-5"] == ttl
+        assert name not in ttls
+        assert site.backend.changes() > changes[site.name]
+
+
+def use_todays_features(released: Released) -> None:
+    """Protect each site's Zone, and publish a record in it. A running webhook still checks built-in Providers."""
+    kube, sites = released.kube, released.sites
+    protection: Document = {"spec": {"protection": {}}}
+    for one in [kube.merge_patch(DNS, "Zone", "dns", site.zone_ref["name"], protection) for site in sites]:
+        await_word(kube, one, "True/Programmed")
+    for one in kube.apply_all(site.own(claim("newer")) for site in sites):
+        await_word(kube, one, "True/Programmed")
+    provider = kube.get(DNS, "Provider", "", "route53.dns.appthrust.io")
+    provider["spec"]["versions"][0]["recordSet"]["validationRules"][0]["rule"] = "("
+    with pytest.raises(KubeError, match="denied the request"):
+        kube.replace(provider)
+
+
+def roll_back(released: Released) -> None:
+    """The check passes without any service. 0.3.0 then sends nothing, and owns what today's services wrote."""
+    before = at_rest(released.kube)
+    releases.stop_services(released.stack)
+    changes, reads = released.changes(), released.reads()
+    checked = called(
+        "check", "--rollback-to=0.3.0", "--no-dns", "--kubeconfig", released.stack.control_plane.kubeconfig
+    )
+    assert checked.status == 0, checked
+    assert "0.3.0 ignores spec.protection" in checked.out
+
+    releases.take_back(released.stack)
+    after = released.looked_at(reads)
+
+    assert released.changes() == changes
+    assert verdicts(after) == verdicts(before)
+    edit_and_delete(released, 90, "newer")
+    protected = [one for one in released.kube.list(DNS, "Zone") if "protection" in one["spec"]]
+    assert len(protected) == len(released.sites), "the next upgrade finds the protection again"
+
+
 def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Released) -> None:
     kube = released.kube
     work_during_the_upgrade(released)
@@ -106,16 +159,10 @@ def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Re
     assert released.changes() == changes
     assert versions(again) == versions(after)
 
-    for site in released.sites:
-        edited = kube.merge_patch(DNS, "RecordSet", "app", f"{site.prefix}host-5", {"spec": {"ttl": 60}})
-        deleted = (DNS, "RecordSet", "app", f"{site.prefix}host-6")
-        kube.delete(*deleted)
-        await_word(kube, edited, "True/Programmed")
-        eventually(lambda deleted=deleted: kube.find(*deleted) is None, what=f"the end of {deleted}")
-        ttls = site.backend.ttls()
-        assert ttls["host-5"] == 60
-        assert "host-6" not in ttls
-        assert site.backend.changes() > changes[site.name]
+    edit_and_delete(released, 60, "host-6")
+    if released.sites[0].since_third:  # in the same test, because a stack with all providers is slow to start
+        use_todays_features(released)
+        roll_back(released)
 
 
 def test_a_checkout_without_its_history_says_how_to_get_it(tmp_path: Path) -> None:
