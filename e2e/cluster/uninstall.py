@@ -36,7 +36,7 @@ def commands(heading: str) -> list[str]:
 
 def publish(kube: Kube, name: str) -> str:
     """Create a protected Zone with one record, and return the id of its hosted zone."""
-    zone = manifests.zone(name, "zone", f"{name}.example.com", manifests.RETAIN)
+    zone = manifests.zone(name, "zone", f"{name}.example.com", class_name=manifests.RETAIN)
     zone["spec"]["protection"] = {}
     namespaces = [manifests.namespace(manifests.PLATFORM), manifests.namespace(name, manifests.TEAM_LABEL)]
     platform = [manifests.identity(ACCOUNT_ID), manifests.zone_class(manifests.RETAIN, "Retain")]
