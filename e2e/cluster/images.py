@@ -16,6 +16,7 @@ from e2e.cluster.node import Say, ctr
 from e2e.cluster.programs import ClusterError, pause_program
 from e2e.stack.layout import ROOT
 from libdnsapi.api._providers import BUILT_IN
+from tools.release.images import recipe
 
 BASE = "docker.io/library/python:3.13-slim-bookworm"
 KUBECTL = "registry.k8s.io/kubectl:v1.36.3"
@@ -35,14 +36,6 @@ _UNUSED = ("test", "idlelib", "tkinter", "turtledemo", "lib2to3")
 def name(component: str) -> str:
     """Return the name that the chart's default values give to an image, with our tag."""
     return f"docker.io/library/dnsapi-{component}:{TAG}"
-
-
-def recipe(component: str) -> list[str]:
-    """Return the options that select a component's Dockerfile: its own, or the one for all other providers."""
-    own = f"Dockerfile.{component}"
-    if (ROOT / own).exists():
-        return [f"--file={own}"]
-    return ["--file=providers/Dockerfile", f"--build-arg=PROVIDER={component}"]
 
 
 def build(layout: Layout, say: Say) -> None:
