@@ -12,6 +12,7 @@ from e2e.cluster.layout import SYSTEM, Layout
 from e2e.cluster.node import Say
 from e2e.cluster.programs import ClusterError
 from e2e.kube import Document
+from e2e.pages import from_checkout
 from e2e.stack.layout import ROOT
 from e2e.toolchain.helm import find_helm
 
@@ -56,7 +57,7 @@ def kubectl(layout: Layout, *arguments: str) -> str:
 
 def typed(layout: Layout, line: str) -> str:
     """Run a line of the manual in a shell and return its output. Raises ClusterError, also after ten minutes."""
-    return _run(layout, "timeout", "10m", "sh", "-c", line)
+    return _run(layout, "timeout", "10m", "sh", "-c", from_checkout(line))
 
 
 def _helm(layout: Layout, *arguments: str) -> None:
