@@ -22,7 +22,7 @@ async def storm(seed: int, requests: int) -> None:
     Each gets a clear answer, none an error in the log, none takes longer than the limit, and nothing is created that
     does not fit its own model. A quarter at least get as far as the rules and are refused by them.
     """
-    asked, slowest, codes = dispatcher(), (0.0, ""), Counter[int]()
+    asked, codes = dispatcher(), Counter[int]()
     with structlog.testing.capture_logs() as logs:
         for path, body in bodies(random.Random(seed), requests):  # noqa: S311 — no secret
             if len(body) > MAX_BODY:
@@ -30,13 +30,12 @@ async def storm(seed: int, requests: int) -> None:
             started = time.process_time()
             reply = await asked.reply(path, body)
             seconds = time.process_time() - started
-            if seconds > slowest[0]:
+            if seconds >= CPU_LIMIT:  # allowing for the machine's pace is expensive, and only ever lowers the time
                 reply, seconds = await timed(asked, path, body)
-                slowest = max(slowest, (seconds, f"{path} {body[:200]!r}"))
+            assert seconds < CPU_LIMIT, (path, body[:200])
             is_clear(reply.status, reply.body)
             codes[_code(path, body, reply.status, reply.body)] += 1
     assert {line["event"] for line in logs} <= {"change admitted"}
-    assert slowest[0] < CPU_LIMIT, slowest
     assert codes[422] > requests / 4, codes
 
 
