@@ -7,7 +7,7 @@ log lines are read from the calls in the code (`tools.log_lines`).
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import partial
+from functools import cache, partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 from prometheus_client.metrics import MetricWrapperBase
@@ -114,11 +114,12 @@ def rows(register: Register) -> list[Row]:
     return [_row(metric) for metric in _registered(registry)]
 
 
-def names() -> set[str]:
+@cache
+def names() -> frozenset[str]:
     """Return the name of every sample: of counters with `_total`, of histograms all three."""
     found = {row.name for register in SECTIONS.values() for row in rows(register)}
     histograms = {row.name for register in SECTIONS.values() for row in rows(register) if row.kind == "histogram"}
-    return found | {f"{name}_{suffix}" for name in histograms for suffix in ("bucket", "sum", "count")}
+    return frozenset(found) | {f"{name}_{suffix}" for name in histograms for suffix in ("bucket", "sum", "count")}
 
 
 def _registered(registry: CollectorRegistry) -> Iterator[MetricWrapperBase]:
