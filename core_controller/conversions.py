@@ -35,7 +35,7 @@ class _Service(NamedTuple):
 class _Outage:
     failures: int
     until: float
-    """On the monotonic clock, in seconds."""
+    """When the backoff ends, in seconds on the monotonic clock."""
     answer: ConversionAnswer
 
 

@@ -52,7 +52,7 @@ class NameReading:
     def _take_gaps(self, names: list[str], *, last: bool) -> None:
         r"""Note that names between those of a page do not exist, if the page is sorted as we expect.
 
-        Nothing says whether a wildcard is sorted as `*` or as it is written, `\052`: it is between nothing.
+        AWS does not document whether a wildcard sorts as `*` or as `\052`, so this never proves a wildcard absent.
         """
         keys = [wire.sort_key(name) for name in names if wire.is_plain(name)]
         if not keys or any(one > two for one, two in pairwise(keys)):

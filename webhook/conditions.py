@@ -56,7 +56,10 @@ NOT_BY_SOURCES: JsonObject = {
     "name": "not-by-the-sources",
     "expression": f"!has(request.options.fieldManager) || request.options.fieldManager != '{MANAGED_BY}'",
 }
-"""The sources read no warnings. Any client can use their field manager, so this must never skip a refusal or a log."""
+"""A condition that skips the requests of the sources controller, which reads no warnings.
+
+Any client can use the same field manager, so this must never skip a refusal or a log line.
+"""
 
 
 def not_by_controllers(accounts: Sequence[str]) -> list[JsonObject]:

@@ -32,7 +32,7 @@ JSON = "application/json"
 CONVERT_PATH = "/convert"
 SHUTDOWN_SECONDS = 10
 KEEP_ALIVE_SECONDS = 120
-"""Longer than the 90 s for which the API server keeps an idle connection, so that the webhook never closes it first."""
+"""How long an idle connection stays open. It exceeds the API server's 90 s, so the webhook never closes first."""
 
 Answering = Callable[[str, bytes], Awaitable[Response]]
 

@@ -96,7 +96,7 @@ class CoreApplier:
 
     @contextmanager
     def _expecting(self, plan: UnitPlan) -> Iterator[None]:
-        """Let the caches' listeners recognise the plan's final items, whether the answer or the watch shows them."""
+        """Remember the plan's final items during their write, so that cache listeners recognise core's own writes."""
         edits = [action for action in plan.actions if isinstance(action, EditLedger)]
         for edit in edits:
             self._caches.own_items[edit.ref] = {

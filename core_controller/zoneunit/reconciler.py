@@ -33,7 +33,7 @@ class ChangedNames:
     names: dict[str, None] = field(default_factory=dict)
     everything: bool = False
     is_rest: bool = False
-    """True if the last pass has left these names, and nothing has happened since."""
+    """True if these names did not fit into the last pass, and nothing has changed since."""
 
 
 class DirtyNames:

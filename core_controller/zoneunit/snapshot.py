@@ -83,13 +83,13 @@ class PlacedItem:
 
     @property
     def is_marked(self) -> bool:
-        """Whether the provider keeps state for it, which it does for every record set that it published."""
+        """Whether the provider keeps state for the item, which it does for every record set that it published."""
         state = self.status.provider.state if self.status is not None and self.status.provider is not None else None
         return any(key != REJECTED_KEY for key in state or ())
 
     @property
     def is_programmed(self) -> bool:
-        """Whether the provider says that any generation of it is published."""
+        """Whether the provider says that any generation of the item is published."""
         condition = (
             find_condition(self.status.conditions, ConditionType.PROGRAMMED) if self.status is not None else None
         )
@@ -229,7 +229,7 @@ class DelayedItems:
     """The items of one ledger object that outlive their claims in a protected Zone."""
 
     names: Mapping[ObjectKey, str] = field(default_factory=dict)
-    """The owner name of each."""
+    """The owner name of each delayed item."""
     namespaces: Mapping[str, int] = field(default_factory=dict)
     """The number of delayed items whose records are not deleted yet, by namespace."""
     summary: WaitingDeletions | None = None

@@ -8,7 +8,7 @@ ABSENT = {"name": "absent.example", "version": "v1"}
 
 
 def answers(cluster: Cluster, namespace: str) -> bool:
-    """Send a dry run that only the webhook objects to. Return True if it does, or if the dry run is forbidden."""
+    """Return True if the server warns about a RecordSet that only the webhook objects to, or refuses the dry run."""
     spec = {"zoneRef": {"name": "absent"}, "provider": ABSENT, "type": "A", "name": "absent", "ttl": 60}
     spec |= {"a": {"addresses": ["192.0.2.1"]}}
     metadata = {"namespace": namespace, "generateName": "check-"}

@@ -18,7 +18,7 @@ from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
 Document = dict[str, Any]
 DNS = "dns.appthrust.io/v1alpha1"
 FIELD_MANAGER = "dnsapi"
-"""Flux removes the fields of every manager whose name begins with "kubectl"."""
+"""Our field manager. Its name must not begin with "kubectl", because Flux removes the fields of such managers."""
 PAGE = 1000
 ANSWER_SECONDS = 60
 SIGN_IN_SECONDS = 600

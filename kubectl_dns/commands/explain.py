@@ -136,7 +136,7 @@ def _wanted(name: str, namespace: str, pairs: Sequence[Pair]) -> tuple[str, Zone
 
 
 def _is(record: ClaimedRecord, wanted: str) -> bool:
-    """Return whether a record has this full name, or may have it: a Zone that refuses it does not tell its domain."""
+    """Return True if a record has this full name. If the record's domain is unknown, compare its relative name."""
     return record.name == wanted or (not record.has_full_name and wanted.startswith(record.name.partition("[")[0]))
 
 

@@ -97,7 +97,7 @@ def _check_names(cluster: Cluster, hold: Hold) -> None:
 
 
 def _keep(cluster: Cluster, hold: Hold, patience: float) -> int:
-    """Keep the waiting records first, because their time runs."""
+    """Keep the held records, and return the exit code. Waiting records come first, because they may become due."""
     key, uids = claims.key_of(hold.zone), {one["metadata"]["uid"] for one in hold.record_sets}
     entries = uids | {hold.gone.since} if hold.gone.count else uids
     # Afterwards, only a reservation in the ledger tells a kept record from a deleted one.

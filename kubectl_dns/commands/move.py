@@ -94,7 +94,7 @@ def _hand_over(cluster: Cluster, moves: Sequence[Move]) -> None:
 
 
 def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
-    """Wait until the old ones are gone and the new ones are live, then remove the adoptions."""
+    """Wait until the old RecordSets are gone and the new ones are live, then remove `adoption` from the new ones."""
     until = time.monotonic() + patience
     for one in moves:
         while (left := cluster.find("recordsets", one.old)) is not None:
@@ -115,7 +115,10 @@ def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
 
 
 def _check_adoption(cluster: Cluster, claim: Document) -> None:
-    """Raise if waiting does not help. Only the provider's controller sees a tag that another tool has set."""
+    """Raise CommandError if a shared Zone does not allow adoption, because waiting would not help.
+
+    Only the provider's controller can see that another tool has tagged the zone as shared.
+    """
     zone = claims.readable_zone(cluster, claims.zone_of(claim))
     if zone is not None and not allows(zone, ALLOW_ADOPTION_ANNOTATION):
         raise CommandError(

@@ -18,7 +18,7 @@ from kubectl_dns.undo.notes import Remark, Step
 from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, plan
 
 SHOWN = 20
-"""Lines below a remark. Steps and the list of undone changes are never cut."""
+"""The maximum number of lines below a remark. Steps and the list of undone changes are never cut."""
 
 
 @click.command

@@ -58,7 +58,7 @@ def read(cluster: Cluster, zone: Document, name: str) -> Deletions:
 
 
 def _delayed(zone: Document, ledger: Ledger | None, name: str) -> Deletions:
-    """Return the waiting deletions at a relative name, or all. Later ones have a later start, and go on waiting."""
+    """Return the waiting deletions at a relative name ("" for all). Confirming them covers no later deletion."""
     annotation = ledgers.annotations(zone).get(END_DELAY_ANNOTATION, "")
     if ledger is not None:
         every = waiting.of(ledger)

@@ -49,7 +49,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Action:
-    """What somebody can do."""
+    """Advice about a problem: who can act, and what they should do."""
 
     who: str
     text: str
@@ -63,14 +63,14 @@ class Explanation:
     steps: Sequence[Step]
     others: Sequence[ClaimedRecord] = ()
     visibility: str = ""
-    """The visibility of its Zone, or "" if it is unknown."""
+    """The visibility of the record set's Zone, or "" if it is unknown."""
     answered: bool = False
-    """True if a name server answers with its values."""
+    """True if a name server answers with the record set's values."""
     paused: bool = False
 
     @property
     def stopped(self) -> Step | None:
-        """The first step that keeps it from being live."""
+        """The first step that keeps the record set from being live."""
         return next((step for step in self.steps if step.stops), None)
 
     @property
@@ -138,7 +138,7 @@ class Explanation:
 
     @property
     def _after_an_edit(self) -> str:
-        """The advice if the status is fine and the answer is not."""
+        """The advice for a record set whose status is fine, but whose DNS answer is wrong."""
         zone = "/".join(self.record.zone)
         if self.paused:
             then = f"The Zone is paused, so nothing is restored until: kubectl dns resume {zone}"
@@ -151,7 +151,7 @@ class Explanation:
 
 
 _OWN_ADVICE = {Reason.OWNER_STATE_NOT_RESOLVED: "Follow the message above."}
-"""This reason has several causes, and only the message has the remedy for each."""
+"""The advice for reasons with several causes, where only the status message has the remedy."""
 _UNCLAIMED = {
     KEPT: (
         Step("ledger", ExplanationResult.INFO, "the RecordSet ended with its namespace or by `keep`; the record stays"),

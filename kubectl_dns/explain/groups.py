@@ -31,7 +31,10 @@ class Group:
             self.others.append(record)
 
     def waiting_for(self, owner: ClaimedRecord) -> list[ClaimedRecord]:
-        """Return the others that ask for an owner's set identifier. The first owner also gets the rest."""
+        """Return the RecordSets that wait for an owner's set identifier.
+
+        RecordSets whose set identifier has no owner count for the first owner.
+        """
         return [one for one in self.others if self.owners.get(one.set_identifier, (None, self.first))[1] is owner]
 
     def _is_sibling(self, record: ClaimedRecord) -> bool:

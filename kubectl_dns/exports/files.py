@@ -39,7 +39,7 @@ class ExportedZone:
 
     @property
     def facts(self) -> Document:
-        """What `kubectl dns import` reads about the zone."""
+        """The zone's provider and visibility, in the form that `kubectl dns import` reads."""
         return {"provider": dict(self.provider), **({"visibility": zone_facts.PRIVATE} if self.private else {})}
 
 
@@ -58,24 +58,24 @@ class Entry:
 
     @property
     def obstacle(self) -> str:
-        """Why neither a zone file nor octoDNS can have it, or ""."""
+        """Why neither a zone file nor octoDNS can express the record set, or ""."""
         if self.record.set_identifier:
             return "it has a routing policy"
         return "the name servers of its child Zone are not known" if self.record.is_unresolved else ""
 
     @property
     def cloudflare(self) -> Mapping[str, Any]:
-        """Its options at Cloudflare."""
+        """The record set's Cloudflare options."""
         return self._options(CLOUDFLARE_PROVIDER)
 
     @property
     def alias(self) -> Mapping[str, Any]:
-        """Its alias at Route 53."""
+        """The record set's Route 53 alias."""
         return self._options(ROUTE53_PROVIDER).get("alias") or {}
 
     @property
     def has_other_options(self) -> bool:
-        """True if it has options that only manifests can express."""
+        """True if the record set has options that only manifests can express."""
         return bool(self.spec.get("options")) and not self.cloudflare and not self.alias
 
     def _options(self, provider: str) -> Mapping[str, Any]:

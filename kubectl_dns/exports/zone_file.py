@@ -14,7 +14,7 @@ TAGS = "cf_tags="
 NO_SERVER = "ns.invalid"
 _PROXIABLE = {"A", "AAAA", "CNAME"}
 _OF_TOOLS = re.compile(rf"{TAGS}|CF_|^AWS\s")
-"""Without tags after it, `import` could read such a comment as the attributes that another tool writes."""
+"""Matches comments that `import` could mistake for another tool's attributes, unless tags follow them."""
 _PLAIN_TAG = re.compile(r'[^\s,"\\]*')
 
 

@@ -27,7 +27,7 @@ def selected(
 ) -> list[Document]:
     """Return the subject's Events in the wanted Zones, oldest first.
 
-    Of a deleted RecordSet the Zone is unknown, and only a message can tell its DNS name.
+    The Zone of a deleted RecordSet is unknown, and its DNS name can only be read from an Event's message.
     """
     existing, listed = (
         {claims.key_of(one): one for one in own},

@@ -78,13 +78,13 @@ class Subject:
     namespace: str = ""
 
     def has(self, name: str, owner: ZoneKey) -> bool:
-        """Return True if the question is about the record of this full name and RecordSet."""
+        """Return True if the user asked about the record with this full name and RecordSet."""
         if self.namespace:
             return owner[0] == self.namespace
         return name == self.name != "" or owner == self.owner if self.name or self.owner else True
 
     def covers(self, write: Write) -> bool:
-        """Return True if the question is about this write."""
+        """Return True if the user asked about the record that this write changed."""
         return any(self.has(write.entry["name"], key_of(one)) for one in (write.record_set, write.old_record_set))
 
 
@@ -108,7 +108,10 @@ class History:
             yield write
 
     def gaps(self, since: datetime | None) -> list[Document]:
-        """Return the gaps that end after a time. Asking further back than the history of an older Zone is one, too."""
+        """Return the history's gaps that end after `since`.
+
+        If the Zone existed at `since`, the time before the history began also counts as a gap.
+        """
         gaps = [dict(one) for one in gaps_of(self.pages)]
         begins = min((page["spec"]["since"] for page in self.pages), key=datetime.fromisoformat, default=None)
         created = self.zone and self.zone["metadata"].get("creationTimestamp")
@@ -119,7 +122,7 @@ class History:
 
 
 def _as_it_was(deleted: Document, writer: Document) -> Document:
-    """Complete a RecordSet that was gone before its record. Its item may have had another key, and knows no source."""
+    """Return the reference to a deleted RecordSet with its original name and source, which its item may lack."""
     named = deleted | {"name": object_name(deleted["name"])}
     return {"source": writer["source"], **named} if "source" in writer and key_of(writer) == key_of(named) else named
 

@@ -36,7 +36,10 @@ def as_cname(one: Found) -> Found:
 
 
 def without_cname(one: Found, target: ImportTarget, addresses: Container[tuple[str, str]]) -> Iterator[Found]:
-    """Yield what an alias becomes at another provider. `addresses` has the names and types of the zone's addresses."""
+    """Convert an alias for a provider without CNAMEs at the apex.
+
+    `addresses` has the names and types of the zone's address records.
+    """
     at_route53, alias = target.provider[0] == ROUTE53_PROVIDER, _alias(one)
     is_apex_cname = one.type == "CNAME" and one.name == target.domain
     if one.left:

@@ -11,7 +11,10 @@ _OTHER_TEXTS = "it has a text that is not a token, but ACME clients write here; 
 
 
 def without_tokens(read: Read) -> Read:
-    """Leave out the tokens. One that is a RecordSet already is only named: without its manifest, GitOps deletes it."""
+    """Leave ACME tokens out of an import.
+
+    A token that is already a RecordSet only gets a note, because GitOps would delete it without its manifest.
+    """
     names = _challenge_names(read.found)
     tokens = {one.key for one in read.found if one.type == "TXT" and one.name in names}
     if read.from_record_sets:
@@ -45,5 +48,5 @@ def _challenge_names(found: Sequence[Found]) -> set[str]:
 
 
 def _is_challenge(name: str) -> bool:
-    """Return True also for dns-account-01, which puts `_` and a hash of the account in front."""
+    """Return True for the name of an ACME challenge. dns-account-01 adds `_` and the account's hash in front."""
     return is_acme_challenge(name, "TXT") or (name.startswith("_") and is_acme_challenge(name.partition(".")[2], "TXT"))

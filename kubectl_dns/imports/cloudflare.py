@@ -25,7 +25,7 @@ _EXPORT = re.compile(
 _COMMENT_WORD = re.compile(r'CF_COMMENT=("(?:[^"\\]|\\.)*+")')
 _WORD = re.compile(r"(?<![A-Z_])CF_([A-Z_]++)(?:=(.*?)(?=\sCF_[A-Z]|$))?")
 _KNOWN_WORDS = frozenset({"PROXY_ON", "PROXY_OFF", "CNAME_FLATTEN_ON", "CNAME_FLATTEN_OFF", "COMMENT", "TAGS"})
-"""DNSControl writes the attributes as such words, after `CF_`."""
+"""The names of Cloudflare's attributes as DNSControl writes them, without the prefix `CF_`."""
 
 
 def is_export(text: str) -> bool:

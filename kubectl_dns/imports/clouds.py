@@ -21,7 +21,7 @@ class ZoneFacts:
     domain: str = ""
     private: bool = False
     other_ids: tuple[str, ...] = ()
-    """What else --zone-id may call it. Another zone may have the same."""
+    """Other values of --zone-id that select the zone. They need not be unique."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,16 +29,16 @@ class CloudFormats:
     """How to read the list of records that a cloud's own program prints, and its resources in a Terraform state."""
 
     is_listed: Callable[[Entry], bool]
-    """Says whether this is an entry of such a list."""
+    """Returns True for an entry of the cloud's list of records."""
     wrapper: str
-    """The member of the API's own answer that has the list."""
+    """The JSON field that has the list of records in a response of the cloud's API."""
     listing: Callable[[Sequence[Entry], ReadOptions], Read]
     records: frozenset[str]
     """The types of Terraform's resources for record sets."""
     zones: frozenset[str]
-    """Those for zones."""
+    """The types of Terraform's resources for zones."""
     zone: Callable[[Entry], ZoneFacts]
-    """Reads a resource of either kind."""
+    """Reads the facts about a zone from the Terraform resource of a zone or a record set."""
     record: Callable[[Entry, str], Found]
     """Reads a resource for a record set, given the zone's domain."""
 
@@ -49,7 +49,7 @@ class CloudFormats:
         return [entry for one in documents for entry in (one[self.wrapper] if self._wraps(one) else (one,))]
 
     def recognises(self, document: Entry) -> bool:
-        """Return True if a file that begins with this document is such a list."""
+        """Return True if a file that begins with this document is the cloud's list of records."""
         first = next(iter(self.entries([document])), None)
         return isinstance(first, dict) and self.is_listed(first)
 
@@ -68,7 +68,7 @@ class Cloud:
 
 @cache
 def clouds() -> tuple[Cloud, ...]:
-    """Return those providers. Their modules import this one, so they are loaded on first use."""
+    """Return the providers that have their own readers. They load on first use, to avoid an import cycle."""
     rows = (row for row in BUILT_IN if row.import_format)
     return tuple(
         Cloud(row.import_format, row.group, import_module(f"{__package__}.{row.name}").FORMATS) for row in rows

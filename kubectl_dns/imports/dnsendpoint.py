@@ -69,7 +69,7 @@ def objects(documents: Sequence[Document]) -> Iterator[Document]:
 
 
 def other_records(documents: Sequence[Document], taken: Iterable[Document]) -> Iterator[str]:
-    """Name the objects that were not taken although their kind stands for records, such as those of ACK."""
+    """Yield a note for each skipped kind of object that seems to describe DNS records, such as those of ACK."""
     read_ = set(map(id, taken))
     kinds = Counter(str(one.get("kind"))[:80] for one in _items(documents) if id(one) not in read_)
     for kind, number in kinds.items():

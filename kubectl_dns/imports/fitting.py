@@ -11,7 +11,7 @@ from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
 CLOUDFLARE_TTLS = (60, 86_400)
 CLOUDFLARE_COMMENT = 100
-"""The limits in Cloudflare's Provider object."""
+"""The maximum length of a record's comment, as in Cloudflare's Provider object."""
 _PROXIED = "Cloudflare proxies it, and this provider would publish its origin"
 _NOT_HERE = "it is an alias or has other options that {} does not have; write a RecordSet with its values"
 _NO_MEMBERS = "it has a set identifier, and {} has no routing policies; write one simple RecordSet for this name"

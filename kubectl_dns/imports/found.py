@@ -35,11 +35,11 @@ class Found:
     options: Body | None = None
     left: str = ""
     addresses: tuple[str, ...] = ()
-    """The Terraform resources that it comes from."""
+    """The Terraform resources that the record set comes from."""
     changes: tuple[str, ...] = ()
-    """How it differs from what the file says."""
+    """How the import has changed the record set, compared with the file."""
     manifest: Mapping[str, Any] | None = None
-    """The RecordSet that it comes from."""
+    """The RecordSet manifest that the record set was read from."""
     owner: tuple[str, str] | None = None
     """The namespace and name of its RecordSet, in a backup that has no manifests."""
     set_identifier: str = ""
@@ -50,13 +50,13 @@ class Found:
     only_at: str = ""
     """The name of the only Provider that understands its options."""
     losses: tuple[str, ...] = ()
-    """Those of its changes that drop something on which the answers of DNS may depend."""
+    """The entries of `changes` that drop a setting on which DNS answers may depend."""
     is_disposable: bool = False
-    """True if the zone loses nothing when it is left out."""
+    """True if the zone loses nothing when this record set is left out."""
 
     @property
     def key(self) -> tuple[str, str, str]:
-        """The key that identifies it within its zone."""
+        """Name, type and set identifier, which identify the record set within its zone."""
         return self.name, self.type, self.set_identifier
 
     def changed(self, how: str, **fields: Any) -> Self:  # noqa: ANN401 — any field

@@ -69,7 +69,7 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
 
 
 def _lone_standbys(kept: Sequence[Found], left: Sequence[Found]) -> list[tuple[str, str, str]]:
-    """Return the keys of the Secondaries whose Primary is left out. A member that cannot be read may be that."""
+    """Return the keys of failover Secondaries whose Primary is left out. An unreadable member may be the Primary."""
     members = {one.key for one in left if one.set_identifier} - set(_with_role(left, "Secondary"))
     lacking = {key[:2] for key in members} - {key[:2] for key in _with_role(kept, "Primary")}
     return [key for key in _with_role(kept, "Secondary") if key[:2] in lacking]

@@ -1,4 +1,4 @@
-"""What tools write into zone files although DNS has no such type: the clouds' aliases, redirects and the like.
+"""Reads zone-file entries whose type does not exist in DNS, such as the clouds' aliases and redirects.
 
 Sources: DNSControl's `pkg/prettyzone` and `models/target.go`, cli53's `awsrr.go`, and az's `zone_file`.
 """
@@ -36,10 +36,10 @@ class CommentedRecord:
     name: str
     fields: RecordFields
     from_dnscontrol: bool | None
-    """None if a person may have written it, too."""
+    """Whether DNSControl wrote the comment. None if either DNSControl or a person may have written it."""
 
     def found(self, origin: dns.name.Name) -> Found:
-        """Return its record set. A plain ALIAS is left out, because somebody may have switched it off."""
+        """Return the comment as a record set. A plain ALIAS is left out: it may be commented out on purpose."""
         owner, type_ = name_of(self.name, origin), self.fields.type
         left = _COMMENTED_ALIAS if type_ in {ALIAS, "ANAME"} else f"{type_} records are not supported"
         return cloud_alias(owner, self.fields, origin) or record_set(owner.to_text(), type_, (), ttl=None, left=left)

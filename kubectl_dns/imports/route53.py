@@ -14,7 +14,7 @@ from libdnsapi.dns import _quoting
 _OCTAL = re.compile(r"\\(?!056)([0-3][0-7]{2})")
 """Matches an octal escape, except that of a dot, which must not become a label separator."""
 _ESCAPE = re.compile(r"\\([0-3][0-7]{2})|\\.", re.DOTALL)
-"""An escaped backslash does not begin an escape."""
+"""Matches an octal escape or any escaped character, so that an escaped backslash never begins an escape."""
 _UNSUPPORTED = (
     ("TrafficPolicyInstanceId", routing.TRAFFIC_POLICY),
     ("GeoProximityLocation", routing.GEOPROXIMITY),

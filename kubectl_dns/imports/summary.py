@@ -35,7 +35,7 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
 
 
 def tell_missing(read: Read, result: ImportResult, *, everything: bool) -> bool:
-    """Name the notes and changes that make --strict fail. Return True if it fails, also for what is left out."""
+    """Print what the import skipped or lost. Return True if that, or a left-out record set, makes --strict fail."""
     losses = [(one, loss) for one in result.taken for loss in one.losses]
     if read.unread or losses:
         output.say("--strict: the result does not have everything that the file says")

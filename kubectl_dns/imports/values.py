@@ -76,7 +76,10 @@ def merged(records: Iterable[Found], ttl_of: TtlRule = lambda _, ttls: min(ttls)
 
 
 def _merge(same: Sequence[Found], ttl_of: TtlRule) -> Found:
-    """Return the records as one set. If one is left out, all are: a part would replace the whole."""
+    """Merge records into one record set.
+
+    If one record is left out, all are, because an incomplete set would replace the complete one.
+    """
     first = replace(
         same[0],
         addresses=tuple(address for one in same for address in one.addresses),

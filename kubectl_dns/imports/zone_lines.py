@@ -42,7 +42,7 @@ class Entry:
 
 @dataclass(frozen=True, slots=True)
 class RecordFields:
-    """What follows the name of a record."""
+    """The fields after a record's name in a zone file: TTL, class, type and values."""
 
     ttl: int | None
     class_: str

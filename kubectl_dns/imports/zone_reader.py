@@ -74,7 +74,10 @@ class ZoneReader:
             self._pseudo_owner = None if owner == self._owner else (owner, bool(pseudo.from_dnscontrol))
 
     def _after_comment(self, found: Found) -> Found:
-        """Name a record. DNSControl omits a name that a comment above has, although BIND never sees that."""
+        """Give a record without a name the name of the commented pseudo-record above it, as DNSControl means it.
+
+        BIND would ignore the comment. If a person may have written it, the record is left out.
+        """
         if self._pseudo_owner is None:
             return found
         owner, is_certain = self._pseudo_owner

@@ -18,7 +18,10 @@ SOURCE_COMMENT = "# A source made the next RecordSet. Apply it only if its Servi
 
 
 def write(hold: Hold) -> None:
-    """Print the manifests. Those of sources are comments, because they would keep the source from its own name."""
+    """Print the manifests that adopt the kept records.
+
+    A source's RecordSets are commented out, because applying them would take the name from the source.
+    """
     zone = [manifests.of_zone(hold.zone)] if _goes_too(hold.zone) else []
     yaml_output.write([*zone, *(_adopting(one) for one in hold.listed if not is_made_by_source(one))])
     for one in filter(is_made_by_source, hold.record_sets):

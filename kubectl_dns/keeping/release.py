@@ -16,7 +16,7 @@ from libdnsapi.api.dns.annotations import listed_uids
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
 
 AT_ONCE = 4000
-"""So many uids take 148 kB. All annotations of an object may have 256 KiB."""
+"""The maximum number of uids in one request. They take 148 kB, and an object's annotations may have 256 KiB."""
 PAUSE_SECONDS = 1.0
 CONFLICT = 409
 

@@ -22,7 +22,7 @@ class Waiting:
     record_sets: Sequence[Document] = ()
     unseen: int = 0
     since: str = ""
-    """When the newest began to wait. As a request it covers no later deletion."""
+    """When the newest record began to wait. A request to keep records with this time covers no later deletion."""
     immediate: Sequence[ZoneKey] = ()
     """The RecordSets whose authors wanted no delay."""
 
@@ -57,7 +57,10 @@ def keep(cluster: Cluster, key: ZoneKey, waiting: Waiting, patience: float) -> i
 
 
 def lost(cluster: Cluster, zone: Document, waiting: Waiting) -> list[Document]:
-    """Return those that became due before core saw the request. The Zone must reserve what it keeps."""
+    """Return the records that became due for deletion before core saw the request to keep them.
+
+    This works only for a Zone that reserves kept records in its ledger.
+    """
     if not waiting.record_sets or (ledger := _ledger(cluster, claims.key_of(zone))) is None:
         return []
     items = (item for item, entry in ledger.pairs() if not entry.get("deletionCompleted"))
@@ -66,7 +69,7 @@ def lost(cluster: Cluster, zone: Document, waiting: Waiting) -> list[Document]:
 
 
 def ended(cluster: Cluster, key: ZoneKey, waiting: Waiting) -> int:
-    """Return how many have stopped waiting since they were listed, for example while the user read the question."""
+    """Return how many records have stopped waiting since they were listed, for example during the prompt."""
     zone = cluster.find("zones", key) if waiting.count else None
     return max(waiting.count - (_left(cluster, zone, waiting.since) if zone else 0), 0)
 
@@ -88,7 +91,7 @@ def _ledger(cluster: Cluster, key: ZoneKey) -> ledgers.Ledger | None:
 
 
 def _waiting(ledger: ledgers.Ledger) -> list[Document]:
-    """Return the items that time would delete. One with a successor stays until that replaces it."""
+    """Return the items that are deleted when their delay ends. An item with a successor stays until it is replaced."""
     items = (item for item, entry in ledger.pairs() if not entry.get("deletionCompleted"))
     waiting = (item for item in items if item.get("waitingSince") and not item.get("replacedBy"))
     return [item for item in waiting if item.get("skipsDelay") != WITHDRAWAL]

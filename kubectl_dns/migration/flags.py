@@ -22,7 +22,7 @@ class Given:
 
     values: tuple[str, ...]
     subject: str
-    """How the report names it: as the flag or the variable, and where it comes from."""
+    """The setting's name in the report: the flag or variable, and where it comes from."""
     is_default: bool = False
 
 

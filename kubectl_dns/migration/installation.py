@@ -7,7 +7,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.notes import Note, Option, blank, variable
 
 Version = tuple[int, ...]
-"""Empty if it is not known."""
+"""The numbers of a version, such as (0, 21). Empty if the version is unknown."""
 OF_POD = ("dnsConfig", "dnsPolicy", "hostAliases", "hostNetwork", "imagePullSecrets", "nodeSelector")
 """Fields of a pod that a provider's container may depend on. Both charts have values of the same names."""
 _PLACEHOLDER = re.compile(r"\$\(([\w.-]+)\)|\$\{([A-Za-z_][\w.-]*)[^{}]{0,200}\}")
@@ -63,7 +63,7 @@ class Installation:
 
     @property
     def title(self) -> str:
-        """Its name in the report."""
+        """The installation's name in the report."""
         return f"{self.namespace}/{self.name}" if self.namespace else self.name
 
     @property

@@ -1,4 +1,4 @@
-"""The command that adds everything that a call lacked. It repeats no value that could be a secret. Pure."""
+"""Builds the command to run next, with the options that were missing. It repeats no possible secret. Pure."""
 
 import shlex
 from collections.abc import Iterator, Sequence

@@ -23,7 +23,7 @@ class Option:
     name: str
     value: str
     is_shared: bool = False
-    """True if it is for all installations of the call."""
+    """True if the option applies to all installations that the command translates."""
 
 
 def setting(flag: str, value: str = "") -> Option:
@@ -49,4 +49,4 @@ class Note:
     subject: str
     text: str
     options: tuple[Option, ...] = ()
-    """What ends a refusal. Empty if the user must decide or repair something."""
+    """The command-line options that resolve a refusal. Empty if the user must decide or repair something."""

@@ -35,7 +35,10 @@ class Request:
 
     @property
     def blanks(self) -> list[str]:
-        """The blanks that were not replaced. In a flag or variable, only a whole value is one: it may be any text."""
+        """The placeholders that the user did not fill in.
+
+        Flags and variables may contain any text, so there only a whole value counts as a placeholder.
+        """
         values = [one for given in (*self.variables.values(), *self.flags.values()) for one in given]
         return [*filter(BLANK.fullmatch, values), *BLANK.findall(str(replace(self, variables={}, flags={})))]
 

@@ -42,7 +42,7 @@ def sources(draft: Draft) -> None:
 
 
 def _gateways(draft: Draft) -> None:
-    """With ExternalDNS, a Gateway must match all of the three flags."""
+    """Translate the three flags that select Gateways. As in ExternalDNS, a Gateway must match all of them."""
     name, namespace, labels = map(draft.one, _GATEWAYS)
     if problem := selector_problem(labels):
         draft.revise("gateway-label-filter", Fate.REFUSED, problem)

@@ -43,7 +43,7 @@ def _options(name: str, given: Given) -> tuple[Option, ...]:
 
 
 def _recall_markers(draft: Draft) -> None:
-    """`--set` ends the refusal, but the provider still has no markers that dnsapi can read."""
+    """Note that `takeOver` will find no markers if `--set` overrode an unsupported registry or TXT encryption."""
     written, _ = flags.read(draft.installation, {})
     for name in ("registry", "txt-encrypt-enabled"):
         if name in written.keys() - draft.refused and _verdict(name, written[name], written)[0] is Fate.REFUSED:

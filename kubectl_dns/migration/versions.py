@@ -23,7 +23,10 @@ def adjust(draft: Draft) -> None:
 
 
 def _expressions(draft: Draft, version: Version) -> None:
-    """Before v0.21, only the first expression turned both on, and then the second one alone decided."""
+    """Drop the domain filters that this version of ExternalDNS ignores when a regular expression is set.
+
+    Before v0.21, the excluding expression needed the including one to be set, and then decided alone.
+    """
     has_include, has_exclude = (bool(draft.one(flag)) or flag in draft.refused for flag in (_INCLUDE, _EXCLUDE))
     if has_include or (has_exclude and version >= (0, 21)):
         for flag in _LISTS:
@@ -51,7 +54,10 @@ def _traefik(draft: Draft, version: Version) -> None:
 
 
 def _nodes(draft: Draft, version: Version) -> None:
-    """Older versions had these flags only for the source node, and Services always got the addresses."""
+    """Set the defaults with which older versions of ExternalDNS published node addresses for Services.
+
+    Those versions applied these flags only to the source `node`.
+    """
     if not version:
         words = f"are translated as of v0.21. Older versions published more addresses of nodes. {_ADVICE}"
         draft.note(Fate.REMARK, "NodePort Services", words)

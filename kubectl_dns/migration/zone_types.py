@@ -15,7 +15,7 @@ _SUBJECT = "private hosted zones"
 
 
 def translate(draft: Draft) -> None:
-    """Write the type even without the flag, because a managed pipeline would then use only public zones."""
+    """Set the pipeline's zone type. It is always written, because the default would select only public zones."""
     given = draft.one(FLAG)
     if given and given not in BOTH:
         draft.revise(FLAG, Fate.REFUSED, "must be public or private. ExternalDNS finds no zone with another value")

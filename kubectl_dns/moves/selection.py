@@ -40,7 +40,7 @@ class Move:
 
     @property
     def annotations(self) -> dict[str, str]:
-        """What the old RecordSet must say when it is deleted: its record stays, and is meant for the copy."""
+        """The annotations that make the old RecordSet retain its record and pass it to the new namespace."""
         return {DELETION_POLICY_ANNOTATION: "Retain", MOVE_TO_ANNOTATION: self.new[0]}
 
     @property

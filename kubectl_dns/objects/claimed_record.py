@@ -34,7 +34,7 @@ class ClaimedRecord:
     from_zone: tuple[str, str] | None = None
     """The child Zone whose name servers it publishes."""
     problem: str = ""
-    """The reason why it needs a person, if it does."""
+    """The reason why the RecordSet needs a person's attention, or ""."""
     deleted: bool = False
     unclaimed: str = ""
     """KEPT, ORPHANED or WAITING if only the ledger has it. `owner` is then the RecordSet that it had."""
@@ -43,22 +43,22 @@ class ClaimedRecord:
 
     @property
     def why_unclaimed(self) -> str:
-        """The word in `unclaimed`, with the time if no person has to act first."""
+        """The value of `unclaimed`, followed by the end of the deletion delay unless a person must act first."""
         return f"{self.unclaimed} until {self.due_at}" if self.due_at and self.summary.state.passes else self.unclaimed
 
     @property
     def title(self) -> str:
-        """Its type, and its set identifier if it has one."""
+        """The record type, with the set identifier if there is one."""
         return members.titled(self.type, self.set_identifier)
 
     @property
     def is_unresolved(self) -> bool:
-        """True if it follows a Zone whose name servers are not known."""
+        """True if the record uses `ns.fromZone`, and the child Zone's name servers are unknown."""
         return self.from_zone is not None and self.values[0].startswith(FROM_ZONE)
 
     @property
     def shown(self) -> str:
-        """Its values in one line."""
+        """The record's values in one line."""
         child = f"{FROM_ZONE}{'/'.join(self.from_zone)}: " if self.from_zone and not self.is_unresolved else ""
         return child + ", ".join(self.values)
 
@@ -69,7 +69,7 @@ class ClaimedRecord:
 
     @property
     def has_full_name(self) -> bool:
-        """Whether its domain is known."""
+        """True if the Zone's domain is known, so that `name` is a full DNS name."""
         return not self.name.endswith("]")
 
     def as_json(self) -> dict[str, Any]:

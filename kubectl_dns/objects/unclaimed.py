@@ -26,7 +26,7 @@ def widest(cluster: Cluster, namespace: str) -> tuple[list[Document], bool]:
 
 
 def read(cluster: Cluster, namespace: str) -> tuple[list[Document], bool]:
-    """Return these records in the form of RecordSets, and whether the ledgers of the namespace could be read."""
+    """Return the records that only a ledger has, as RecordSets, and whether the ledgers could be read."""
     try:
         objects = [one for kind in ledgers.RESOURCES.values() for one in cluster.list(kind, namespace, exact=False)]
     except RequestError as error:
@@ -72,7 +72,10 @@ def _left_over(ledger: ledgers.Ledger) -> Iterator[Document]:
 
 
 def _held(ledger: ledgers.Ledger) -> set[tuple[str, str]]:
-    """Return the items whose deletion is held. While the Zone has a RecordSet, entries of kept items do not say so."""
+    """Return the keys of the items whose deletion is held, from the state of the deletion guard.
+
+    The status entries of kept items do not show the hold while the Zone still has a RecordSet.
+    """
     from libdnsapi.api.meta import ObjectKey  # noqa: PLC0415 — slow imports that only a deleted ledger needs
     from libdnsapi.ledger._zone_size import short_hash  # noqa: PLC0415
 
@@ -83,6 +86,6 @@ def _held(ledger: ledgers.Ledger) -> set[tuple[str, str]]:
 
 
 def _programmed(entry: Document, message: str) -> Iterator[Document]:
-    """Yield the provider's result. If it defers the change, `message` says why: it does not know the whole cause."""
+    """Yield an entry's Programmed condition. A deferred change gets `message`, which has the whole cause."""
     if said := ledgers.programmed(entry):
         yield said | {"message": message} if said["reason"] == Reason.PROVIDER_CHANGE_DEFERRED else said

@@ -22,7 +22,7 @@ _MESSAGES = {
 
 
 def of(ledger: Ledger) -> list[Document]:
-    """Return them as RecordSets that are being deleted. An item that moves to another key counts once."""
+    """Return a ledger's waiting records as deleted RecordSets. An item that moves to another key counts once."""
     found = {
         (item["name"], item["type"], members.identifier(item)): _claim(ledger, item, entry)
         for item, entry in ledger.pairs()

@@ -40,9 +40,9 @@ class Preview:
     """The cluster's current objections to a RecordSet. Other changes in the same plan can resolve them."""
 
     refusals: tuple[str, ...] = ()
-    """The reasons that concern its Zone."""
+    """The reasons for refusal that concern the RecordSet's Zone."""
     conflict: str = ""
-    """The message that names the owner of its name."""
+    """The message that says who already owns the RecordSet's name."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,13 +62,13 @@ class PlannedChange:
     preview: Preview | None = None
     """The cluster's objections, or None if the cluster did not check it against its Zone."""
     is_forbidden: bool = False
-    """True if the user lacks the right to make it, so that no dry run has checked it."""
+    """True if the user lacks the right to make the change, so that no dry run has checked it."""
     needs_care: bool = False
-    """True if a note says that it is accepted but not published, or that it sends traffic to standbys."""
+    """True if a note says that the change is accepted but not published, or sends traffic to standbys."""
 
     @property
     def place(self) -> Place | None:
-        """The place of a RecordSet."""
+        """The RecordSet's Zone, name and type. None for other kinds."""
         spec = self.after or self.before
         return None if self.key[0] != "RecordSet" or spec is None else place_of(self.key, spec)
 

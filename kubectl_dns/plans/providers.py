@@ -20,7 +20,7 @@ class ProviderContracts:
         self._contracts: dict[str, Contract | None] = {}
 
     def contract(self, name: str) -> Contract | None:
-        """Return None for a Provider that is unknown, or of a later release that this program cannot read."""
+        """Return a compiled Provider, or None if it is unknown or too new for this program to read."""
         if name not in self._contracts:
             found = self._provider_of(name) if is_object_name(name) else None  # the name becomes part of a URL
             provider = _modelled(found) or _modelled(PROVIDERS.get(name))

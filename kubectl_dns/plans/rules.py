@@ -117,7 +117,7 @@ def _in_zone(change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, arou
 
 
 def _at_best(rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels) -> Iterator[AllowedRecordSetsRule]:
-    """Yield the rules as if each one that asks for an unknown label selected the namespace."""
+    """Yield a Zone's rules, assuming that each selector that depends on an unknown label matches the namespace."""
     for rule in rules:
         if _is_decided(rule, labels):
             yield rule

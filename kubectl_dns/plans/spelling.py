@@ -7,7 +7,7 @@ from kubectl_dns.objects.claims import Document
 from libdnsapi.api.names import GROUP
 
 _LONGEST = 100
-"""Nothing is suggested for a longer text: comparing it would be slow."""
+"""The maximum length of a text that gets a spelling suggestion. Comparing a longer one would be slow."""
 _TELLING_FIELDS = {"zoneRef": "RecordSet", "zoneClassRef": "Zone", "allowedZones": "ZoneClass"}
 
 

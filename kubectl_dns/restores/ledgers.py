@@ -45,7 +45,7 @@ class Ledger:
 
     @property
     def is_unfinished(self) -> bool:
-        """True if it waits for the operator to finish a restore."""
+        """True if the ledger waits for the operator to finish a restore."""
         return is_in_review(self.unit) or any(is_left_over(item) or is_unconfirmed(item) for item, _ in self.pairs())
 
     @property

@@ -56,7 +56,7 @@ def first_annotations(one: Document) -> dict[str, str]:
 
 
 def distrust(cluster: Cluster, ledger: Ledger) -> None:
-    """Say that a ledger in the cluster is old. The ZoneUnit comes first, because that stops all writes."""
+    """Mark a ledger in the cluster as restored. The ZoneUnit is marked first, because that stops all writes."""
     for one in ledger.objects:
         annotate(cluster, RESOURCES[one["kind"]], claims.key_of(one), first_annotations(one))
 

@@ -55,7 +55,7 @@ class Review:
 
     @property
     def is_ready(self) -> bool:
-        """True if its restore can be finished."""
+        """True if the ledger's restore can be finished."""
         return not self.lacks_zone and self.is_complete
 
     @property
@@ -79,7 +79,10 @@ class Review:
         return ledgers.is_left_over(item) or (ledgers.is_unconfirmed(item) and self._is_deleted(item))
 
     def _is_deleted(self, item: Document) -> bool:
-        """Core requests a deletion only once it waits for no successor and no permission."""
+        """Return True if an item or its RecordSet is being deleted.
+
+        The item shows the deletion only once core waits for no successor and no permission.
+        """
         claim = self.record_sets.get(ledgers.owner(item))
         return bool(ledgers.is_deleted(item) or (claim and "deletionTimestamp" in claim["metadata"]))
 

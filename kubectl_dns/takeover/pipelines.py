@@ -51,7 +51,7 @@ class PipelineRef:
         return cluster.get(f"{self.kind.lower()}s", self.name, self.namespace, GROUP)
 
     def record_sets(self, cluster: Cluster) -> list[Document]:
-        """Return its RecordSets, without those that are being deleted."""
+        """Return the pipeline's RecordSets, without those that are being deleted."""
         listed = cluster.list("recordsets", self.namespace, selector=f"{MANAGED_BY_LABEL}={MANAGED_BY}")
         ours = (one for one in listed if annotations(one).get(PIPELINE_ANNOTATION) == f"{self.kind}/{self.path}")
         return [one for one in ours if not one["metadata"].get("deletionTimestamp")]

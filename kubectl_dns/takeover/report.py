@@ -107,7 +107,7 @@ def problems(found: Comparison) -> Iterator[str]:
 
 
 def warnings(found: Comparison) -> Iterator[str]:
-    """Yield what the rows do not show."""
+    """Yield warnings about a comparison that its table does not show, such as truncated lists."""
     if found.unlisted:
         yield f"{found.unlisted} more records are no longer managed. A Zone lists only the first ones."
     if found.counts[Result.UNMANAGED] and len(status(found.pipeline).get("omitted") or ()) >= MAX_OMITTED:

@@ -14,12 +14,18 @@ from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.undo.records import Reversal, excludes
 
 REPLACEMENT = timedelta(minutes=10)
-"""`kubectl replace --force` and pruning tools wait for the deletion before they create."""
+"""The longest time between a deletion and a creation that count as one replacement.
+
+`kubectl replace --force` and pruning tools wait for the deletion before they create.
+"""
 SHIFT = timedelta(minutes=2)
-"""The second half of a shift can wait until the first has reached all name servers."""
+"""The longest time between two opposite changes of weight that count as one shift of traffic.
+
+The second change can wait until the first has reached all name servers.
+"""
 APPLY = timedelta(seconds=5)
 _BATCHES = 200
-"""Enough to replace each member of the largest group by itself."""
+"""How many batches before and after a change are examined. That covers one for each member of the largest group."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +47,7 @@ class Change:
 
     @property
     def gain(self) -> int:
-        """The weight that a member gains. One of another policy weighs 1."""
+        """The weight that the change adds to a group member. A member without weighted routing counts as weight 1."""
         old, new = ((one.get("options") or {}).get("weight", 1) if one else 0 for one in (self.old, self.new))
         return new - old if self.key[2] and isinstance(old, int) and isinstance(new, int) else 0
 
@@ -88,7 +94,7 @@ def _distance(first: Act, second: Act) -> timedelta:
 
 
 def _directions(act: Act, sign: int) -> set[tuple[str, str, bool]]:
-    """Return namespace and type of each change of weight, and whether it has this sign."""
+    """Return namespace and type for each change of weight, and whether its direction agrees with `sign`."""
     return {(one.owner[0], one.key[1], gain * sign > 0) for one in act if (gain := one.gain)}
 
 

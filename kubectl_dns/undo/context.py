@@ -60,7 +60,7 @@ def conflicts(
 def withdrawals(
     records: Sequence[Record], reversals: Sequence[Reversal], subject: Subject, since: datetime, paused: datetime | None
 ) -> Iterator[Note]:
-    """Yield the record sets that may have wanted something at a time that was never published."""
+    """Yield notes on record sets whose change may have been pending at `since`, and was never published."""
     if paused and times.is_before(paused, since):
         yield Note(Remark.IN_PAUSE, f"paused since {shown_time(paused)}")
     chosen = {one.record.key: one for one in reversals}

@@ -65,7 +65,7 @@ def decide(history: History, reversal: Reversal, terminating: frozenset[str]) ->
 
 
 def _unwritten(reversal: Reversal, claim: Document) -> Results:
-    """Undo a change that waits, of a record set whose content the history does not have."""
+    """Undo a pending change of a record set whose earlier content is not in the history."""
     if _source_of(claim):
         yield Note(Step.SOURCE, f"{title(reversal)}: {'/'.join(claims.key_of(claim))}")
     elif reversal.is_certain and times.was_never_live(claim) and not claim["spec"].get("adoption"):
@@ -138,7 +138,7 @@ def _reach(goal: _Goal) -> Results:
 
 
 def _is_split(content: Document) -> bool:
-    """Return True for a TXT record with several strings, whose text a RecordSet can at least say joined."""
+    """Return True for a TXT record that is split into several strings, which a RecordSet can express joined."""
     return "txt" in content and '" "' in content.get("text", "") and all(map(str.isascii, content["txt"]["values"]))
 
 

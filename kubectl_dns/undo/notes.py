@@ -7,7 +7,7 @@ from kubectl_dns.objects.claims import Document
 
 
 class Remark(Enum):
-    """Something to know about manifests that are complete."""
+    """The headings of notes that only inform. Unlike a Step, they do not make an undo incomplete."""
 
     UNDOES = "This undoes, oldest first:"
     RESTORED = "These get a manifest:"
@@ -69,7 +69,7 @@ class Remark(Enum):
 
 
 class Step(Enum):
-    """Something that manifests cannot undo, with what to do."""
+    """The headings of notes about changes that manifests cannot undo. Each tells the user what to do."""
 
     GAP = "The history has a gap, so this undo may be incomplete. Compare with Git or a backup:"
     UNCERTAIN = (
@@ -127,7 +127,7 @@ class Step(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Note:
-    """One line below the text of its kind."""
+    """One line of the undo report, printed below the heading in `kind`."""
 
     kind: Remark | Step
     line: str

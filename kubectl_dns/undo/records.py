@@ -41,7 +41,7 @@ class Record:
 
     @property
     def is_ahead(self) -> bool:
-        """True if its RecordSet was edited after the last write."""
+        """True if the record's RecordSet was edited after the last write."""
         holder, last = self.holder, self.writes[-1] if self.writes else None
         if holder is None or last is None or last.new is None or claims.child_of(holder["spec"], ""):
             return False
@@ -64,7 +64,10 @@ class Record:
 
 @dataclass(frozen=True, slots=True)
 class Reversal:
-    """A record set, and the position of the first write to undo. Behind the last write, only its object changed."""
+    """A record set, and the index of its first write to undo.
+
+    An index past the last write means that only the RecordSet has changed.
+    """
 
     record: Record
     start: int
@@ -80,7 +83,7 @@ class Reversal:
 
     @property
     def is_creation(self) -> bool:
-        """True if the history knows no record before it."""
+        """True if the change to undo created the record, as far as the history knows."""
         if self.undone:
             return self.undone[0].old is None and not (self.earlier and self.earlier.new)
         return self.record.is_unwritten

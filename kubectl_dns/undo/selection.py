@@ -18,7 +18,7 @@ _UNSENT = datetime.max.replace(tzinfo=UTC)
 
 
 def since(records: Sequence[Record], subject: Subject, moment: datetime) -> list[Reversal]:
-    """Return the way back to what people wanted at a time. A RecordSet goes back with its group and its successors."""
+    """Return the reversals that restore the desired state of a past time, including groups and successors."""
     found: list[Reversal] = []
     for _, same in groupby(records, key=lambda one: one.key[0]):
         at_name = list(same)
@@ -32,7 +32,7 @@ def since(records: Sequence[Record], subject: Subject, moment: datetime) -> list
 
 
 def deletions(records: Sequence[Record], subject: Subject, moment: datetime) -> Iterator[Reversal]:
-    """Yield the way back from the subject's deletions since a time. Earlier edits and changes of type stay.
+    """Yield the reversals that undo the subject's deletions since a time. Earlier edits and changes of type stay.
 
     A record that stayed without its RecordSet counts too, because the time of that deletion is unknown.
     """
@@ -53,7 +53,7 @@ def deletions(records: Sequence[Record], subject: Subject, moment: datetime) -> 
 
 
 def last_change(records: Sequence[Record], subject: Subject, now: datetime) -> list[Reversal]:
-    """Return the way back from the subject's last act. That may include changes which the history does not have."""
+    """Return the reversals that undo the subject's last change. It may be pending, and not yet in the history."""
     own = [one for one in records if any(map(subject.covers, one.writes)) or is_own(one, subject)]
     batches = [(write.time, one.key[0]) for one in own for write in one.writes if subject.covers(write)]
     written = max(batches)[0] if batches else None
@@ -92,7 +92,7 @@ def _unsent(record: Record, written: datetime | None, now: datetime) -> list[Cha
 
 
 def _is_bound(key: RecordKey, others: Iterable[RecordKey]) -> bool:
-    """Return True if a record set must go back with others of its name."""
+    """Return True if a record set must be undone with others of its name: it has their type, or excludes them."""
     return any(key[1] == other[1] or excludes(key, other) for other in others)
 
 

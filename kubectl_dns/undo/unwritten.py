@@ -42,7 +42,7 @@ def _is_settled(claim: Document, moment: datetime) -> bool:
 def _spare_edits(reversal: Reversal, moment: datetime) -> int:
     """Return how many generations after the last write that stays are unexplained.
 
-    One is free: it can be an edit of `adoption`, and taking a change back needs two.
+    One generation is not counted: it can be an edit of `adoption`, and taking a change back needs two.
     """
     record = reversal.record
     staying = reversed(record.writes[: reversal.start])

@@ -15,7 +15,7 @@ from kubectl_dns.undo.records import Record, Reversal, excludes
 
 
 def of_name(records: Sequence[Record], moment: datetime) -> Iterator[Reversal]:
-    """Yield the way back to a time for the record sets of one name."""
+    """Yield the reversals that return the record sets of one name to their desired state at a past time."""
     found = [one for record in records if (one := _back_to(record, moment))]
     returning = [one.record.key for one in found if not one.is_creation]
     for one in found:
@@ -37,7 +37,7 @@ def _may_have_waited(creation: Reversal, neighbours: Sequence[Record], moment: d
 
 
 def _back_to(record: Record, moment: datetime) -> Reversal | None:
-    """Return the way back to a time, or None if nobody has asked for a change since."""
+    """Return the reversal that undoes a record's changes since a time, or None if nobody asked for any."""
     if record.leaving and times.is_before(times.of(record.leaving["metadata"], "deletionTimestamp"), moment):
         return None
     found = Reversal(record, sum(write.time < moment for write in record.writes), unedits=True)
@@ -59,7 +59,7 @@ def _back_to(record: Record, moment: datetime) -> Reversal | None:
 
 
 def within_a_pause(reversal: Reversal, moment: datetime) -> Reversal:
-    """Return the way back to a time in a pause. What a RecordSet wanted then is lost if it has gone since."""
+    """Mark a reversal to a time in a pause as uncertain if the RecordSet of that time is gone, with its spec."""
     claim = reversal.record.holder or reversal.record.leaving
     existed = (
         claim and DUE_AT not in claim and times.is_before(times.of(claim["metadata"], "creationTimestamp"), moment)
@@ -111,7 +111,7 @@ def _is_only_change(earlier: Write, write: Write) -> bool:
 
 
 def _deleted(found: Reversal, claim: Document, moment: datetime) -> Reversal:
-    """Return the way back from a deletion that has not reached the provider."""
+    """Return the reversal that undoes a deletion which has not reached the provider."""
     published = found.earlier.new if found.earlier else None
     if published is None:
         edited = times.edited(claim)

@@ -19,7 +19,10 @@ from libdnsapi.dns.names import target_name_problem
 from libdnsapi.dns.policy import zone_refusal
 
 MAX_TOKENS = 60
-"""Further Challenges at one name wait. This many fit a record set at every provider, and an answer of 4,096 bytes."""
+"""The maximum number of ACME tokens at one name.
+
+Further Challenges wait. This many fit into a record set at every provider, and into an answer of 4,096 bytes.
+"""
 _READABLE_LENGTH = 40
 
 

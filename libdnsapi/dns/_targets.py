@@ -33,7 +33,7 @@ class Target(NamedTuple):
         return False
 
     def sources(self) -> Iterator[str]:
-        """Yield the names whose records can answer for it: its own, and the wildcards above."""
+        """Yield the names whose records can answer for the target: its own name, and the wildcards above it."""
         yield self.name
         yield from (f"*.{above}" for above in ancestors(self.name))
 

@@ -20,7 +20,7 @@ ESCAPED = re.compile(r'\\[;"]')
 SHARED = frozenset({RecordType.TXT, RecordType.MX, RecordType.CAA})
 """Types for which several teams often need values at the same name, such as site verifications."""
 _HOST_TYPES = frozenset({RecordType.A, RecordType.AAAA, RecordType.MX})
-"""BIND's `check-names` wants host names in these, and host names have no underscores."""
+"""The types in which BIND's `check-names` requires host names, which have no underscores."""
 
 
 @dataclass(frozen=True, slots=True)

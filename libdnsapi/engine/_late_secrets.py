@@ -1,4 +1,4 @@
-"""After a start, a ledger waits for the first list of its identity's Secrets, as the identity itself does."""
+"""Delays a ledger's reconcile after a start until the Secrets of its identity have been listed."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -37,7 +37,10 @@ IMMINENT = timedelta(seconds=0.5)
 LONGEST_HOLD = timedelta(seconds=2)
 """The longest that statuses and polling wait for a small change. Other zones may keep taking the budget."""
 BACKLOG = 2
-"""A zone whose polls are late makes this many before its next batch; before an edit, only with as many pending."""
+"""How many overdue polls a zone makes before it sends its next batch.
+
+An edit waits for these polls only if at least this many changes are pending.
+"""
 CHANGES_PER_READ = 4
 """A zone with late polls makes one read before its next batch, plus one per this many unverified changes."""
 NEWS = timedelta(seconds=1)

@@ -19,14 +19,14 @@ from libdnsapi.dns.names import fqdn
 
 DAY = timedelta(hours=24)
 STEP = timedelta(hours=1)
-"""Times are rounded by less than this, always towards more protection."""
+"""The resolution of the times in a Zone's size history. They are always rounded towards more protection."""
 SMALLEST_LOSS = 5
 MOST_YOUNG = 2000
-"""Limits the size of the ZoneUnit. Further new record sets count like old ones."""
+"""How many record sets are tracked as young, which limits the ZoneUnit's size. Further ones count as old."""
 
 
 def is_too_small(left: int, largest: int) -> bool:
-    """Return True if so few record sets may be left only after a confirmation."""
+    """Return True if shrinking a protected Zone from `largest` to `left` record sets needs a confirmation."""
     return left * 2 < largest and largest - left >= SMALLEST_LOSS
 
 

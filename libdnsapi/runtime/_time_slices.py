@@ -11,7 +11,7 @@ from libdnsapi.runtime.clock import Clock
 
 SLICE_SECONDS = 0.1
 PAUSE = timedelta(milliseconds=20)
-"""Long enough for a request to the API server."""
+"""How long the workers pause after a time slice. It is long enough for a request to the API server."""
 
 
 class TimeSlices:

@@ -32,10 +32,7 @@ NAME_LENGTH = 253
 INSTANCE_LENGTH = 128
 SERIES_END = timedelta(minutes=6)
 PATIENCE = timedelta(seconds=10)
-"""How long an object may be missing before that is reported. Objects that are applied together arrive one by one.
-
-Objects that are applied together arrive one after the other.
-"""
+"""How long an object may be missing before that is reported. Objects that are applied together arrive one by one."""
 ATTEMPTS = 4
 PAUSES = Backoff(timedelta(seconds=0.5), timedelta(seconds=10), jitter=0)
 

@@ -45,7 +45,7 @@ class QueueView:
     Includes keys that were added again while a worker has them.
     """
     working_seconds: dict[str, float]
-    """The time since a worker took them, longest first."""
+    """For each key in progress, the time since a worker took it, longest first."""
     due_in_seconds: dict[str, float]
     """The time until each delayed key is queued, shortest first."""
     failures: dict[str, int]

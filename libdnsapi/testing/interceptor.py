@@ -67,29 +67,29 @@ class Interceptor(Service):
         return result
 
     async def account(self) -> str:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("account", self.inner.account)
 
     async def zone(self, zone_id: str, *, priority: Priority = Priority.USER) -> ProviderZone:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("zone", lambda: self.inner.zone(zone_id, priority=priority))
 
     async def zones_of(self, domain: str) -> tuple[ProviderZone, ...]:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("zones_of", lambda: self.inner.zones_of(domain))
 
     async def page(self, zone_id: str, start: Hashable = None, *, priority: Priority = Priority.USER) -> Page:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("page", lambda: self.inner.page(zone_id, start, priority=priority))
 
     async def catch_up(self, zone_id: str) -> Page:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("page", lambda: self.inner.catch_up(zone_id))
 
     async def look_up(
         self, zone_id: str, names: Collection[str], known: int, goes_on: Callable[[], bool], priority: Priority
     ) -> Mapping[str, tuple[RecordSet, ...]]:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("look_up", lambda: self.inner.look_up(zone_id, names, known, goes_on, priority))
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
@@ -102,53 +102,53 @@ class Interceptor(Service):
         return await self._pass("submit", answer)
 
     async def is_over(self, zone_id: str, change_id: str, *, priority: Priority = Priority.USER) -> bool:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("is_over", lambda: self.inner.is_over(zone_id, change_id, priority=priority))
 
     async def version(self, zone_id: str, *, priority: Priority = Priority.DRIFT) -> str:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("version", lambda: self.inner.version(zone_id, priority=priority))
 
     async def create_zone(self, domain: str, token: str) -> CreatedZone:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("create_zone", lambda: self.inner.create_zone(domain, token))
 
     async def create_private_zone(self, domain: str, token: str, network: Network) -> CreatedZone:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("create_zone", lambda: self.inner.create_private_zone(domain, token, network))
 
     async def change_network(self, zone_id: str, action: NetworkAction, network: Network) -> None:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         await self._pass("change_network", lambda: self.inner.change_network(zone_id, action, network))
 
     async def authorizations(self, zone_id: str) -> tuple[Network, ...]:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("authorizations", lambda: self.inner.authorizations(zone_id))
 
     async def delete_zone(self, zone_id: str) -> str:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("delete_zone", lambda: self.inner.delete_zone(zone_id))
 
     async def tags(self, zone_id: str, *, priority: Priority = Priority.USER) -> dict[str, str]:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return await self._pass("tags", lambda: self.inner.tags(zone_id, priority=priority))
 
     async def change_tags(self, zone_id: str, add: Mapping[str, str], remove: Sequence[str]) -> None:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         await self._pass("change_tags", lambda: self.inner.change_tags(zone_id, add, remove))
 
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return self.inner.allowance(zone_id, waiting)
 
     def reserve(self, zone_id: str, changes: int) -> bool:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         return self.inner.reserve(zone_id, changes)
 
     def give_back(self, zone_id: str) -> None:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         self.inner.give_back(zone_id)
 
     def hurry(self, zone_id: str) -> None:
-        """Forward the call."""
+        """Forward the call to the wrapped service."""
         self.inner.hurry(zone_id)

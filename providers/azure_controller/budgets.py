@@ -16,14 +16,14 @@ CALL_SECONDS = 0.1
 
 
 class Operation(Enum):
-    """Calls that share a limit in a zone: so many a minute in a public and in a private one ("Azure DNS limits")."""
+    """The kinds of call, each with its limits per minute in a public and a private zone ("Azure DNS limits")."""
 
     WRITE = (200, 60)
     READ = (2000, 200)
     LIST = (60, 100)
 
     def limits(self, share: float, *, private: bool) -> Limits:
-        """Return a share of the limit as the rate. With the burst, a minute has less than five fourths of that."""
+        """Return rate and burst for a share of Azure's limit. The burst adds less than 25% to a minute's calls."""
         each_minute = share * self.value[private]
         return Limits(each_minute / 60, max(1, round(each_minute / 4) - 1))
 
@@ -38,7 +38,10 @@ class Rates:
 
 @dataclass(frozen=True, slots=True)
 class _WaitsOnly(BudgetGauges):
-    """All zones of a subscription share their metrics. Waits add up there, levels would not."""
+    """Budget metrics that report only waits.
+
+    All zones of a subscription share their metrics, and their token levels would not add up.
+    """
 
     def watch(self, tokens: object) -> None:
         del tokens
@@ -76,7 +79,10 @@ class Budgets:
         return max(waits) + calls * CALL_SECONDS
 
     def heed(self, *, refused: bool) -> None:
-        """Learn from an answer. A 429 does not reliably name its limit, so the subscription stops if two zones rest."""
+        """Adjust the subscription's budget after a response.
+
+        A 429 does not reliably name its limit, so the whole subscription pauses once two zones are throttled.
+        """
         if not refused:
             self.subscription.speed_up()
             return

@@ -24,7 +24,7 @@ class KnownZone:
     top: int = LARGEST_PAGE
     """How many record sets are asked for at once."""
     page_size: int = LARGEST_PAGE
-    """How many a page really has."""
+    """How many record sets Azure actually returns in a page."""
     keys: set[RecordKey] | None = None
     """The record sets that the next list should have. They are kept only for a zone with several pages."""
     displaced: dict[RecordKey, ListedSet] = field(default_factory=dict)

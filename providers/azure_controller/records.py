@@ -28,7 +28,7 @@ PRIVATE_TYPES = tuple(type_ for type_ in FIELDS if type_ not in {"CAA", "NS"})
 MOST_VALUES = 20
 """The maximum number of values in a record set. A public TXT may have 400, which is also a RecordSet's limit."""
 ALIAS_TTL = 60
-"""Azure requires a TTL, but may replace it with that of the target."""
+"""The default TTL of an alias. Azure requires a TTL, but may replace it with that of the target."""
 _NAMES = frozenset({"cname", "exchange", "nsdname", "ptrdname", "target"})
 
 

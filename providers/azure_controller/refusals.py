@@ -65,7 +65,7 @@ class Problem:
     code: str
     message: str
     words: str = ""
-    """The message without any names. That of a denial names the caller."""
+    """Azure's message with all names removed, because the message of a denial names the caller."""
 
     @property
     def text(self) -> str:

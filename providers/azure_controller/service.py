@@ -28,7 +28,7 @@ from libdnsapi.engine.rest.client import ApiRequest
 from libdnsapi.engine.rest.service import RestService
 
 DELETION = "delete"
-"""The id of the only change that takes time."""
+"""The change id for the deletion of a zone, which is the only asynchronous change at Azure."""
 _ELSEWHERE = "is outside the subscription, resource group or visibility of the identity"
 
 

@@ -7,7 +7,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import ProviderZone
 
 TOKEN_TAG = "dnsapi_token"  # noqa: S105 — the name of a tag
-"""Azure forbids the slash that our other tags have."""
+"""The tag that stores a zone's creation token. Azure forbids the slash that our other tags have."""
 
 
 class _Properties(msgspec.Struct, frozen=True, rename="camel"):

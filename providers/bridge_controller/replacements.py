@@ -68,7 +68,7 @@ class Writer:
         return None
 
     async def _in_pieces(self) -> dict[RecordKey, Replacement]:
-        """Return the way back for each text that a list shows in pieces. A call that failed can have written some."""
+        """Return the changes that undo each TXT value that the provider has split, even in a call that failed."""
         try:
             return splits.undoing(self.old, self.bare, (await self.read()).entries) if self.bare else {}
         except ServiceError:

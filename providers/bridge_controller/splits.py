@@ -29,7 +29,7 @@ def is_split(text: str, before: set[str], after: set[str]) -> bool:
 
 
 def undoing(old: Entries, sent: Entries, listed: Entries) -> dict[RecordKey, Replacement]:
-    """Return the way back to the old entries, for each record set that a list shows in pieces.
+    """Return the change that restores the old entries, for each TXT record set that the provider has split.
 
     The provider finds the pieces by the entry that made them. Labels can hold old ids.
     """

@@ -42,7 +42,7 @@ class ZoneView:
 
     @property
     def is_txt_unclear(self) -> bool:
-        """True if the identity does not say how to write TXT, and the witness speaks against the default."""
+        """True if the identity does not say how to write TXT values, and its TXT witness is listed without quotes."""
         entries = self.entries.get(self.witness, ()) if self.spec.txt is None and self.witness.type == "TXT" else ()
         return not all(is_quoted(target) for entry in entries for target in entry.targets or ())
 

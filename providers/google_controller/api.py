@@ -33,7 +33,7 @@ class Listed(msgspec.Struct, frozen=True, rename="camel"):
     changes: tuple[ApiChange, ...] = ()
     next_page_token: str = ""
     error: None = None
-    """An error with the status 200 must not count as an empty list."""
+    """Makes parsing fail for an error with the status 200, which must not count as an empty list."""
 
 
 async def call(api: RestClient, request: ApiRequest, kind: type[ResultT], change: Change | None = None) -> ResultT:

@@ -12,7 +12,7 @@ _IN_WORDS = {
     "insufficient authentication scopes": "ACCESS_TOKEN_SCOPE_INSUFFICIENT",
     "vpcServiceControlsUniqueIdentifier": "SECURITY_POLICY_VIOLATED",
 }
-"""Answers without `details` can have the reason "forbidden" for these causes too."""
+"""The reason for each phrase in an error message. A response without `details` may only say "forbidden"."""
 
 
 class Problem(msgspec.Struct, frozen=True):

@@ -51,7 +51,7 @@ _ELEMENT = re.compile(
     r"entity\.change\.(?P<part>additions|deletions)"
     r"(?:\[(?P<index>[0-9]{1,9})\]|\[(?P<name>[^\]]+)\]\[(?P<type>\w+)\])(?:\.(?P<field>[a-z]{1,16}))?"
 )
-"""Cloud DNS writes `additions[3]` or `additions[www.example.com.][A]`."""
+"""Matches the part of a change that an error names: `additions[3]` or `additions[www.example.com.][A]`."""
 _FIELDS = {"name": "its name", "type": "its type", "ttl": "its TTL", "rrdata": "a value", "rrdatas": "a value"}
 
 

@@ -27,7 +27,7 @@ from libdnsapi.runtime.trust import add_private_cas
 
 DNS_SCOPE = "https://www.googleapis.com/auth/ndev.clouddns.readwrite"
 PLATFORM_SCOPE = "https://www.googleapis.com/auth/cloud-platform"
-"""Federation and the caller of an impersonation need this one."""
+"""The OAuth scope that is needed for identity federation and to impersonate a service account."""
 REQUEST_SECONDS = 10
 
 for _library in ("google.auth", "google.oauth2", "urllib3"):

@@ -29,7 +29,7 @@ _TSIG_CAUSES: dict[type[Exception], str] = {
     dns.tsig.PeerBadKey: "it knows no key of this name and algorithm (BADKEY): compare both with the server's",
     dns.tsig.PeerBadSignature: "the signature is wrong (BADSIG): compare the key's secret with the server's",
 }
-"""RFC 8945, 5.2.1 and 5.2.2."""
+"""The message for each TSIG error that a server can report (RFC 8945, 5.2.1 and 5.2.2)."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,7 +17,7 @@ _LIMITED_TYPES = frozenset({"CERT", "HTTPS", "LOC", "SVCB"})
 _UNREADABLE = frozenset(b'";()')
 """Characters that PowerDNS stores in a parameter without escapes, after which it cannot read the record."""
 _MOST_CENTIMETRES = 4e9
-"""PowerDNS keeps the sizes of a LOC in 32 bits."""
+"""The largest size or precision of a LOC record that is sent, because PowerDNS stores them in 32 bits."""
 
 
 def value_problem(record_set: RecordSet) -> str | None:

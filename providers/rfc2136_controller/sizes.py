@@ -18,7 +18,7 @@ MAX_OWN = 30_000
 _RECORD = 12
 """The size of a record without its data: a pointer to its owner name, type, class, TTL and length."""
 _LONGEST_FIXED = 16
-"""The data of an IPv6 address, whose text may be shorter."""
+"""The size of an IPv6 address on the wire, in octets. Its text may be shorter."""
 OTHER_TYPES = len(RecordType)
 """The number of prerequisites of a new CNAME: its name must have none of our other types, and no DNAME."""
 _CONDITIONS = {"CNAME": OTHER_TYPES, "DS": 3}

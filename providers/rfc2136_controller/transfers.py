@@ -56,7 +56,7 @@ class ZoneCopy:
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     records: int = 0
     octets: int = 0
-    """The counters include all transfers since the copy was empty, so that many IXFRs cannot exceed the limits."""
+    """The octets of all transfers since the copy was empty, so that many IXFRs cannot exceed the limits."""
 
     async def refresh(self, server: Server, *, whole: bool = False) -> ZoneContent:
         """Bring the copy up to date and return it; with `whole`, transfer everything again.

@@ -6,7 +6,7 @@ cert-manager starts and ends Challenges a few at a time, so nearly every token w
 from datetime import timedelta
 
 WAVE = 10
-"""Up to this many names, each is written at once."""
+"""With more open Challenges or token RecordSets than this, writes are collected. Otherwise they go out at once."""
 WRITE_INTERVAL = timedelta(seconds=10)
 REMOVAL_INTERVAL = timedelta(minutes=3)
 

@@ -192,7 +192,7 @@ class SourceEvaluation:
     omitted: tuple[tuple[str, Difference], ...] = ()
     """The names that only ExternalDNS publishes for the object."""
     varies_for: tuple[Reading, ...] = ()
-    """The readings for which the code of its kind may give another result."""
+    """The compatibility readings under which the object may evaluate differently."""
     variants: tuple[tuple[Reading, "SourceEvaluation"], ...] = ()
 
     def under(self, reading: Reading) -> "SourceEvaluation":

@@ -15,7 +15,7 @@ class RemovalCheck:
     """Checks whether objects were deleted with their CRD. One read of the large CRD covers all earlier deletions."""
 
     def __init__(self, client: Kubernetes) -> None:
-        """Count the first list as a deletion, because it can lack objects too."""
+        """Start with one unconfirmed deletion, because the first list can also lack objects whose CRD was removed."""
         self._client = client
         self._seen, self._confirmed = 1, 0
         self._reading = asyncio.Lock()

@@ -90,7 +90,7 @@ class RoutingWish:
         return options
 
     def _given(self) -> dict[str, str]:
-        """Return the settings that count.
+        """Return the routing settings that take effect.
 
         ExternalDNS documents a blank `multi-value-answer`, but charts write blanks for unset values. So it counts only
         for a member that has no other policy.

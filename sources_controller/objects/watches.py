@@ -103,7 +103,7 @@ class Watch(Generic[T]):
     def _is_aggregated(self) -> bool:
         """Return True if the kind may be aggregated.
 
-        Never after it had a CRD, whose deletion must delete no records.
+        A kind that has had a CRD never counts as aggregated, because deleting that CRD must delete no records.
         """
         return bool(self.kind.aggregated_version) and not self._had_definition
 

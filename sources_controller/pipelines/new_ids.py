@@ -28,7 +28,7 @@ def stands_for(zone: Zone, pipeline: Pipeline, wanted: WantedZones) -> FoundZone
 
 
 def corrections(zone: Zone, pipeline: Pipeline, found: FoundZone) -> Iterator[ManagedObject]:
-    """Yield the edit that ties a Zone to its discovered zone. Mostly its name does that."""
+    """Yield the edit that links a Zone to its discovered zone, if the Zone's name or adoption does not match it."""
     needs_note = found.adoption is not None and zone.key.name != zone_name(pipeline, found)
     is_wrong = zone.spec.adoption != found.adoption and not _may_be_newer(zone, found)
     spec: JsonObject = {"adoption": found.adoption} if is_wrong else {}

@@ -1,4 +1,4 @@
-"""Keeps the address families of a group even. Pure.
+"""Checks that all members of a routing group have the same address families (A and AAAA). Pure.
 
 Route 53 routes A and AAAA separately. If only one member has IPv6, it gets all IPv6 clients, even with the weight 0. So
 a family begins only if every member has it, or if an object asks for it by name. A published family stays.
@@ -25,7 +25,7 @@ def even_out(
     *,
     complete: bool,
 ) -> None:
-    """Remove the members of a family that may not begin, and report each family that some member lacks.
+    """Drop a new address family that not all members have, unless an object asks for it. Report incomplete families.
 
     `waiting` are the identifiers of objects without an address. Unless `complete`, there may be further members.
     """

@@ -1,6 +1,6 @@
-"""Finds the objects that ask for a name whose record has lost its own objects, and cannot publish it yet. Pure.
+"""Finds the source objects that want to take over an abandoned record, but cannot publish its name yet. Pure.
 
-The record stays for them for one grace time, however many of them come and go. They are all of its namespace.
+The record stays for one grace time, however many objects come and go. Only objects of its namespace count.
 """
 
 from collections.abc import Sequence
@@ -16,7 +16,7 @@ from sources_controller.records.recordsets import Desired
 
 
 def wait_for_heirs(old: ObjectKey) -> Wait:
-    """Return the wait of a RecordSet for such objects."""
+    """Return the wait during which a RecordSet stays for new objects that cannot publish its name yet."""
     return Wait("heirs", old)
 
 

@@ -25,7 +25,10 @@ from sources_controller.records.succession import needs_place_of
 
 
 def plan_keeping(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired) -> None:
-    """Add to a plan. A RecordSet that it writes already has its turn in the next one."""
+    """Add the actions for upsert-only and create-only to a plan.
+
+    A RecordSet that the plan already writes is left for the next plan.
+    """
     written = {action.key for action in plan.actions if not isinstance(action, Create)}
     keys = {one.key for one in wanted.record_sets}
     for old in snapshot.existing:
@@ -51,7 +54,7 @@ def _annotations(pipeline: Pipeline) -> JsonObject:
 def _heirs(
     plan: HostPlan, old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot, wanted: Desired
 ) -> list[RecordSet]:
-    """Return the RecordSets that one without objects yields to now."""
+    """Return the RecordSets that may now replace an upsert-only RecordSet that has lost its source objects."""
     present = {*snapshot.unseen, *(str(one.source) for one in snapshot.endpoints)}
     if pipeline.policy != "upsert-only" or not snapshot.complete or present.intersection(contributors_of(old)):
         return []

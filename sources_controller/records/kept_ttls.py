@@ -1,4 +1,4 @@
-"""Spares a take-over the write that would only set the pipeline's default TTL. Pure."""
+"""Lets a takeover keep the existing TTL, to avoid a write that would only set the pipeline's default. Pure."""
 
 from collections.abc import Iterable
 

@@ -59,7 +59,10 @@ def is_taken_above(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
 
 
 def head_start(child: ZonePlacement, existing: Sequence[RecordSet]) -> set[Wait]:
-    """Return the wait that lets a name's owner in a parent be first in the child. It ends: the owner may never come."""
+    """Return the wait that lets a name's owner in the parent Zone claim the name first in the child Zone.
+
+    The wait is limited, because that owner may never claim the name.
+    """
     return {Wait("owner", child.zone.key, _HEAD_START)} if _has_lost_in(_above(child), child, existing) else set()
 
 

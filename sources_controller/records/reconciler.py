@@ -107,7 +107,7 @@ class HostReconciler:
             await self._adapters[kind].confirm_installed()
 
     def _plan(self, snapshot: HostSnapshot) -> tuple[HostPlan, list[End]]:
-        """Return the plan for the times that are over, and the ends of all times that it depends on."""
+        """Return a host name's plan, given the expired grace times, and the end of each wait that it depends on."""
         key, returning = snapshot.host, self._returning(snapshot)
         snapshot = replace(snapshot, unseen=snapshot.unseen.union(map(str, returning)))
         deleted = self._deleted.waiting(snapshot)
@@ -129,7 +129,10 @@ class HostReconciler:
         return plan, [*held.values(), *waits.values(), *returning.values(), *(end for _, end in deleted)]
 
     def _returning(self, snapshot: HostSnapshot) -> dict[SourceKey, End]:
-        """Return the objects that went with their CRD. They have the grace time to come back after the new CRD."""
+        """Return the objects that were deleted with their CRD, and whose grace time is still running.
+
+        The grace time begins when the CRD is installed again.
+        """
         found = {}
         for record_set in snapshot.existing:
             created = record_set.metadata.creation_timestamp

@@ -139,7 +139,7 @@ class Succession:
     def _moved_to(self, one: DesiredRecordSet, old: RecordSet) -> bool:
         """Return True if an object requested a RecordSet after the old one.
 
-        Otherwise it had both, and only leaves one.
+        Otherwise the object had both RecordSets, and is only giving one of them up.
         """
         if not has_record(old) or not any(comes_from(old, source) for source in one.contributors):
             return False

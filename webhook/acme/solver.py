@@ -16,7 +16,10 @@ from libdnsapi.runtime.manager import Manager
 from webhook.acme.progress import Underway, expected_at, obstacle
 
 LONGEST_WAIT = timedelta(seconds=20)
-"""A call occupies one of cert-manager's five workers. It repeats a failed call after 5 s, and then ever less often."""
+"""How long a call from cert-manager waits for its record to become live.
+
+A call occupies one of cert-manager's five workers. A failed call is repeated after 5 s, then ever less often.
+"""
 BY_KEY = "key"
 
 

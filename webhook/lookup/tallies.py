@@ -18,7 +18,7 @@ from webhook.validators.snapshot import KnownRecordSet, Usage
 V = TypeVar("V", bound=Hashable)
 
 SHARED = 4096
-"""The number of shared keys of Zones and versions of Providers.
+"""How many Zone keys and Provider versions are cached, so that equal ones share one object.
 
 If there are more, the least used ones are no longer shared.
 """

@@ -11,7 +11,10 @@ MAX_REASONS = 3
 
 
 def validate_names(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
-    """Give the first reasons. cert-manager shows them on the CertificateRequest, and tries again."""
+    """Refuse an Order with names that its namespace cannot prove.
+
+    cert-manager shows the first reasons on the CertificateRequest, and tries again.
+    """
     if isinstance(unfit := read(Order, review.object, bulky=review.bulky), tuple):
         return AdmissionAnswer(unfit)
     problems = tuple(Problem("", one.message) for one in dict.fromkeys(snapshot.unsolvable))

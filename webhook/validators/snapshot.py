@@ -78,7 +78,7 @@ class KnownPipeline:
 
     @property
     def annotation(self) -> str:
-        """The annotation with which a source object selects it."""
+        """The annotation with which a source object selects this pipeline."""
         return ANNOTATION_PREFIXES[0] + ("provider" if self.key.namespace else "cluster-provider")
 
 

@@ -18,5 +18,5 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 
 
 def validate_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
-    """Refuse the same users, unless the namespace is being deleted."""
+    """Refuse a deletion by users who may not write ledgers, unless the namespace is being deleted."""
     return ALLOWED if snapshot.namespace_leaving else writer_refusal(review, snapshot) or ALLOWED

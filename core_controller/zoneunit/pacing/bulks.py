@@ -31,7 +31,7 @@ from libdnsapi.runtime.backoff import TokenBucket
 IDLE = AT_ONCE / A_SECOND
 """After this many seconds without a change, a Zone's bucket is full again."""
 ABANDONED = timedelta(days=1)
-"""A claim that was deleted before its result never leaves its bulk."""
+"""An unfinished bulk is forgotten after this long without a change, because deleted claims may never leave it."""
 
 
 @dataclass(slots=True)

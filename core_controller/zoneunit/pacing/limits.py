@@ -49,7 +49,10 @@ FEW_WRITES = 4
 IN_PROGRESS_DELAY = timedelta(seconds=2)
 """The delay of a status that only says "in progress". Usually the result replaces it before it is written."""
 UNTOLD = timedelta(minutes=2)
-"""The delay of that status in a bulk. It must exceed the engine's `OVERDUE`, so that it has the provider's reason."""
+"""The delay of an "in progress" status during a bulk change.
+
+It must exceed the engine's `OVERDUE`, so that the status has the provider's reason.
+"""
 BULK_END = timedelta(seconds=3)
 """A bulk has stopped growing if nothing was added for this long."""
 LONGEST_RESULT_DELAY = timedelta(minutes=1)

@@ -37,9 +37,9 @@ class SetFinalizers:
     unplaced: bool = False
     """True if the claim is released because the caches show no item or no ledger. The API server is checked first."""
     events: tuple[EmitEvent, ...] = ()
-    """To be emitted once the finalizers are written."""
+    """The Events to emit once the finalizers are written."""
     annotations: tuple[tuple[str, str], ...] = ()
-    """To be set in the same write."""
+    """The annotations to set in the same write as the finalizers."""
     untracked: bool = False
     """True to drop managedFields. That makes each later write cheaper, but server-side apply needs them."""
 
@@ -69,7 +69,7 @@ class WriteZoneStatus:
     uid: str
     status: ZoneStatus
     events: tuple[EmitEvent, ...] = ()
-    """To be emitted once the status is written."""
+    """The Events to emit once the status is written."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +84,7 @@ class WriteRecordSetStatus:
     passing: bool = False
     """True if the status only says that the change is in progress. A result follows soon."""
     events: tuple[EmitEvent, ...] = ()
-    """To be emitted once the status is written."""
+    """The Events to emit once the status is written."""
     zone: ObjectReference | None = None
     """The claim's Zone, if there is one."""
     under_way: bool = False
@@ -107,7 +107,7 @@ class UnitPlan:
     undelegated: Zone | None = None
     """The Zone whose ledger this pass deletes. The API server is first checked for a remaining delegation."""
     namespaces: tuple[str, ...] = ()
-    """Namespaces whose end would keep a record that this pass deletes. The API server is asked first."""
+    """Namespaces to check at the API server first. If one is terminating, this pass must not delete its record."""
     left_waiting: Mapping[LedgerRef, set[ObjectKey]] = field(default_factory=dict)
     """The delayed items whose claims this pass releases. The live ledger is checked first."""
     final: frozenset[ObjectKey] = frozenset()

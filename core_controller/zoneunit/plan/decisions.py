@@ -92,7 +92,7 @@ def is_released(claim: RecordSet) -> bool:
 
 
 def as_released(facts: ClaimFacts) -> SetFinalizers:
-    """Return the change that stores this decision on the claim."""
+    """Return the action that annotates a claim as released, which means that its record is retained."""
     meta = facts.claim.metadata
     return replace(_set(facts, meta.finalizers), annotations=((RELEASED_ANNOTATION, meta.uid),))
 

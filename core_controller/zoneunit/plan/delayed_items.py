@@ -33,7 +33,7 @@ from libdnsapi.dns._addresses import ADDRESS_TYPES
 
 
 def let_others_in(name: NameState, group: NameGroup) -> set[ObjectKey]:
-    """Let the oldest claims of other namespaces pass the items that are due. Return the items that one still awaits.
+    """Free the due items for the oldest claims of other namespaces. Return the items that a claim still awaits.
 
     All items in a claim's way become free together. Otherwise the first would be deleted while the last still blocks.
     """

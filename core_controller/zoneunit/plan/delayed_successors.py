@@ -90,7 +90,7 @@ def _conflicts(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
 
 
 def _joins(name: NameState, group: NameGroup, new: ClaimFacts, old: RecordSetItem) -> bool:
-    """Return True for a member that is the item under a new set identifier, or that is refused and may need its place.
+    """Return True if a new group member is the old item with a new set identifier, or is refused and may need it gone.
 
     Any other member is published beside the item. It may be a standby, and the rest of its group may follow.
     """

@@ -106,6 +106,9 @@ def _zone_delay(snapshot: UnitSnapshot) -> timedelta:
 
 
 def _had_the_item(claim: RecordSet) -> bool:
-    """Return False for a released claim, and for a later one of this key that was never admitted."""
+    """Return True if the item belongs to this claim, which must have core's finalizer and a Programmed condition.
+
+    A released claim fails this test, and so does a later claim of the same key that was never admitted.
+    """
     has_result = find_condition(claim.status.conditions, ConditionType.PROGRAMMED) is not None
     return has_result and RECORDSET_FINALIZER in claim.metadata.finalizers

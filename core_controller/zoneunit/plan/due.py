@@ -16,7 +16,7 @@ CACHE_RETRY = timedelta(seconds=10)
 
 
 def is_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
-    """Return True if only a successor can keep a waiting record any longer."""
+    """Return True if a waiting record is due for deletion. Only a successor can still delay that."""
     return item.key.namespace in snapshot.current_namespaces and _seems_due(snapshot, item)
 
 

@@ -30,7 +30,7 @@ def _is_alone(group: NameGroup, facts: ClaimFacts) -> bool:
 
 
 def _is_new_or_edited(facts: ClaimFacts) -> bool:
-    """Return True if the ledger has nothing of the claim's generation, and nothing that core has set aside."""
+    """Return True if a claim is new or edited, and has no item in a special state such as leaving or restored."""
     generation = facts.claim.metadata.generation
     return not facts.claim.metadata.deleting and all(
         place.item is not None

@@ -17,7 +17,10 @@ from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
 
 
 def decide_kept(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
-    """Decide about a claim that leaves its item behind, or returns to it and may not change it. Else return None."""
+    """Decide about a claim whose record outlives its namespace, or that may not edit a kept record.
+
+    Return None for all other claims.
+    """
     item = place.item
     if item is None or not is_item_of(item, facts.claim) or is_preview(item.adoption):
         return None

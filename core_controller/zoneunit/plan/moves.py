@@ -77,7 +77,7 @@ def wait_for_copy(
 
 
 def _is_offered(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
-    """Return True if a claim is about to leave a record that is its own. Nobody can give away a stranger's."""
+    """Return True if a deleted claim retains a record that it provably owns. Only such a record can be moved."""
     claim, zone = facts.claim, snapshot.zone
     if not (claim.metadata.deleting and is_released(claim)) or zone is None or zone.metadata.deleting:
         return False

@@ -55,7 +55,7 @@ def decide_newcomer(name: NameState, facts: ClaimFacts, group: NameGroup, moves:
 
 
 def _wanted(snapshot: UnitSnapshot, facts: ClaimFacts) -> RecordSetItem:
-    """Return the claim's item. One that returns to its record has nothing left to adopt."""
+    """Return the item for a claim. A claim that gets its own waiting record back has nothing left to adopt."""
     return as_permitted(snapshot, facts, desired_item(facts)) if returns_to(facts) else desired_item(facts)
 
 

@@ -20,7 +20,7 @@ MAX_WAITING_EVENTS = 20
 
 
 def kept_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:
-    """Yield the warning for a Zone with reserved records. With a count, each return would cause a write."""
+    """Yield the warning for a Zone with reserved records. It has no count, which would cause more status writes."""
     if any(room.has_reserved for room in snapshot.rooms):
         yield Advice(
             WarningReason.RECORDS_KEPT,

@@ -1,4 +1,4 @@
-"""A kind that is removed is no wish to delete.
+"""Keeps the records of claims that are deleted only because their CRD is removed.
 
 Claims that go with their CRD count as missing, and only lose their finalizer. The ledger stays as it is, so they get
 their records back when they are applied again.

@@ -69,7 +69,7 @@ def _keep(name: NameState, place: PlacedItem, item: RecordSetItem) -> None:
 
 
 def _reserves(snapshot: UnitSnapshot) -> bool:
-    """Return False if a kept record becomes unmanaged instead. The ledger of a deleted Zone is about to end."""
+    """Return True if kept records stay reserved in the ledger: the Zone is protected, and is not being deleted."""
     return snapshot.protection is not None and snapshot.zone is not None and not snapshot.zone.metadata.deleting
 
 

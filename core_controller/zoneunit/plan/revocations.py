@@ -19,7 +19,10 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.ledger.edits import EditLedger
 
 ANSWER_TIMEOUT = timedelta(minutes=1)
-"""Retain is also the way to give up on a controller or a provider that never answers again."""
+"""How long core waits for the provider controller to answer a revoked deletion.
+
+The limit lets a user give up, with Retain, on a controller or provider that never answers again.
+"""
 _NO_ANSWER = frozenset({Reason.PROVIDER_UNAVAILABLE, Reason.RECONCILING})
 
 

@@ -19,7 +19,10 @@ def is_shared(child: Zone, unit: ZoneUnit | None) -> bool | None:
 
 
 def _is_behind(child: Zone, unit: ZoneUnit) -> bool:
-    """Return True if a newer answer will come. None comes for a refused Zone, which the ledger does not follow."""
+    """Return True if the provider has yet to report on a child Zone's latest version.
+
+    It never reports on a refused Zone, because that Zone's ledger is not updated.
+    """
     if unit.spec.zone.observed_generation == child.metadata.generation:
         return unit.status.observed_generation != unit.metadata.generation
     accepted = find_condition(child.status.conditions, ConditionType.ACCEPTED)

@@ -37,7 +37,7 @@ class Handover:
 
 
 def make_room(name: NameState, group: NameGroup) -> dict[ObjectKey, Handover]:
-    """Find the items that yield, and let their successors pass them among the owners of the name."""
+    """Find the items that give way to a successor, and mark them as leaving among the name's owners."""
     found = {}
     for key, place in newest_places(group.items).items():
         if place.item is not None and not place.item.is_leaving and (heirs := _heirs(name, place.item, group)):
@@ -78,7 +78,7 @@ def _named_namespace(name: NameState, facts: ClaimFacts) -> str | None:
 
 
 def _may_take(facts: ClaimFacts, kept: RecordSetItem) -> bool:
-    """Return False if a claim's own pipeline holds it back. For all others, the name of a deleted namespace is free."""
+    """Return True if a claim may replace a kept record. Only the policy of the claim's own pipeline forbids that."""
     annotations = facts.claim.metadata.annotations
     may_follow = facts.claim.key.namespace == kept.key.namespace or TAKES_KEPT_ANNOTATION in annotations
     policy = annotations.get(POLICY_ANNOTATION)

@@ -41,7 +41,7 @@ def translate(draft: Draft) -> None:
 
 
 def _unknown(draft: Draft) -> list[str]:
-    """Return the domains of a filter that has variables, with blanks for these."""
+    """Return the domains of a domain filter with unresolved variables. Each variable becomes a placeholder."""
     values = draft.given["domain-filter"].values if "domain-filter" in draft.refused else ()
     return [with_blanks(one).strip(".") for one in values] if any(map(missing_variables, values)) else []
 

@@ -70,7 +70,7 @@ def from_application(
 
 
 def _inline(source: Document) -> Document:
-    """Argo CD does not merge the two: with `valuesObject`, it ignores `values`."""
+    """Return a source's inline Helm values. Argo CD ignores `values` if `valuesObject` is set."""
     if at(source, "helm.valuesObject") is not None:
         return mapping(source, "helm.valuesObject")
     return reduce(merged, parsed(text(source, "helm.values"), "helm.values", Expansion()), {})

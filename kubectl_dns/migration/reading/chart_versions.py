@@ -50,7 +50,7 @@ _BITNAMI: dict[Version, Version] = {(6, 20, 4): (0, 13, 4), (9, 0, 4): (0, 18, 0
 
 
 def as_read(values: Document, version: Version, notes: list[Note]) -> Document:
-    """Return values that mean to the newest chart what these meant to this version."""
+    """Convert the Helm values for this chart version to values with the same effect in the newest chart."""
     if not min(_TAGS) <= version <= _NEWEST:
         return values
     ignored = [key for key, first in _SINCE.items() if version < first and values.get(key)]

@@ -20,7 +20,7 @@ class Chart:
 
     @property
     def keys(self) -> set[str]:
-        """The top-level keys that it reads."""
+        """The top-level keys of the values that the chart reads."""
         return {path.partition(".")[0] for path in self.flags} | self.others
 
 

@@ -47,7 +47,7 @@ def _origin(release: Document, around: Surroundings) -> Origin:
 
 
 def _origin_beside(release: Document, file: Path, around: Surroundings, notes: list[Note]) -> Origin:
-    """Return the origin, also if the user has not passed the release's OCIRepository."""
+    """Return where a HelmRelease gets its chart. A missing OCIRepository is looked for in the release's folder."""
     if (given := _origin(release, around)).name:
         return given
     if (found := _origin(release, Surroundings([beside(file, _REPOSITORY)]))).name:

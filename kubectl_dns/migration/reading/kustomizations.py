@@ -17,7 +17,7 @@ _RENDER = "Pass only the output of kubectl kustomize or flux build, or translate
 
 
 class Kustomizations:
-    """Those among the files, beside them, and elsewhere in their Git checkouts."""
+    """The Kustomizations in the user's files, in their folders, and elsewhere in their Git checkouts."""
 
     def __init__(self, placed: Sequence[tuple[Path, Document]]) -> None:
         roots = {file: checkout_of(file) for file, one in placed if "kind" in one and not _is_live(one)}
@@ -42,7 +42,7 @@ class Kustomizations:
         return _with_image(document, own)
 
     def notes(self, document: Document, file: Path) -> Iterator[Note]:
-        """Name what was read. Warn if the cluster may run a workload or release with other flags than the file has."""
+        """Yield notes on the Kustomizations that include a file, with a warning if they may change its flags."""
         if _is_live(document):
             return
         root = checkout_of(file) or file.parent

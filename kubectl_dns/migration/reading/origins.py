@@ -39,7 +39,7 @@ class Origin:
 
     @property
     def chart(self) -> str:
-        """Which of the two charts it is, or ""."""
+        """Which chart of ExternalDNS this is: OFFICIAL, BITNAMI, or "" if that is unknown."""
         if "bitnami" in self.repository + self.path:
             return BITNAMI
         if major := re.match(r"[~^v>= ]*([1-9]\d*)\.", self.revision):  # the official chart has only versions 1.x

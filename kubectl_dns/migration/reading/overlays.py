@@ -20,7 +20,7 @@ class Kustomization:
     file: Path
     fields: Document
     folder: Path
-    """Where its relative paths begin."""
+    """The folder that the Kustomization's paths are relative to."""
     listed: tuple[Path, ...]
     is_flux: bool
 
@@ -34,14 +34,14 @@ class Kustomization:
         return cls(file, spec or document, folder, listed, is_flux=bool(spec))
 
     def names(self, file: Path) -> bool:
-        """Return True if it names a file, or a folder above it. This needs no checkout."""
+        """Return True if the Kustomization lists a file or a folder above it. This needs no Git checkout."""
         if self.is_flux:
             return f"/{PurePosixPath(text(self.fields, 'path').lstrip('/'))}/" in file.as_posix()
         return any(map(file.is_relative_to, self.listed))
 
 
 def in_checkout(root: Path) -> Iterator[Kustomization]:
-    """Yield all that can be parsed. Hidden folders and other checkouts are skipped."""
+    """Yield the readable Kustomizations of a Git checkout. Hidden folders and nested checkouts are skipped."""
     for folder, below, names in os.walk(root):
         below[:] = sorted(one for one in below if one[0] != "." and not os.path.lexists(f"{folder}/{one}/.git"))
         for name in sorted(one for one in names if one.endswith((".yaml", ".yml"))):
@@ -53,7 +53,10 @@ def in_checkout(root: Path) -> Iterator[Kustomization]:
 
 
 def including(file: Path, found: Sequence[Kustomization]) -> Iterator[Kustomization]:
-    """Yield those that include a file, also through others. Flux includes all of a folder that has none."""
+    """Yield the Kustomizations that include a file, directly or through other Kustomizations.
+
+    Flux includes all files of a folder that has no kustomization.yaml.
+    """
     listed: dict[Path, Sequence[Path]] = {one.parent: [one] for one in (file, *file.parents)[:-1]}
     listed |= {one.folder: one.listed for one in found if not one.is_flux}
     leading = {file}

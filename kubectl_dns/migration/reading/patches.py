@@ -1,4 +1,4 @@
-"""Decides whether a Kustomization may change the flags of a workload or release. What cannot be read may."""
+"""Decides whether a Kustomization may change a workload's or release's flags. Unreadable parts count as changes."""
 
 import re
 from collections.abc import Iterator
@@ -35,7 +35,7 @@ class Patched:
     given: str
     """The text of the user's files. The object may depend on whatever they name."""
     components: dict[Path, bool] = field(default_factory=dict)
-    """Whether each component may change it."""
+    """For each Kustomize component, whether it may change the object."""
 
     def changes(self, fields: Document, folder: Path) -> Iterator[str]:
         """Yield the fields of a Kustomization that may change the object's flags."""

@@ -14,14 +14,14 @@ from kubectl_dns.terminal.errors import CommandError
 
 @dataclass(slots=True)
 class ValueFiles:
-    """Hands out values. A file that the user gave never silently stands for two different ones."""
+    """Reads files of Helm values. It refuses to use one of the user's files in place of two different files."""
 
     given: Mapping[Path, Document]
     variables: Mapping[str, str]
     releases: Sequence[Path] = ()
     """The file of each release."""
     used: dict[Path, str] = field(default_factory=dict)
-    """What each file stands for."""
+    """For each of the user's files, whose values it was used for."""
 
     def take(self, path: Path, purpose: str) -> Document:
         """Return the values of a file. It is read now, unless the user gave it."""

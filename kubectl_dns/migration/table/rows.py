@@ -37,7 +37,7 @@ class Row:
 
     @property
     def words(self) -> str:
-        """The text with the remark."""
+        """The row's `text`, followed by its `remark` if it has one."""
         return f"{self.text}; {self.remark}" if self.remark else self.text
 
 

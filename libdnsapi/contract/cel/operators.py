@@ -122,7 +122,7 @@ def _doubles(operator: str, left: float, right: float) -> float:
 
 
 def _by_zero(left: float, zero: float) -> float:
-    """IEEE 754: a double divided by zero is infinite, zero or NaN by zero is NaN."""
+    """Divide a double by zero as in IEEE 754: zero and NaN give NaN, and any other value gives an infinity."""
     return nan if left == 0 or isnan(left) else copysign(inf, left) * copysign(1, zero)
 
 

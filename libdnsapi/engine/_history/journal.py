@@ -42,7 +42,10 @@ class Found(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Note:
-    """One thing to store. With `last_batch`, the history is complete up to that batch afterwards."""
+    """A pending update of the history, such as a write or a gap.
+
+    If `last_batch` is set, storing the note makes the history complete up to that batch.
+    """
 
     time: datetime
     ledger: Ledger
@@ -67,7 +70,7 @@ class Note:
 
     @property
     def size(self) -> int:
-        """About the bytes of memory that it takes."""
+        """The note's approximate size in memory, in bytes."""
         sides = (self.content.old, self.content.new) if isinstance(self.content, Write) else ()
         return _NOTE_BYTES + sum(len(value) for side in sides if side is not None for value in side.values)
 

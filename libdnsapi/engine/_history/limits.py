@@ -5,7 +5,10 @@ from datetime import timedelta
 
 MAX_AGE = timedelta(days=30)
 MAX_BYTES = 4 << 20
-"""About 15,000 entries. A command reads them all, and etcd stores them for each busy zone."""
+"""The default size limit of a zone's history, about 15,000 entries.
+
+A command reads all entries, and etcd stores them for each busy zone.
+"""
 DELAY = timedelta(seconds=2)
 """How long writes are collected before they are stored."""
 APPEND_BYTES = 64 << 10

@@ -24,13 +24,13 @@ from libdnsapi.runtime.clock import micro_time
 
 _INSTANT = timedelta(microseconds=1)
 _PROMPT = timedelta(seconds=5)
-"""A shorter wait is not worth its bytes in the history."""
+"""A history entry gets `pendingSince` only if the change waited longer than this, which saves space."""
 
 log = structlog.get_logger(__name__)
 
 
 class HistoryRecorder:
-    """The history as the zone controller sees it. Only `flush` waits for anything."""
+    """Records the zone controller's writes in the history. No method blocks, except `flush`."""
 
     def __init__(self, writer: HistoryWriter, stores: Stores, settings: HistorySettings) -> None:
         """Store the parts."""

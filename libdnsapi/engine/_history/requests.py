@@ -21,7 +21,7 @@ WRITER_LABEL = f"{GROUP}/history-writer"
 """The hash of the name of the controller that writes and deletes the page."""
 PAGE_ANNOTATION = f"{GROUP}/history-page"
 _PAGES_PER_LIST = 50
-"""The API server reads whole objects also for a list of metadata."""
+"""How many history pages one list request returns. The API server reads whole objects even to list metadata."""
 _NAME_ROOM = 200
 
 

@@ -30,11 +30,11 @@ from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.workqueue import WorkQueue
 
 ALL = ObjectKey("", "all")
-"""The key for the first list."""
+"""The queue key that triggers the first list of all history pages."""
 FIRST_RETRY, LAST_RETRY = timedelta(seconds=1), timedelta(minutes=5)
 FLUSH_LIMIT = timedelta(seconds=5)
 _QUIET_FAILURES = 2
-"""A write whose answer was lost fails twice, and needs nobody's attention."""
+"""How many failures to store a history pass without a warning. A write whose answer was lost fails twice."""
 _NEEDS = "the CRD of ZoneHistory, and the rights to list, create, patch and delete zonehistories"
 
 log = structlog.get_logger(__name__)

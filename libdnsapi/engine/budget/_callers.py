@@ -1,6 +1,6 @@
 """Lets a reconcile keep its place in a budget's queue and end, instead of waiting inside a call.
 
-A provider's code is between the engine and the budget, and need not know of this. So they meet in a context variable.
+The engine passes this state to the budget in a context variable, so the provider's code need not know of it.
 """
 
 import asyncio
@@ -55,7 +55,7 @@ class Caller:
     served: float | None = None
     """The priority of the last turn that this round had."""
     task: asyncio.Task[object] | None = None
-    """The task of the round. Others inherit its context, but may serve other zones or outlive the round."""
+    """The asyncio task of the round. Tasks that inherit its context may serve other zones or outlive the round."""
 
     @contextmanager
     def round(self) -> Iterator[None]:

@@ -40,10 +40,7 @@ _ROUNDING = 1e-6
 
 @dataclass(slots=True)
 class _Want:
-    """The waiting changes of one zone. `least` is the smallest useful batch, and `told` is how many it may send now.
-
-    `least` justifies a request, and `told` is the number that it may send now.
-    """
+    """The waiting changes of one zone. `least` is the smallest useful batch, and `told` is how many it may send now."""
 
     since: float
     waiting: int = 0

@@ -56,10 +56,10 @@ class RequestBudget:
         self._overtaken = dict.fromkeys(self._lines, 0)
         self._refused_at = self._spare_from = float("-inf")
         self._places: dict[str, Place] = {}
-        """The places of changes, by zone."""
+        """The queue position that is kept for each zone's next change."""
         self._waiting: dict[Waiter, Place] = {}
         self._kept: set[Place] = set()
-        """The places that have a token."""
+        """The queue positions for which a token is reserved."""
         self._pump: asyncio.Task[None] | None = None
         self._pump_due = float("inf")
         gauges.watch(self.tokens)

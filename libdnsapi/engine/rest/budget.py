@@ -20,9 +20,9 @@ from libdnsapi.runtime.clock import Clock
 SHARE = 0.8
 """The share of the provider's remaining rate limit that dnsapi uses. The rest is left for other tools."""
 WINDOW = 300.0
-"""Seconds of a stop if the answer names none."""
+"""How many seconds to send nothing after throttling, if the response does not say."""
 PATIENCE = 10.0
-"""Seconds that a call waits for a stop to end; behind a longer one it fails at once."""
+"""How many seconds a call waits for throttling to end. If the wait would be longer, the call fails at once."""
 _ITEM = re.compile(r";\s*([rt])=([0-9]+)")
 
 

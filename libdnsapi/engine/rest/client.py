@@ -60,7 +60,7 @@ class RestClient:
     budget: TokenBudget
     metrics: CallMetrics
     permit: Callable[[], None]
-    """Raises where another process leads; asked right before each request."""
+    """Called right before each request. Raises an error if another process is the leader."""
     reserved: set[str] = field(default_factory=set, repr=False)
     """The zones whose next write was already taken from the budget."""
     is_throttled: Callable[[int, bytes], bool] = field(default=lambda _status, _body: False, kw_only=True)

@@ -25,7 +25,7 @@ CONNECT_SECONDS = 5
 
 
 class RestIdentities(IdentityAdapter[IdentityT_contra]):
-    """A provider adds `metrics_prefix`, `check` and `service`."""
+    """The base class for identities with an API token. A provider adds `metrics_prefix`, `check` and `service`."""
 
     metrics_prefix: ClassVar[str]
     rest_seconds: ClassVar[float] = WINDOW

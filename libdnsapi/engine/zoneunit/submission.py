@@ -1,4 +1,4 @@
-"""Released names."""
+"""Keeps the names that earlier releases offered in this module importable."""
 
 from libdnsapi.engine._zone.apply.rejections import STALE_LIMIT
 from libdnsapi.engine._zone.apply.submission import LATEST, MAX_DENIALS, MAX_REFUSALS, SHORTEST, Batch, Submission

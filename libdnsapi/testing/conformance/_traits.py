@@ -22,7 +22,7 @@ PROPAGATION_SECONDS = 300
 
 
 class TestTraits:
-    """Calls that go to the service directly, past the engine. A trait that is not claimed demands nothing."""
+    """Tests the traits that a provider claims, by calling its service directly, without the engine."""
 
     @pytest.mark.parametrize("change", ["edit", "deletion"])
     @pytest.mark.parametrize("meanwhile", ["edited", "deleted"])

@@ -33,7 +33,7 @@ class _Unreliable(Interceptor):
 
 
 class TestWeaknesses:
-    """A trait that is not claimed demands nothing."""
+    """Tests the traits `bulk`, `adjusts_ttl` and `best_effort`, for providers that claim them."""
 
     async def test_a_bulk_is_created_and_deleted_in_one_call_each(self, provider: ProviderSetup) -> None:
         """The service takes as many names as the engine sends."""

@@ -15,7 +15,7 @@ from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import a, cname, leaving
 
 POINTS = 60
-"""More calls than a change takes."""
+"""The limit for the points at which a failure is injected. A change must take fewer calls than this."""
 OF_A_CALL = (
     Failure.THROTTLED,
     Failure.PRIOR_REQUEST_NOT_COMPLETE,

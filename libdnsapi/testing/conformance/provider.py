@@ -17,7 +17,7 @@ from libdnsapi.testing.world import SETTINGS, ZoneWorld
 OWN_TYPES = frozenset({"NS", "SOA"})
 """Types that belong to the zone itself at its apex."""
 VERSION_INTERVAL = timedelta(minutes=2)
-"""Longer than a zone may take to settle."""
+"""The time between two checks of a zone's version in these tests. It is longer than a zone may take to settle."""
 
 
 def enabled(_: RecordSet | None) -> JsonObject:
@@ -51,7 +51,7 @@ class ProviderSetup:
     permanent: Collection[RecordKey] = ()
     """Record sets that must exist in the zone from the start. The tests ignore them."""
     keeps_ttl: bool = True
-    """False if the provider stores other TTLs than 300 and 600 for them. That needs `Traits.adjusts_ttl`."""
+    """False if the provider alters the tests' TTLs, 300 and 600. That needs `Traits.adjusts_ttl`."""
 
 
 class TestedZone(ZoneWorld):

@@ -13,13 +13,13 @@ from libdnsapi.testing.items import a, cname, item, leaving
 
 THEIRS = "198.51.100.9"
 DRIFT = timedelta(minutes=15)
-"""After which every zone was compared again."""
+"""A time after which every zone has been compared with the provider again."""
 MOMENTS = 30
-"""More than a change has."""
+"""The limit for the moments at which another writer interferes. A change must have fewer than this."""
 
 
 class Moment:
-    """Acts once: right before or after the n-th call from now on, both counted."""
+    """Runs an action once, at the n-th moment from now. Each provider call has a moment before and one after it."""
 
     def __init__(self, world: TestedZone, number: int, act: Callable[[], Awaitable[None]]) -> None:
         """Wait for the moment."""
@@ -115,17 +115,17 @@ class Intrusion:
     """One change by dnsapi, during which another user writes to the same name."""
 
     def __init__(self, world: TestedZone, name: str, change: str, number: int) -> None:
-        """Plan both."""
+        """Prepare our change, and another writer's record at the same name."""
         self.world, self.name, self.number = world, name, number
         self.theirs, ours = a(name, THEIRS), a(name)
         self.before = None if change == "created" else ours
         self.wanted = {"created": ours, "edited": a(name, "192.0.2.2", generation=2)}.get(change, leaving(ours))
         self.was_free = False
-        """Whether nothing stood there when the stranger wrote."""
+        """True if our record set did not exist when the other writer wrote."""
         self.call = self.next_call = ""
 
     async def happens(self) -> bool:
-        """Have both made; return False where the change was over before the moment came."""
+        """Make our change while the other writer interferes. Return False if it ended before the chosen moment."""
         world = self.world
         if self.before is not None:
             await world.set_items(self.before)

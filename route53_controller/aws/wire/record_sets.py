@@ -20,7 +20,7 @@ from route53_controller.aws.wire.values import read_values, text_problem, write_
 
 DIGEST_LENGTH = 16
 _CACHED_DIGESTS = 2048
-"""Each round asks again for the old and new content of the changing record sets. This is enough for two batches."""
+"""The number of cached digests: enough for the old and new content of two batches, which each round needs."""
 _NO_OPTIONS = RecordSetOptions()
 
 

@@ -77,7 +77,10 @@ def evaluate_openshift_route(claimant: Claimant, route: OpenShiftRoute, rules: R
 
 
 def _without_router(claimant: Claimant, route: OpenShiftRoute, rules: Rules) -> SourceEvaluation:
-    """Keep the host for the grace time. The annotation `hostname` needs no router if a target is annotated, too."""
+    """Evaluate a Route that has no usable router.
+
+    Its host keeps its records for the grace time. The annotation `hostname` needs no router if a target is annotated.
+    """
     cause = _cause(route, rules.openshift_router)
     hold = SourceHold(cause.reason, cause.note, expires=True, quiet=True)
     hosts, _ = legal_hostnames(filter(None, (route.spec.host,)))
@@ -108,7 +111,7 @@ def _address(router: RouteIngress, rules: Rules) -> Targets | SourceHold:
 
 
 def _cause(route: OpenShiftRoute, router_name: str) -> WithheldCause:
-    """Return why no router counts. Routes of other routers are skipped on purpose."""
+    """Return why no router gives the Route a target. Routes of other routers are skipped on purpose."""
     if nameless := route.admitting(router_name):
         note = f"router {nameless[0].router_name[:80]} reports no routerCanonicalHostname"
         return WithheldCause("RouterWithoutAddress", note)

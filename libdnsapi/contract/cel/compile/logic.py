@@ -19,10 +19,7 @@ def compile_logic(node: Logic, scope: Scope) -> Typed:
 
 
 def decided(terms: tuple[Eval, ...], *, by: bool) -> Eval:
-    """Return a function that gives `by` if any term does. Otherwise it fails if a term failed, or gives `not by`.
-
-    Otherwise it fails if a term failed, else returns `not by`.
-    """
+    """Return a function that gives `by` if any term does. Otherwise it fails if a term failed, or gives `not by`."""
 
     def run(frame: Frame) -> Value:
         problem: CelError | None = None

@@ -27,7 +27,7 @@ BY_NAMESPACE = "namespace"
 BY_DELETING = "deleting"
 BY_IDENTITY = "identity"
 _LONGEST_SOURCE = 350
-"""Enough for kind, namespace and name. A tenant can write anything into the annotation."""
+"""The maximum cached length of a RecordSet's pipeline annotation, into which a tenant can write anything."""
 
 DELETING = "true"
 """The value in the index BY_DELETING for every unit that is being deleted. Other units are not in that index."""

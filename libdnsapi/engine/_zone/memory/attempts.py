@@ -24,7 +24,7 @@ _NOTHING = Attempt()
 
 @dataclass(slots=True)
 class Attempts:
-    """Lives as long as the unit uses the same zone at the provider."""
+    """The attempts to write each item. They are kept while the unit uses the same zone at the provider."""
 
     by_item: dict[ObjectKey, Attempt] = field(default_factory=dict)
     """Most items have no entry. Markers that are being removed can have one too."""

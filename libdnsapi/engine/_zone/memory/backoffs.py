@@ -9,7 +9,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 
 @dataclass(slots=True)
 class Backoffs:
-    """Lives as long as the unit."""
+    """The retry state of a unit's reads, writes and tag changes. It is kept as long as the unit exists."""
 
     reading: RetryState = field(default_factory=RetryState)
     """Failures of reads, and of getting credentials."""

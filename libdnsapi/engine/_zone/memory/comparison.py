@@ -12,7 +12,7 @@ from libdnsapi.runtime.backoff import Random
 
 @dataclass(slots=True)
 class Comparison:
-    """Lives as long as the unit uses the same zone at the provider."""
+    """The schedule and progress of a zone's drift checks. It is reset if the unit gets another provider zone."""
 
     version: str = ""
     """The zone's version that the known record sets belong to. Empty if the provider has no versions."""

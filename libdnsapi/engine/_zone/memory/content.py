@@ -19,7 +19,7 @@ from libdnsapi.engine.records import Records
 
 @dataclass(slots=True)
 class ZoneContent:
-    """Lives as long as the unit uses the same zone at the provider."""
+    """The records, tags and networks that were read from a zone. It is reset if the unit gets another zone."""
 
     lost: str = ""
     """The id of the unit's own zone if that is missing."""
@@ -38,7 +38,7 @@ class ZoneContent:
     changed: set[str] = field(default_factory=set)
     """Names that we have changed since they were read."""
     just_read: set[str] | None = field(default_factory=set)
-    """Names that were read since reading last came to rest. None: all."""
+    """The names that were read since the last pause in reading. None means all names."""
     deferred: bool = False
     """True if the reads that are due wait for the budget, which queues the unit when it is their turn."""
     rereads: Rereads = field(default_factory=Rereads)
@@ -91,7 +91,7 @@ class ZoneContent:
         self.deferred = deferred
 
     def reading_rests(self) -> None:
-        """Note that no read follows at once. Any time may pass until the next plan."""
+        """Note a pause in reading: no name counts as just read, because the next plan may come much later."""
         self.just_read = set()
 
     def batch_listed(self, batch: Sequence[ChangeGroup]) -> None:
@@ -120,7 +120,10 @@ class ZoneContent:
         self.doubtful = listing.left_in_doubt(self.doubtful)
 
     def change_ended(self, names: frozenset[str], *, confirmed: bool) -> None:
-        """Schedule the read after a change. If a confirmed one needs a read, all names that we changed share it."""
+        """Schedule a read of a finished change's names.
+
+        If a confirmed change needs a read, all other names that we have changed are read with it.
+        """
         if not confirmed:
             self.doubtful |= names
         elif not names.isdisjoint(self.changed):

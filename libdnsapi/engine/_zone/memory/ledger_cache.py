@@ -12,7 +12,7 @@ from libdnsapi.engine._zone.model.state import UnitState
 
 @dataclass(slots=True)
 class LedgerCache:
-    """Lives as long as the unit."""
+    """A unit's parsed ledger objects and stored state. They are kept as long as the unit exists."""
 
     objects: dict[ObjectKey, tuple[int, LedgerObject]] = field(default_factory=dict)
     """Ledger objects in short form, each with its resource version."""

@@ -13,7 +13,7 @@ from libdnsapi.runtime.backoff import doubled
 
 @dataclass(slots=True)
 class ZoneLookup:
-    """Lives as long as the unit."""
+    """The state of the search for a unit's zone at the provider. It is kept as long as the unit exists."""
 
     is_managed: bool = False
     """True if the last observation reached the zone's content. Otherwise no read of the content is scheduled."""

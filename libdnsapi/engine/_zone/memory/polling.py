@@ -10,7 +10,7 @@ from libdnsapi.engine.zone_settings import ZoneUnitSettings
 
 @dataclass(slots=True)
 class Polling:
-    """Lives as long as the unit uses the same zone at the provider."""
+    """The state of polling a zone's pending changes. It is reset if the unit gets another provider zone."""
 
     settled: dict[str, frozenset[str]] = field(default_factory=dict)
     """Changes that are complete at the provider, with the names that must be read again."""
@@ -25,10 +25,10 @@ class Polling:
     late_since: datetime | None = None
     """When the controller began to postpone a due poll, or the read that follows the poll."""
     had_turn: bool = False
-    """True if late polls have gone before the next batch already."""
+    """True if overdue polls were already made ahead of the next batch."""
 
     def went_first(self) -> None:
-        """Note that late polls have had their turn."""
+        """Note that overdue polls were made ahead of the next batch."""
         self.had_turn = True
 
     def round_ended(self, now: datetime, unread: set[str]) -> None:

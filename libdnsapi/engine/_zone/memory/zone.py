@@ -43,7 +43,7 @@ class ZoneMemory:
     backoffs: Backoffs = field(default_factory=Backoffs)
 
     zone_id: str = ""
-    """The provider's zone that the next four parts belong to. Empty before there is one."""
+    """The provider's zone that `content`, `comparison`, `polling` and `attempts` belong to, or ""."""
     content: ZoneContent = field(default_factory=ZoneContent)
     comparison: Comparison = field(default_factory=Comparison)
     polling: Polling = field(default_factory=Polling)

@@ -31,7 +31,7 @@ class ConditionValue(NamedTuple):
     generation: int
 
     def says(self, other: "ConditionValue | None") -> bool:
-        """Return True if `other` says the same, so that it need not be written.
+        """Return True if another condition is equivalent to this one, so that no status write is needed.
 
         A condition that stays True is not written again only because its message is different.
         """
@@ -183,7 +183,10 @@ class Item:
 
     @property
     def was_unattended(self) -> bool:
-        """True if the record set is or was without a RecordSet. Other content there is no drift, but a stranger's."""
+        """True if the record set is or was without a RecordSet.
+
+        Different content at the provider then counts as somebody else's record, not as drift.
+        """
         return self.due_at is not None or self.returned
 
     @property
@@ -229,7 +232,10 @@ class Item:
 
     @property
     def needs_observed_generation(self) -> bool:
-        """True if core can change the item within a generation. It then waits for that of the ledger object."""
+        """True if core can change the item without a new generation of its RecordSet.
+
+        Core then waits for the observed generation of the ledger object.
+        """
         is_marked = self.leaving or self.revoked or self.was_unattended or self.restored is not None
         return is_marked or not self.allowed or self.type == "NS"
 

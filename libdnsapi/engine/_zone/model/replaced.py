@@ -26,7 +26,7 @@ class ReplacedRecord(WireModel):
 
     @property
     def key(self) -> ObjectKey:
-        """The key of the item that puts it back."""
+        """The key of the item that restores the old record set."""
         return ObjectKey(self.record_set_namespace, self.record_set_name)
 
     def content(self, declared: RecordSet | None) -> RecordSet | None:

@@ -23,7 +23,7 @@ class Restored:
 
 
 def read_restored(item: RecordSetItem, domain: str, dialect: Dialect) -> Restored | None:
-    """Return None for an ordinary item."""
+    """Return the short form of an item's field `restored`, or None if the item does not come from a backup."""
     restored = item.restored
     if restored is None:
         return None

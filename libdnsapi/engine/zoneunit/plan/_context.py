@@ -17,7 +17,7 @@ from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 
 _ANY_CHANGE = PendingChange(submitted_at=datetime.min.replace(tzinfo=UTC))
-"""Most maps do not say which change they are about."""
+"""A placeholder change, because most maps of the released interface do not say which change they describe."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,4 @@
-"""Released names."""
+"""Keeps the names that earlier releases offered in this module importable."""
 
 from libdnsapi.engine._zone.plan.zone.assembly import (
     LASTING,

@@ -1,4 +1,4 @@
-"""Released names."""
+"""Keeps the names that earlier releases offered in this module importable."""
 
 from libdnsapi.engine._pacing_limits import OVERDUE
 from libdnsapi.engine._pacing_limits import SMALL as BULK

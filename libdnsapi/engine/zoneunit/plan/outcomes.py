@@ -1,4 +1,4 @@
-"""Released names."""
+"""Keeps the names that earlier releases offered in this module importable."""
 
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import JsonObject

@@ -1,4 +1,4 @@
-"""Released names."""
+"""Keeps the names that earlier releases offered in this module importable."""
 
 from libdnsapi.engine._pacing_limits import A_CHANGE, COLLECTING, COLLECTING_EDITS, IMMINENT, LONGEST_HOLD, SMALL
 from libdnsapi.engine._pacing_limits import COLLECTING_END as LULL

@@ -1,4 +1,4 @@
-"""Released names."""
+"""Keeps the names that earlier releases offered in this module importable."""
 
 from collections.abc import Collection
 from dataclasses import fields

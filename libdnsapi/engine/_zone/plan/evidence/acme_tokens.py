@@ -13,7 +13,7 @@ from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import RecordSet
 
 MOST_VALUES = 8
-"""Limits the search for earlier tokens. It covers all parts of this many values."""
+"""The search for our earlier ACME tokens tries all subsets of a record set with up to this many values."""
 
 
 def own_tokens(state: RecordState, observed: RecordSet) -> RecordSet | None:

@@ -116,7 +116,7 @@ def with_ids(group: ChangeGroup, answer: Completed) -> ChangeGroup:
 
 
 def proving(prints: frozenset[bytes]) -> frozenset[bytes]:
-    """Return the fingerprints of a write that say which records are ours. If it has ids, equal values do not."""
+    """Return the fingerprints of a write that prove ownership. If record ids are known, values prove nothing."""
     knows_ids = any(each.startswith(_ID) for each in prints)
     return frozenset(each for each in prints if not each.startswith(_VALUE)) if knows_ids else prints
 
@@ -147,7 +147,10 @@ def _of_item(affected: Affected, group: ChangeGroup, dialect: Dialect) -> Iterat
 
 
 def _needs_values(dialect: Dialect) -> bool:
-    """Return False if whole contents are enough. A provider that compares them never adds to a foreign record set."""
+    """Return True if proving ownership needs fingerprints of single values, not only of whole record sets.
+
+    A provider that compares the whole content before a write never adds to somebody else's record set.
+    """
     return dialect.traits.guard is not Guard.CONTENT or alters(dialect)
 
 

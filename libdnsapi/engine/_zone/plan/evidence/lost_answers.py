@@ -34,7 +34,10 @@ def confirm_by_reads(
 
 
 def _may_propagate(change: PendingChange, snapshot: ZoneSnapshot) -> bool:
-    """Return True for a recent change without an answer. Without a guard, an empty list would confirm a deletion."""
+    """Return True for a recent change without an answer that a read may confirm while it propagates.
+
+    Providers with `Guard.NONE` are excluded, because an empty list would confirm a deletion.
+    """
     traits, is_recent = snapshot.dialect.traits, snapshot.now - change.submitted_at < snapshot.settings.read_lag
     return change.answer is Answer.NONE and is_recent and traits.propagates and traits.guard is not Guard.NONE
 

@@ -144,7 +144,10 @@ class Progress:
         return not is_result and fingerprints.is_before(observed, prints, dialect)
 
     def _shows_values(self, write: Write) -> bool:
-        """Return True if a provider that adjusts TTLs has applied a write. For the TTL alone, only its answer tells."""
+        """Return True if a provider that adjusts TTLs has applied a write.
+
+        If only the TTL changed, a read cannot prove that, so the provider must have accepted the write.
+        """
         observed, dialect = self.observed, self.snapshot.dialect
         if observed is None or not dialect.traits.adjusts_ttl:
             return False

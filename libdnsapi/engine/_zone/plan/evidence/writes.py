@@ -15,7 +15,7 @@ from libdnsapi.engine._zone.plan.evidence.phases import CERTAIN, OPEN, Progress,
 
 @dataclass(frozen=True, slots=True)
 class Evidence:
-    """The writes of one item, folded in order of time."""
+    """A summary of one item's stored writes, built from the oldest to the newest."""
 
     last: Write | None = None
     open: Write | None = None

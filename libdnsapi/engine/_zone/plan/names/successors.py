@@ -41,7 +41,10 @@ def _would_go_early(old: Item, staying: Sequence[RecordState], draft: NameDraft)
 
 
 def _is_refused_with(old: RecordState, new: RecordState, draft: NameDraft) -> bool:
-    """Return True if the provider refused both without naming one. The new item's status has the provider's words."""
+    """Return True if the provider refused a deletion and its successor together, without saying which is wrong.
+
+    The successor's status has the provider's message.
+    """
     result = draft.outcomes.get(old.key)
     is_waiting = result is not None and not result.deletion_completed
     return is_waiting and None not in (old.attempt.rejection, new.attempt.rejection)

@@ -45,11 +45,11 @@ class GuardCase:
     doomed: frozenset[str] = frozenset()
     restored: frozenset[str] = frozenset()
     protected: bool = False
-    """True in a protected Zone. The next three fields are set only there."""
+    """True in a protected Zone. `waiting`, `endangered`, `urgent` and `uncounted` are set only there."""
     waiting: frozenset[str] = frozenset()
     """The items whose deletion will be planned later. They count and are held at once."""
     endangered: bool = False
-    """True if a hold begins although the limits are kept."""
+    """True if the Zone's protection starts a hold although the deletions are within the guard's limits."""
     urgent: frozenset[str] = frozenset()
     """The items that may still be deleted during a hold that only `endangered` causes."""
     uncounted: frozenset[str] = frozenset()

@@ -26,13 +26,13 @@ REFUSED_AFTER = 3
 
 
 def batch_limit(group: ChangeGroup, rejections: Rejections) -> int:
-    """Return the size of the largest batch that may contain this change, or 0 if it is no suspect."""
+    """Return the largest batch size for a change that is suspected of failing a batch, or 0 for other changes."""
     known = ((rejections.get(each.key), each.digest) for each in group.affected)
     return min((one.batch_limit for one, digest in known if one and one.digest == digest), default=0)
 
 
 def next_changes(groups: Sequence[ChangeGroup], rejections: Rejections, *, suspects_first: bool) -> list[ChangeGroup]:
-    """Return the changes that may share the next batch: those that are no suspects, or the least suspect ones."""
+    """Return the changes for the next batch: those not suspected of failing a batch, or the least suspected."""
     others = [group for group in groups if not rejections or not batch_limit(group, rejections)]
     if len(others) == len(groups) or (others and not suspects_first):
         return others

@@ -53,7 +53,7 @@ def collected_until(
 def collected_tokens(
     groups: Sequence[ChangeGroup], snapshot: ZoneSnapshot, sent_at: datetime | None
 ) -> datetime | None:
-    """Return until when the waiting changes are collected if all are ACME tokens. Any other change takes them along."""
+    """Return until when to collect waiting ACME tokens. None if another change waits: they are sent with it."""
     items = (snapshot.items.get(affected.key) for group in groups for affected in group.affected)
     if not (groups and sent_at and snapshot.arrived_at and all(item and item.acme_tokens for item in items)):
         return None

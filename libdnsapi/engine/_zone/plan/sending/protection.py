@@ -21,7 +21,7 @@ from libdnsapi.ledger._zone_size import record_hash, short_hash
 def with_protection(
     case: GuardCase, removed: Collection[Item], snapshot: ZoneSnapshot, records: Seen, work: ZoneWork
 ) -> GuardCase:
-    """Return the case for a protected Zone. `removed` are the items whose deletions are planned."""
+    """Return the deletion guard's input for a protected Zone. `removed` are the items with planned deletions."""
     guard = work.state.deletion_guard
     ending = [item for item in snapshot.restless.values() if _ends(item, snapshot)]
     sent, confirmed = snapshot.state.deleting if ending else (), frozenset(guard.confirmed)
@@ -54,7 +54,10 @@ def _ends(item: Item, snapshot: ZoneSnapshot) -> bool:
 
 
 def _urgent(unstoppable: Collection[Item], records: Seen) -> Iterator[Item]:
-    """Yield withdrawn delegations, and Immediate members whose group has a member that stays or can be held."""
+    """Yield the deletions that may pass a hold that only the Zone's protection causes.
+
+    These are withdrawn delegations, and Immediate members whose group has a member that stays or can be held.
+    """
     gone = {item.record_hash for item in unstoppable}
     for item in (item for item in unstoppable if item.skips_delay):
         members = (each.key for each in records.get(item.name, ()) if each.key.type == item.type)

@@ -41,7 +41,10 @@ def usable_replaced(snapshot: ZoneSnapshot) -> Mapping[ObjectKey, ReplacedRecord
 
 
 def _is_of(item: Item | None, old: ReplacedRecord) -> bool:
-    """Return False also for a restored item: its record may have been deleted on purpose since."""
+    """Return True if stored old content still belongs to this item.
+
+    It never belongs to a restored item, whose record may have been deleted on purpose since the backup.
+    """
     if item is None or item.restored or item.facts.deletion_completed:
         return False
     return (item.name, item.type) == (old.name, old.type)
@@ -80,12 +83,15 @@ def _replaced(group: ChangeGroup, dialect: Dialect) -> Iterator[ReplacedRecord]:
 
 
 def _can_come_back(old: RecordSet, new: RecordSet | None) -> bool:
-    """Return False for an edited record set with options: they are not stored, and its item declares new ones."""
+    """Return True if the old record set can be restored after a failed change.
+
+    An edited record set with options cannot: its options are not stored, and its item declares new ones.
+    """
     return (old.extra is None or new is None) and not old.key.set_identifier and not is_empty(old)
 
 
 def _tried(group: ChangeGroup, state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ReplacedRecord]:
-    """Yield the stored contents of the group's name, with this try to fill their place."""
+    """Yield the stored old contents at the group's name, updated with this attempt to restore or replace them."""
     for old in (each for each in state.replaced_records if each.name == group.name):
         if group.puts_back:
             yield old.model_copy(update={"put_backs": old.put_backs + 1, "put_back_at": snapshot.now})

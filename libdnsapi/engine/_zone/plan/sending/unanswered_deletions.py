@@ -20,7 +20,7 @@ def before_call(guard: DeletionGuard, batch: Iterable[ChangeGroup], now: datetim
 def after_call(
     guard: DeletionGuard, accepted: Iterable[ChangeGroup], unanswered: list[ChangeGroup], began: datetime
 ) -> DeletionGuard:
-    """Return the guard in which only the unanswered part is left of the batch that began at this time."""
+    """Return the deletion guard after a batch, with only the batch's unanswered deletions still listed as such."""
     sent = _counted(guard, (*accepted, *unanswered))
     earlier = (
         UnansweredRemovals(at=entry.at, record_sets=tuple(each for each in entry.record_sets if each not in sent))
@@ -41,7 +41,10 @@ def _with(guard: DeletionGuard, entries: Iterable[UnansweredRemovals]) -> Deleti
 
 
 def _counted(guard: DeletionGuard, batch: Iterable[ChangeGroup]) -> set[str]:
-    """Return the unconfirmed deletions. Only these count, so only these can take the place of earlier ones."""
+    """Return the hashes of the record sets that a batch deletes without a confirmation.
+
+    Only these count for the deletion guard, so only these can replace its earlier entries.
+    """
     confirmed = frozenset(guard.confirmed)
     groups = (group for group in batch if any(short_hash(each.key) not in confirmed for each in group.affected))
     return {record_hash(group.name, *each.key.set_key) for group in groups for each in group.gone}

@@ -19,7 +19,7 @@ from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.failures import consequence, failure_message
 
 LASTING = 3
-"""A Zone that stays Programmed mentions so many failures in a row. Fewer are not worth a write."""
+"""After this many failures in a row, a Zone that stays Programmed reports them. Fewer are not worth a write."""
 
 
 def zone_fact(snapshot: ZoneSnapshot, verdict: Verdict) -> ConditionValue:

@@ -48,7 +48,7 @@ def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
 
 
 def uncompared(said: ConditionValue | None) -> ConditionValue | None:
-    """Return Programmed while the zone is not read. True would outlive its evidence; anything else stays."""
+    """Return the Programmed condition while the zone is not read. True becomes Unknown, and other values stay."""
     if said is None or said.status != ConditionStatus.TRUE:
         return said
     return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, _UNCOMPARED, said.generation)
