@@ -10,12 +10,14 @@ from libdnsapi.api.bridge._account import identity_spec
 from libdnsapi.api.bridge._pipeline import INSTANCE, RECORD_TYPES, TXT, ZONES, entries, zone_problems, zones_of
 from libdnsapi.api.bridge.identity import BridgeIdentity
 from libdnsapi.api.bridge.names import controller_name
+from libdnsapi.dns.names import domain_name_problem
 
 
 def _completed(config: Mapping[str, str], domain: str) -> Mapping[str, str]:
     if ZONES not in config:
         return config
-    return {**config, ZONES: ",".join(_with_domain(entry, domain) for entry in entries(config[ZONES]))}
+    default = "example.com" if domain_name_problem(domain) else domain  # a wrong DOMAIN is not the witness's fault
+    return {**config, ZONES: ",".join(_with_domain(entry, default) for entry in entries(config[ZONES]))}
 
 
 def _with_domain(entry: str, default: str) -> str:
@@ -26,8 +28,9 @@ def _with_domain(entry: str, default: str) -> str:
 
 
 def _problems(request: ZoneRequest) -> Iterator[tuple[str, str]]:
-    is_malformed = ZONES in request.config and any(zone_problems(request.config[ZONES]))
-    if not is_malformed and all(zone.domain != request.domain for zone in zones_of(request.config)):
+    if ZONES in request.config and (domain_name_problem(request.domain) or any(zone_problems(request.config[ZONES]))):
+        return
+    if all(zone.domain != request.domain for zone in zones_of(request.config)):
         yield ZONES, "must name an existing record of this zone that dnsapi will not manage, such as _dnsapi/TXT"
 
 

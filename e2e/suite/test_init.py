@@ -1,0 +1,178 @@
+# ruff: noqa: D103 — the name of a test is the sentence that it proves
+"""`kubectl dns init | kubectl apply` at every provider, followed by the commands that it prints."""
+
+import shlex
+import subprocess
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+
+import pytest
+
+from e2e.claims import DNS
+from e2e.emulators import client
+from e2e.emulators.azure.world import CLIENT, GROUP, SECRET, SUBSCRIPTION, TENANT
+from e2e.emulators.google.tokens import key_file
+from e2e.emulators.google.world import PROJECT
+from e2e.kube import Document, load_documents
+from e2e.nameservers.bind import Bind
+from e2e.nameservers.queries import ask
+from e2e.nameservers.server import HOST, running
+from e2e.polling import eventually
+from e2e.stack import Stack, demo
+from e2e.stack.providers import azure, bridge, cloudflare, google, processes, rfc2136
+from e2e.suite.cluster import WITHIN, Cluster
+from e2e.suite.sources import Implementer, document, hosted_zone
+from e2e.suite.test_kubectl_dns import dns
+
+pytest_plugins = ("e2e.suite.sources_process",)
+NEW, OLD, ADDRESS = "new.init.example", "old.init.example", "192.0.2.10"
+
+
+def run(command: str, given: str = "") -> subprocess.CompletedProcess[str]:
+    words = shlex.split(command)
+    if words[1] == "dns":
+        return dns(*words[2:])
+    return subprocess.run(words, input=given, capture_output=True, text=True, check=False)  # noqa: S603 — kubectl
+
+
+@dataclass
+class User:
+    """Somebody who sets up zones with the same options, and remembers what was applied."""
+
+    cluster: Cluster
+    options: str
+    applied: list[Document] = field(default_factory=list)
+    advice: str = ""
+
+    def apply(self, arguments: str) -> subprocess.CompletedProcess[str]:
+        """Pipe init to kubectl apply."""
+        printed = run(f"kubectl dns init {self.options} {arguments}")
+        assert printed.returncode == 0, printed.stderr
+        self.advice = printed.stderr
+        self.applied += load_documents(printed.stdout)
+        return run("kubectl apply -f -", printed.stdout)
+
+    def init(self, arguments: str) -> Document:
+        """Do the same, expect no error or warning, and return the Zone."""
+        done = self.apply(arguments)
+        assert (done.returncode, done.stderr) == (0, "")
+        return [one for one in self.applied if one["kind"] == "Zone"][-1]
+
+    def follow(self, start: str, file: str = "") -> None:
+        """Run the printed command that begins with these words. `file` is the content of its FILE."""
+        (command,) = (line for line in map(str.strip, self.advice.splitlines()) if line.startswith(start))
+        done = run(command.replace("=FILE", "=/dev/stdin"), file)
+        assert done.returncode == 0, done.stderr
+
+
+@contextmanager
+def user_of(cluster: Cluster, namespace: str, options: str) -> Iterator[User]:
+    exists = cluster.kube.find("v1", "Namespace", "", namespace) is not None
+    user = User(cluster, f"{options} -n {namespace}{' --no-create-namespace' * exists}")
+    try:
+        yield user
+    finally:
+        records = [
+            one | {"apiVersion": DNS, "kind": "RecordSet"} for one in cluster.kube.list(DNS, "RecordSet", namespace)
+        ]
+        demo.remove(cluster.kube, [*user.applied, *records], print)
+        cluster.kube.delete("v1", "Secret", namespace, "init")
+
+
+def publish_in_both(user: User, zone_id: str, secret: str, zones: Callable[[], list[str]]) -> None:
+    """Create the Secret after the first Zone and before the second. `zones` returns each zone's records as text."""
+    user.init(NEW)
+    if secret:
+        user.follow("kubectl create secret", secret)
+    user.follow("kubectl dns create")
+    user.follow("kubectl wait")
+
+    user.cluster.having(user.init(OLD), "Programmed", "False/ProviderConflict")
+    user.init(f"{OLD} --zone-id {zone_id}")
+    user.follow("kubectl wait")
+    user.follow("kubectl dns create")
+    assert [ADDRESS in one for one in zones() if "init.example" in one] == [True, True]
+
+
+def test_route53_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster) -> None:
+    def ids() -> list[str]:
+        return [*cluster.zone_ids(NEW), *cluster.zone_ids(OLD)]
+
+    zone_id = hosted_zone(cluster.emulator.http, OLD)
+    with user_of(cluster, "e2e-init", f"--provider route53 --aws-account-id {cluster.account_id}") as user:
+        publish_in_both(user, zone_id, "", lambda: [str(cluster.emulator.records(one)) for one in ids()])
+        assert [line.split()[-1] for line in user.apply(NEW).stdout.splitlines()] == ["unchanged"] * 4
+
+        identity = cluster.get(user.applied[1])
+        assert "zoneClassRef" in user.apply(f"{NEW} --aws-account-id 999999999999").stderr
+        assert cluster.get(identity)["spec"] == identity["spec"]
+    retained = ids()
+    assert len(retained) == len((NEW, OLD))
+    for one in retained:
+        cluster.emulator.delete_zone(one)
+
+
+def test_cloudflare_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster, stack: Stack) -> None:
+    options = "--provider cloudflare --secret init"
+    with cloudflare.running(stack, cluster.kube) as remote, user_of(cluster, cloudflare.NAMESPACES[0], options) as user:
+        publish_in_both(user, remote.add_zone(OLD), cloudflare.TOKEN, lambda: [*map(str, remote.zones())])
+
+
+def test_google_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster, stack: Stack) -> None:
+    options = f"--provider google --google-project {PROJECT} --secret init"
+    with google.running(stack, cluster.kube) as url, user_of(cluster, google.NAMESPACE, options) as user:
+        client.control(url, "POST", "/zones", {"name": "old", "domain": OLD, "visibility": "public"})
+        publish_in_both(user, "old", key_file(), lambda: [*map(str, client.state(url)["zones"])])
+
+
+def test_azure_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster, stack: Stack) -> None:
+    options = f"--provider azure --azure-subscription-id {SUBSCRIPTION} --azure-resource-group {GROUP}"
+    options += f" --azure-tenant-id {TENANT} --azure-client-id {CLIENT} --secret init"
+    zone_id = f"/subscriptions/{SUBSCRIPTION}/resourceGroups/{GROUP}/providers/Microsoft.Network/dnszones/{OLD}"
+    processes.start_emulator(stack, azure.NAME, f"--zone={OLD}")
+    with azure.running(stack, cluster.kube) as url, user_of(cluster, azure.NAMESPACE, options) as user:
+        publish_in_both(user, zone_id, SECRET, lambda: [*map(str, client.state(url)["zones"])])
+
+
+def test_a_dns_server_gets_a_record(cluster: Cluster, stack: Stack, tmp_path: Path) -> None:
+    with running(Bind(tmp_path / "bind", zones=[OLD])) as server, rfc2136.controller(stack):
+        options = f"--provider rfc2136 --rfc2136-host {HOST} --rfc2136-port {server.port} --secret init"
+        with user_of(cluster, rfc2136.NAMESPACE, f"{options} --rfc2136-tsig-keyname {server.key.name}") as user:
+            user.init(OLD)
+            user.follow("kubectl create secret", server.key.secret)
+            user.follow("kubectl dns create")
+            user.follow("kubectl wait")
+            assert ask(server, f"test.{OLD}.", "A") == (ADDRESS,)
+
+
+def test_two_zones_of_one_instance_of_the_bridge_get_records(cluster: Cluster, stack: Stack) -> None:
+    options = f"--provider bridge --webhook-instance {bridge.INSTANCE} --witness _dnsapi/TXT"
+    with bridge.running(stack, cluster.kube) as url, user_of(cluster, bridge.NAMESPACE, options) as user:
+        client.control(url, "POST", "/zones", {"domain": OLD})
+        for domain in (bridge.DOMAIN, OLD):
+            user.init(domain)
+            user.follow("kubectl dns create")
+            user.follow("kubectl wait")
+        names = {one["dnsName"] for one in client.state(url)["records"] if one["targets"] == [ADDRESS]}
+        assert names == {f"test.{bridge.DOMAIN}", f"test.{OLD}"}
+
+
+@pytest.mark.usefixtures("sources")
+def test_a_team_publishes_an_ingress_and_no_name_of_others(cluster: Cluster, team: str, domain: str) -> None:
+    host = f"shop.{team}.{domain}"
+    ingress = document("networking.k8s.io/v1", "Ingress", team, "shop", {"rules": [{"host": host}]})
+    with user_of(cluster, "e2e-init-team", f"--provider route53 --aws-account-id {cluster.account_id}") as user:
+        (zone,) = cluster.programmed(user.init(f"{domain} --owner {team} --pipeline"))
+        try:
+            cluster.apply(ingress)
+            Implementer(cluster.kube).implement(ingress)
+            eventually(lambda: (f"{host}.", "A") in cluster.records(zone), within=WITHIN, what="the Ingress's record")
+            refused = run(f"kubectl dns create www.{domain} A {ADDRESS} -n {team}")
+            assert (refused.returncode, "not allowed" in refused.stderr) == (1, True), refused.stderr
+        finally:
+            cluster.delete(ingress)
+            eventually(lambda: not cluster.kube.list(DNS, "RecordSet", team), what="the end of the RecordSet")
+            cluster.delete(user.applied[-1])
+    cluster.emulator.delete_zone(*cluster.zone_ids(domain))

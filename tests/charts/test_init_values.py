@@ -1,0 +1,40 @@
+"""The chart takes the values that `kubectl dns init` names, and its controllers then serve the Zone's namespace."""
+
+import shlex
+import subprocess
+
+import pytest
+
+from e2e.toolchain.helm import find_helm
+from tests.kubectl_dns.scaffold.test_init import AWS, AZURE, BRIDGE, CLOUDFLARE, GOOGLE, SERVER, init
+from tools.generated import ROOT
+
+IMAGE = "--set=bridge.instances.home.webhook.image.repository=webhook,bridge.instances.home.webhook.image.tag=v1"
+
+
+@pytest.mark.parametrize(
+    ("calls", "expected"),
+    [
+        (
+            (CLOUDFLARE, SERVER, *(f"{one} --secret keys" for one in (AWS, GOOGLE, AZURE))),
+            {"--secret-namespaces=zones": 5},
+        ),
+        (
+            (f"{AWS} --pipeline", GOOGLE, AZURE, BRIDGE),
+            {"--runtime-identity-namespaces=zones": 2, "--identity-namespaces=zones": 1, 'identity/use: "true"': 1},
+        ),
+    ],
+)
+def test_the_printed_values_reach_the_pods(calls: tuple[str, ...], expected: dict[str, int]) -> None:
+    lines = (line for one in calls for line in init(f"{one} -n zones").err.splitlines() if "--set " in line)
+    command = [
+        str(find_helm()),
+        "template",
+        "dnsapi",
+        str(ROOT / "charts/dnsapi"),
+        IMAGE,
+        *shlex.split(" ".join(lines)),
+    ]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — helm
+
+    assert {text: done.stdout.count(text) for text in expected} == expected, done.stderr

@@ -1,0 +1,226 @@
+"""What `kubectl dns init` prints and refuses. e2e/suite/test_init.py applies its output."""
+
+import json
+import re
+import shlex
+from typing import Any
+
+import pytest
+import yaml
+
+from kubectl_dns.imports.target import ImportTarget, given_owner
+from kubectl_dns.scaffold.providers.route53 import actions_without
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.dns.references import is_object_name
+from tests.kubectl_dns.calls import Ended, called
+from tools.generated import ROOT
+
+GUID = "11111111-1111-1111-1111-111111111111"
+GROUP = f"--provider azure --azure-subscription-id {GUID} --azure-resource-group dns"
+AZURE_ZONE = f"/subscriptions/{GUID}/resourceGroups/dns/providers/Microsoft.Network/dnszones/example.com"
+AWS, CLOUDFLARE, SERVER, GOOGLE, AZURE, BRIDGE = ALL = (
+    "--provider route53 --aws-account-id 012345678989",
+    "--provider cloudflare",
+    "--provider rfc2136 --rfc2136-host ns1.example.com --rfc2136-tsig-keyname dnsapi",
+    "--provider google --google-project acme-dns",
+    f"{GROUP} --azure-tenant-id {GUID} --azure-client-id {GUID}",
+    "--provider bridge --webhook-instance home --witness _dnsapi/TXT",
+)
+LONGEST = ".".join(["a" * 63] * 3 + ["b" * 61])
+
+
+def init(options: str, domain: str = "example.com") -> Ended:
+    return called("init", domain, *shlex.split(options))
+
+
+def printed(options: str, domain: str = "example.com") -> dict[str, Any]:
+    """Return the manifests by kind. Each kind of identity is called Identity."""
+    done = init(options, domain)
+    assert done.status == 0, done.err
+    return {re.sub(".*Identity", "Identity", one["kind"]): one for one in yaml.safe_load_all(done.out)}
+
+
+def page(provider: str) -> str:
+    return (ROOT / "docs" / "providers" / f"{provider}.md").read_text()
+
+
+def test_every_provider_gets_a_protected_zone_after_the_objects_that_it_needs() -> None:
+    for row, found in zip(BUILT_IN, map(printed, ALL), strict=True):
+        assert [one["kind"] for one in found.values()] == ["Namespace", row.identity_kind, "ZoneClass", "Zone"]
+        assert found["Zone"]["spec"]["protection"] == {}
+        assert "allowedRecordSets" not in found["Zone"]["spec"]
+
+
+@pytest.mark.parametrize(
+    ("options", "zone_id", "adoption"),
+    [
+        (AWS, "/hostedzone/Z12", {"hostedZoneId": "Z12"}),
+        (CLOUDFLARE, "1" * 32, {"zoneID": "1" * 32}),
+        (GOOGLE, "no", {"managedZone": "no"}),
+        (GOOGLE, "123", {"managedZoneID": "123"}),
+        (AZURE, AZURE_ZONE.upper(), {"resourceID": AZURE_ZONE}),
+    ],
+)
+def test_the_class_of_an_existing_zone_creates_and_deletes_no_zone(
+    options: str, zone_id: str, adoption: object
+) -> None:
+    found = printed(f"{options} --zone-id {zone_id}")
+    parameters = found["ZoneClass"]["spec"]["parameters"]
+
+    assert found["Zone"]["spec"]["adoption"] == adoption
+    assert (parameters["zoneCreationPolicy"], parameters["zoneDeletionPolicy"]) == ("Deny", "Retain")
+
+
+@pytest.mark.parametrize(
+    ("typed", "domain"),
+    [
+        ("Example.COM.", "example.com"),
+        ("Straße.example", "xn--strae-oqa.example"),
+        ("0/26.2.0.192.in-addr.arpa", "0/26.2.0.192.in-addr.arpa"),
+        ("no", "no"),
+        (LONGEST, LONGEST),
+    ],
+)
+def test_any_domain_gives_valid_names(typed: str, domain: str) -> None:
+    found = printed(f"{SERVER} --pipeline", typed)
+
+    assert found["Zone"]["spec"]["domainName"] == domain
+    assert all(is_object_name(one["metadata"]["name"]) for one in found.values())
+
+
+def test_texts_that_kubectl_would_read_as_numbers_or_booleans_are_quoted() -> None:
+    assert {"'012345678989'", "'n'", "'1e3'"} <= {*init(f"{AWS} -n n --name 1e3").out.split()}
+
+
+def test_different_domains_share_no_object_but_the_namespace() -> None:
+    domains = ("a-b.example", "a.b.example", LONGEST, LONGEST[:-1], "0/26.2.in-addr.arpa", "0-26.2.in-addr.arpa")
+    found = [printed(f"{AWS} --pipeline", one) for one in domains]
+
+    for kind in ("Identity", "ZoneClass", "Zone", "ClusterDNSProvider"):
+        assert len({one[kind]["metadata"]["name"] for one in found}) == len(domains)
+
+
+@pytest.mark.parametrize(
+    ("options", "change", "is_same"),
+    [
+        (AWS, "--aws-account-id 999999999999", False),
+        (CLOUDFLARE, "--secret other", False),
+        (SERVER, "--rfc2136-tsig-keyname other-view", False),
+        (GOOGLE, "--google-project another", False),
+        (AZURE, "--azure-resource-group other", False),
+        (BRIDGE, "--webhook-instance other", False),
+        (AWS, "--secret keys --zone-id Z1 --owner team-a --pipeline", True),
+        (SERVER, "--rfc2136-port 53", True),
+    ],
+)
+def test_only_another_account_gets_another_identity_and_class(options: str, change: str, is_same: bool) -> None:
+    first, second = printed(options), printed(f"{options} {change}")
+
+    assert {first[kind]["metadata"] == second[kind]["metadata"] for kind in ("Identity", "ZoneClass")} == {is_same}
+
+
+def test_the_name_of_a_class_never_changes_because_existing_zones_refer_to_it() -> None:
+    assert printed(AWS)["Zone"]["spec"]["zoneClassRef"] == {"name": "example.com-ebee6c"}
+
+
+@pytest.mark.parametrize("option", ["-n dns-system", "-n default", "--no-create-namespace"])
+def test_a_namespace_that_others_manage_is_not_printed(option: str) -> None:
+    assert "Namespace" not in printed(f"{AWS} {option}")
+
+
+@pytest.mark.parametrize(
+    ("options", "subjects"),
+    [
+        ("--provider aws -n A --name B --owner C", "--namespace --name --owner --provider"),
+        ("--provider route53 --google-project x --zone-id ''", "--google-project --zone-id --aws-account-id"),
+        ("--provider azure", "--azure-subscription-id --azure-resource-group --azure-tenant-id --azure-client-id"),
+        (
+            "--provider rfc2136 --zone-id x --rfc2136-port 0",
+            "--zone-id --rfc2136-host --rfc2136-port --rfc2136-tsig-keyname",
+        ),
+        ("--provider bridge --secret x", "--secret --webhook-instance --witness"),
+        ("--provider bridge --webhook-instance home --witness example.net=a/TXT", "--witness"),
+        (f"{BRIDGE} --witness nonsense", "--witness"),
+        (
+            f"{AWS} --aws-assume-role arn:aws-cn:iam::999999999999:role/a --aws-region eu-west-1",
+            "--aws-account-id --aws-region",
+        ),
+        (f"{AWS} --aws-assume-role-external-id ab --aws-region ''", "--aws-assume-role-external-id --aws-region"),
+        (f"{AWS} --owner a=www.example.com --owner 'b=(x|y)' --owner c=", "--owner --owner --owner"),
+        (f"{GROUP} --azure-use-managed-identity --secret x", "--azure-use-managed-identity"),
+        (f"{AZURE} --zone-id {AZURE_ZONE.replace('/dns/', '/other/')}", "--zone-id"),
+        (f"{AZURE} --zone-id {AZURE_ZONE.replace('dnszones', 'privateDnsZones')}", "--zone-id"),
+    ],
+)
+def test_all_mistakes_are_named_at_once_and_nothing_is_printed(options: str, subjects: str) -> None:
+    done = init(options)
+
+    assert (done.status, done.out) == (2, "")
+    assert re.findall(r"(?m)^(?:error:|  -) (--[\w-]+)", done.err) == subjects.split()
+    assert "spec." not in done.err
+
+
+@pytest.mark.parametrize(
+    "domain", ["", ".", "a..b", "*.example.com", "https://a.example", "192.0.2.1", f"a.{LONGEST}", "ä..b"]
+)
+def test_a_wrong_domain_is_reported_once(domain: str) -> None:
+    for options in ALL:
+        assert init(options, domain).err.startswith("error: DOMAIN ")
+
+
+@pytest.mark.parametrize("option", ["--secret", "--rfc2136-tsig-secret", "--token"])
+def test_a_secret_that_is_given_by_mistake_is_not_repeated(option: str) -> None:
+    done = init(f"{SERVER} {option}=c2VjcmV0Cg==")
+
+    assert (done.status, "c2VjcmV0" in done.out + done.err) == (2, False)
+
+
+@pytest.mark.parametrize("owner", ["a=*.apps,WWW.", "a=*", "a=@,shop-*"])
+def test_a_rule_admits_the_names_that_import_gives_to_the_same_owner(owner: str) -> None:
+    (rule,) = printed(f"{AWS} --owner {owner}")["Zone"]["spec"]["allowedRecordSets"]
+    target = ImportTarget("example.com", ("dns", "zone"), "", [given_owner(owner)], ("", ""))
+
+    for name in ("@", "www", "www2", "apps", "xapps", "x.y.apps", "*.apps", "shop-1", "shop"):
+        assert bool(re.fullmatch(rule["records"][0]["name"]["pattern"], name)) == (target.namespace_of(name) == "a")
+    assert ("WARNING" in init(f"{AWS} --owner {owner}").err) == (target.namespace_of("@") == "a")
+
+
+def test_the_pipeline_is_compatible_and_reads_only_kinds_that_the_chart_enables() -> None:
+    spec = printed(f"{AWS} --pipeline")["ClusterDNSProvider"]["spec"]
+    chart = yaml.safe_load((ROOT / "charts/dnsapi/charts/sources/values.yaml").read_text())
+
+    assert spec["compatibility"] == {"level": 1}
+    assert {*spec["sources"]} == {*chart["settings"]["source"]} - {"service"}
+
+
+def test_the_iam_actions_are_those_of_the_manual() -> None:
+    statements = json.loads(page("route53").split("```json")[1].partition("```")[0])["Statement"]
+    documented = {
+        one["Resource"].rpartition(":")[2]: {*re.findall(r"route53:\w+", str(one["Action"]))} for one in statements
+    }
+
+    assert {part: {*actions} for part, actions in actions_without().items()} == documented
+
+
+@pytest.mark.parametrize(
+    ("region", "partition"), [("eu-west-1", "aws"), ("cn-north-1", "aws-cn"), ("us-gov-east-1", "aws-us-gov")]
+)
+def test_the_policy_is_for_the_partition_of_the_region(region: str, partition: str) -> None:
+    assert f'"arn:{partition}:route53:::change/*"' in init(f"{AWS} --aws-region {region}").err
+
+
+@pytest.mark.parametrize(
+    ("options", "pattern", "unneeded"),
+    [
+        (CLOUDFLARE, r"Zone, \w+, (?:Edit|Read)", ()),
+        (f"{CLOUDFLARE} --zone-id {'1' * 32}", r"Zone, \w+, (?:Edit|Read)", ("Zone, Zone, Edit",)),
+        (GOOGLE, r"roles/dns\.\w+|dns\.(?!appthrust)\w+\.\w+", ("dns.managedZones.delete",)),
+        (AZURE, r"DNS Zone \w+", ()),
+        (SERVER, r"(?:update-policy|allow-transfer) \{.*\};", ()),
+    ],
+)
+def test_the_other_rights_are_those_of_the_manual(options: str, pattern: str, unneeded: tuple[str, ...]) -> None:
+    named = {*re.findall(pattern, init(options).err.replace('"', ""))}
+
+    assert named
+    assert named == {*re.findall(pattern, page(options.split()[1]))} - {*unneeded}
