@@ -18,7 +18,7 @@ def lines(request: ZoneRequest) -> Iterator[str]:
     yield f"These manifests describe the protected Zone {request.namespace}/{request.name}."
     for text in (*_zone_facts(request), *_publishers(request)):
         yield from wrapped(text, "  - ")
-    yield from ("", "The Zone needs these steps, before or after kubectl apply. Skip those that are done:")
+    yield from ("", "The Zone needs these steps. Skip those that are done:")
     yield from numbered(_needs(request))
     yield from ("", "After kubectl apply:")
     yield from numbered(_next_steps(request))
@@ -58,6 +58,7 @@ def _needs(request: ZoneRequest) -> Iterator[Step]:
     options = " ".join(_helm_options(_values(request)))
     words = "Give the chart dnsapi these values, with helm install or with helm upgrade --reset-then-reuse-values."
     yield Step(words + " Helm replaces a list, so add its present entries." * ("{" in options), (options,))
+    yield Step("Apply the manifests. If kubectl said that the Provider does not exist, apply them again now.")
 
 
 def _values(request: ZoneRequest) -> dict[str, Any]:
@@ -82,7 +83,7 @@ def _helm_options(values: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
 
 def _next_steps(request: ZoneRequest) -> Iterator[Step]:
     zone, where = f"zones.{GROUP}/{request.name}", f"--namespace {request.namespace}"
-    words = f"Wait for the Zone. If that fails, `kubectl dns zones {where}` says why:"
+    words = "Wait for the Zone. If that fails, `kubectl dns check` says why:"
     yield Step(words, (f"kubectl wait {zone} {where} --for=condition=Programmed --timeout=5m",))
     if SETUPS[request.provider].zone_ids and not request.zone_id:
         command = f"kubectl get {zone} {where} --output 'jsonpath={{.status.nameServers}}'"
