@@ -15,7 +15,7 @@ from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._providers import ProviderRow
 from libdnsapi.api.dns.references import is_namespace_name, is_object_name
-from libdnsapi.dns._pipeline_config import PATH, config_problems
+from libdnsapi.contract._pipeline_config import PATH, config_problems
 from libdnsapi.dns.names import LABEL_MAX_LENGTH, domain_name_problem
 
 _EXISTING_NAMESPACES = (manual.NAMESPACE, "default", "kube-system")

@@ -54,7 +54,7 @@ REASONS = {
     "Flags and chart values of ExternalDNS are named after providers.": ("kubectl_dns/migration/*.py",),
     "The flags of ExternalDNS in a pipeline's config are named after providers, and have their rules.": (
         "libdnsapi/api/externaldns/dnsprovider.py",
-        "libdnsapi/dns/_pipeline_config.py",
+        "libdnsapi/contract/_pipeline_config.py",
         "webhook/routes.py",
     ),
     "The sources serve the annotations of ExternalDNS for Route 53's aliases and Cloudflare's proxy.": (

@@ -19,7 +19,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
     ZoneSelection,
 )
 from libdnsapi.api.reasons import ReasonTable
-from libdnsapi.dns._pipeline_config import config_problems, idle_settings
+from libdnsapi.contract._pipeline_config import config_problems, idle_settings
 from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.patterns import pattern_problem
 from libdnsapi.dns.problems import Problem
