@@ -42,7 +42,10 @@ class Guard(IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class Traits:
-    """What a provider guarantees, and its limits. Each default is the weakest guarantee."""
+    """What a provider guarantees, and its limits.
+
+    Each default is the weakest guarantee, except those of `best_effort` and `adjusts_ttl`.
+    """
 
     guard: Guard = Guard.NONE
     atomic: bool = False
