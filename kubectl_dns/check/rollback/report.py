@@ -49,7 +49,10 @@ def _judged(cluster: Cluster) -> Iterator[tuple[str, rules.Hazards]]:
     yield from ((_title(one), rules.of_zone(one)) for one in zones)
     yield from ((_title(one), rules.of_record_set(one)) for one in record_sets)
     yield from ((_title(one), rules.of_pipeline(one)) for one in pipelines)
-    yield from ((_title(one), {Hazard.PARENT_ZONE: True}) for one in rules.copies_in_parents(record_sets, zones))
+    for one in rules.without_orphans([*zones, *record_sets], pipelines):
+        yield _title(one), {Hazard.INHERITED: rules.is_inherited(one)}
+    for one in rules.copies_in_parents(rules.without_orphans(record_sets, pipelines), zones):
+        yield _title(one), {Hazard.PARENT_ZONE: True}
     for ledger in ledgers.grouped(one for kind in ledgers.RESOURCES.values() for one in cluster.list(kind)):
         yield f"Zone {'/'.join(ledger.key)}", rules.of_ledger(ledger)
         yield from ((_title(ledger.as_claim(item)), rules.of_item(item)) for item, _ in ledger.pairs())

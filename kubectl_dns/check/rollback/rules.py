@@ -15,6 +15,8 @@ from kubectl_dns.restores.ledgers import Ledger, annotations
 from libdnsapi.api import names
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns import names as sources
+from libdnsapi.api.externaldns._labels import hashed, pipeline_name
+from libdnsapi.api.meta import ObjectKey
 
 Hazards = Mapping[Hazard, object]
 """A hazard applies if its value is true."""
@@ -34,7 +36,6 @@ def of_zone(zone: Document) -> Hazards:
     """Judge a Zone."""
     return {
         Hazard.DELETION: "deletionTimestamp" in zone["metadata"],
-        Hazard.INHERITED: sources.FORMER_PIPELINES_ANNOTATION in annotations(zone),
         Hazard.PROTECTION: zone_facts.is_protected(zone),
     }
 
@@ -47,7 +48,6 @@ def of_record_set(claim: Document) -> Hazards:
         Hazard.DELETION: "deletionTimestamp" in claim["metadata"],
         Hazard.ALIAS: _is_newer_alias(spec),
         Hazard.KEEP_TTL: "keepTTL" in spec.get("adoption", {}),
-        Hazard.INHERITED: noted.get(sources.FIRST_OWNER_ANNOTATION) not in {None, noted.get(sources.OWNER_ANNOTATION)},
         Hazard.IMMEDIATE: noted.get(names.DELETION_POLICY_ANNOTATION) == "Immediate",
         Hazard.MOVE: names.MOVE_TO_ANNOTATION in noted,
     }
@@ -99,6 +99,20 @@ def of_item(item: Document) -> Hazards:
         Hazard.UNPROVEN_RECORD: is_claimed and (item.get("returned") or item.get("restored", {}).get("confirmed")),
         Hazard.KEPT_RECORD: item.get(KEPT),
     }
+
+
+def without_orphans(objects: Sequence[Document], pipelines: Sequence[Document]) -> list[Document]:
+    """Leave out the objects of deleted pipelines. The sources of 0.3.0 neither rewrite nor delete those."""
+    keys = (ObjectKey(one["metadata"].get("namespace", ""), one["metadata"]["name"]) for one in pipelines)
+    labels = {None, *(hashed(pipeline_name(key)) for key in keys)}
+    return [one for one in objects if one["metadata"].get("labels", {}).get(sources.PIPELINE_LABEL) in labels]
+
+
+def is_inherited(one: Document) -> bool:
+    """Return True for a Zone or RecordSet that its pipeline has inherited from another pipeline."""
+    noted = annotations(one)
+    has_new_owner = noted.get(sources.FIRST_OWNER_ANNOTATION) not in {None, noted.get(sources.OWNER_ANNOTATION)}
+    return has_new_owner or sources.FORMER_PIPELINES_ANNOTATION in noted
 
 
 def copies_in_parents(record_sets: Sequence[Document], zones: Sequence[Document]) -> Iterator[Document]:

@@ -9,6 +9,7 @@ from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api import names
 from libdnsapi.api.externaldns import names as sources
+from libdnsapi.api.externaldns._labels import hashed
 from tests.apiserver.manifests import ITEM, PROVIDER_OBJECT, ZONE_UNIT, ZONE_UNIT_SLICE, changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim, zone
@@ -119,6 +120,22 @@ def test_the_record_set_in_the_parent_is_named_with_advice(monkeypatch: pytest.M
     ReadOnly(monkeypatch, *in_both(CHILD))
 
     assert f"RecordSet team-a/public: {Hazard.PARENT_ZONE.value}" in check().out
+
+
+@pytest.mark.parametrize(("namespace", "name"), [("", "ClusterDNSProvider/main"), ("app", "DNSProvider/app/main")])
+def test_deleting_a_pipeline_resolves_the_failures_of_its_objects(
+    monkeypatch: pytest.MonkeyPatch, namespace: str, name: str
+) -> None:
+    child = changed(CHILD, metadata__annotations={sources.FORMER_PIPELINES_ANNOTATION: "former"})
+    inherited = in_both(child, {sources.FIRST_OWNER_ANNOTATION: "former"})
+    made = [changed(one, metadata__labels={sources.PIPELINE_LABEL: hashed(name)}) for one in inherited]
+
+    ReadOnly(monkeypatch, *made, pipeline(namespace))
+    *found, _ = json.loads(check("--output=json").out)["findings"]
+    assert [one["id"] for one in found] == ["parent-zone", *["inherited"] * 3]
+
+    ReadOnly(monkeypatch, *made, pipeline("another"))
+    assert check().status == 0
 
 
 def test_a_solver_is_found_while_it_is_down(monkeypatch: pytest.MonkeyPatch) -> None:
