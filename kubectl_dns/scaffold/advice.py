@@ -16,7 +16,7 @@ from libdnsapi.dns.names import APEX, fqdn, fqdn_problem
 def lines(request: ZoneRequest) -> Iterator[str]:
     """Yield the whole text."""
     yield f"These manifests describe the protected Zone {request.namespace}/{request.name}."
-    for text in (*_zone_facts(request), *_publishers(request)):
+    for text in (*_zone_facts(request), *_publishers(request), *_replacements(request)):
         yield from wrapped(text, "  - ")
     yield from ("", "The Zone needs these steps. Skip those that are done:")
     yield from numbered(_needs(request))
@@ -45,6 +45,18 @@ def _publishers(request: ZoneRequest) -> Iterator[str]:
             yield f"WARNING: with these names, {team.namespace} can get certificates for {request.domain} itself."
     if request.has_pipeline:
         yield "The pipeline publishes the hosts of existing and new Ingresses and routes, if the Zone admits them."
+
+
+def _replacements(request: ZoneRequest) -> Iterator[str]:
+    yield (
+        "If this Zone is already in the cluster, repeat all earlier options. The output replaces the Zone's "
+        "credentials and rules, so a team that you leave out can no longer publish."
+    )
+    if request.creates_namespace:
+        yield (
+            f"If you have your own manifest for the namespace {request.namespace}, add --no-create-namespace. "
+            "Otherwise kubectl apply removes that manifest's labels and annotations."
+        )
 
 
 def _needs(request: ZoneRequest) -> Iterator[Step]:

@@ -20,6 +20,8 @@ from libdnsapi.dns.names import LABEL_MAX_LENGTH, domain_name_problem
 
 _EXISTING_NAMESPACES = (manual.NAMESPACE, "default", "kube-system")
 """These are never printed: deleting the output must not delete them."""
+_HEX_KEY = re.compile(r"[0-9a-f]{32,}")
+"""An API key in hexadecimal digits is also a valid name of a Secret."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,6 +100,8 @@ def _name_problems(options: InitOptions, domain: str) -> Iterator[str]:
     for flag, kind, name in (("--name", "Zone", options.name), ("--secret", "Secret", options.secret)):
         if name is not None and not is_object_name(name):
             yield f"{flag} must be the name of a {kind}: up to 253 lower-case letters, digits, dots and hyphens"
+    if _HEX_KEY.fullmatch(options.secret or ""):
+        yield "--secret must be the name of a Secret, but its value looks like a key"
 
 
 def _provider_problems(options: InitOptions, request: ZoneRequest) -> Iterator[str]:

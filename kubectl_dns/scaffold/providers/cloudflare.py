@@ -19,7 +19,10 @@ def _preparations(request: ZoneRequest) -> Iterator[Step]:
     permissions = ("Zone, DNS, Edit", "Zone, Zone, Read", *(() if request.zone_id else ("Zone, Zone, Edit",)))
     yield Step("Create an API token with these permissions. A global API key does not work.", permissions)
     if ACCOUNT not in request.config:
-        yield Step(f"Add --{ACCOUNT} ID {_NEEDS_ACCOUNT}.")
+        yield Step(
+            f"Add --{ACCOUNT} ID {_NEEDS_ACCOUNT}. After kubectl apply, set spec.accountID in the "
+            "CloudflareIdentity instead, because the cluster would refuse the new output."
+        )
 
 
 def _adoption(_: ZoneRequest, text: str) -> JsonObject | None:

@@ -20,7 +20,10 @@ def allow_transfer(key: str) -> str:
 
 def _preparations(request: ZoneRequest) -> Iterator[Step]:
     key = request.config[KEY_NAME]
-    words = f"Allow the key to update and to transfer {request.domain}. In BIND, the zone needs these statements:"
+    words = (
+        f"Allow the key to update and to transfer {request.domain}. In BIND, the zone needs these statements. Keep "
+        "their present entries. If the zone has allow-update, add the key there and leave out update-policy:"
+    )
     yield Step(words, (f'update-policy {{ grant "{key}" zonesub ANY; }};', allow_transfer(key)))
 
 

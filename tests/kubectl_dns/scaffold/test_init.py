@@ -185,6 +185,27 @@ def test_a_rule_admits_the_names_that_import_gives_to_the_same_owner(owner: str)
     assert ("WARNING" in init(f"{AWS} --owner {owner}").err) == (target.namespace_of("@") == "a")
 
 
+def test_a_global_api_key_is_not_taken_for_the_name_of_a_secret() -> None:
+    key = "0123456789abcdef" * 2 + "01234"
+    done = init(f"{CLOUDFLARE} --secret {key}")
+
+    assert (done.status, key in done.out + done.err) == (2, False)
+
+
+def test_the_advice_warns_of_what_kubectl_apply_replaces() -> None:
+    assert "repeat all earlier options" in " ".join(init(f"{AWS} --owner team-b").err.split())
+    assert "--no-create-namespace" in init(AWS).err
+    assert "--no-create-namespace" not in init(f"{AWS} -n default").err
+
+
+def test_the_advice_names_the_field_for_an_account_that_a_second_call_cannot_add() -> None:
+    first, second = printed(CLOUDFLARE), printed(f"{CLOUDFLARE} --cloudflare-account-id {'1' * 32}")
+    (added,) = second["Identity"]["spec"].keys() - first["Identity"]["spec"].keys()
+
+    assert first["Zone"]["spec"]["zoneClassRef"] != second["Zone"]["spec"]["zoneClassRef"]
+    assert f"spec.{added}" in init(CLOUDFLARE).err
+
+
 def test_the_pipeline_is_compatible_and_reads_only_kinds_that_the_chart_enables() -> None:
     spec = printed(f"{AWS} --pipeline")["ClusterDNSProvider"]["spec"]
     chart = yaml.safe_load((ROOT / "charts/dnsapi/charts/sources/values.yaml").read_text())
