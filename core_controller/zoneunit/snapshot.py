@@ -345,11 +345,6 @@ class UnitSnapshot:
         return sum(room.delays.summary.count for room in self.rooms if room.delays.summary is not None)
 
     @property
-    def is_in_use(self) -> bool:
-        """True if claims or waiting records keep the ledger of a deleted Zone."""
-        return bool(self.holders or self.waiting)
-
-    @property
     def ended_waits(self) -> str:
         """The Zone's annotation `end-deletion-delay`."""
         return self.zone.metadata.annotations.get(END_DELAY_ANNOTATION, "") if self.zone is not None else ""

@@ -114,6 +114,19 @@ def test_route53_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster
         cluster.emulator.delete_zone(one)
 
 
+def test_a_zone_with_a_mistyped_account_is_deleted_with_its_record_and_namespace(cluster: Cluster) -> None:
+    user = User(cluster, "--provider route53 --aws-account-id 999999999999 -n e2e-init-typo")
+    user.init(NEW)
+    namespace, identity, zone_class, _ = user.applied
+    assert run(f"kubectl dns create test.{NEW} A {ADDRESS} -n e2e-init-typo").returncode == 0
+    eventually(lambda: ADDRESS in str(cluster.kube.list(DNS, "ZoneUnit", "e2e-init-typo")), what="the ledger's item")
+
+    cluster.delete(identity, zone_class)
+    cluster.delete(namespace)
+
+    assert cluster.zone_ids(NEW) == []
+
+
 def test_cloudflare_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster, stack: Stack) -> None:
     options = "--provider cloudflare --secret init"
     with cloudflare.running(stack, cluster.kube) as remote, user_of(cluster, cloudflare.NAMESPACES[0], options) as user:

@@ -57,6 +57,7 @@ def _replacements(request: ZoneRequest) -> Iterator[str]:
             f"If you have your own manifest for the namespace {request.namespace}, add --no-create-namespace. "
             "Otherwise kubectl apply removes that manifest's labels and annotations."
         )
+        yield "Do not pass this output to kubectl delete: that would delete the namespace with all its Zones."
 
 
 def _needs(request: ZoneRequest) -> Iterator[Step]:

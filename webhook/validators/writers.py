@@ -44,7 +44,7 @@ def writer_refusal(review: Review, snapshot: Snapshot) -> AdmissionAnswer | None
         return None
     return forbidden(
         f'{review.resource} are written only by the controllers; change the Zone or RecordSet instead. User "'
-        f"{review.user.name}\" is not among the webhook's --ledger-writers"
+        f"{review.user.name}\" is not among the webhook's --ledger-writers (chart value webhook.ledgerWriters)"
     )
 
 

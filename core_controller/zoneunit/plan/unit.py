@@ -119,7 +119,7 @@ def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
     zone, unit = snapshot.zone, snapshot.unit
     if zone is None or (unit is not None and not keeps(unit, zone)):
         return None
-    if zone.metadata.deleting and snapshot.is_in_use:
+    if zone.metadata.deleting and _is_in_use(snapshot):
         return pending(_remaining(snapshot))
     if zone.metadata.deleting:
         parent = awaited(zone, unit, snapshot.parents) if unit is not None else None
@@ -171,10 +171,23 @@ def deletion_actions(snapshot: UnitSnapshot) -> tuple[Action, ...]:
         return emptied
     if unit.metadata.deleting:
         return (*emptied, *_unit_release(snapshot))
-    if zone is not None and zone.metadata.deleting and not snapshot.is_in_use:
+    if zone is not None and zone.metadata.deleting and not _is_in_use(snapshot):
         meta = unit.metadata
         return (*emptied, DeleteLedger(LedgerRef(snapshot.key), meta.uid, meta.resource_version))
     return emptied
+
+
+def _is_in_use(snapshot: UnitSnapshot) -> bool:
+    """Return True if claims or waiting records keep the ledger of a deleted Zone."""
+    return bool(snapshot.holders) or (snapshot.waiting > 0 and not _is_abandoned(snapshot))
+
+
+def _is_abandoned(snapshot: UnitSnapshot) -> bool:
+    """Return True if no provider ever wrote for this ledger, and none will end its waits because the class is gone."""
+    unit = snapshot.unit
+    if unit is None or snapshot.zone_class is not None or _provider_holds(unit.metadata.finalizers):
+        return False
+    return unit.status is None or unit.status.provider is None
 
 
 def _provider_holds(finalizers: tuple[str, ...]) -> bool:
