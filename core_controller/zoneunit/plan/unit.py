@@ -187,7 +187,7 @@ def _is_abandoned(snapshot: UnitSnapshot) -> bool:
     unit = snapshot.unit
     if unit is None or snapshot.zone_class is not None or _provider_holds(unit.metadata.finalizers):
         return False
-    return unit.status is None or unit.status.provider is None
+    return unit.status.provider is None
 
 
 def _provider_holds(finalizers: tuple[str, ...]) -> bool:

@@ -8,6 +8,7 @@ import pytest
 from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
@@ -366,3 +367,30 @@ async def test_while_the_zone_is_missing_the_ledger_is_not_rebuilt(served: World
         assert words(other, key)["Accepted"] == ("Unknown", "ZoneNotResolved")
     assert items(other) == {"www": "live"}
     assert other.unit(ZONE).spec.record_sets[0].ttl == 300
+
+
+@pytest.mark.parametrize("keeps", ["nothing", "class", "finalizer", "state"])
+async def test_waiting_records_keep_a_zone_unless_no_provider_wrote_and_its_class_is_gone(
+    world: World, keeps: str
+) -> None:
+    async def without_provider() -> None:
+        for _ in range(10):
+            await stage(world)
+
+    world.put(zone(protection={}), record_set("www"))
+    await without_provider()
+    await world.delete(RECORD_SETS, WWW)
+    await without_provider()
+    assert [one.is_delayed for one in world.unit(ZONE).spec.record_sets] == [True]
+    if keeps == "finalizer":
+        await world.edit(ZONE_UNITS, ZONE, {"metadata": {"finalizers": [ZONEUNIT_FINALIZER, FINALIZER]}})
+    if keeps == "state":
+        stored = world.api.read(ZONE_UNITS, ZONE)
+        world.put((ZONE_UNITS, stored | {"status": {"provider": {"state": {"zoneID": "Z1"}}}}))
+    if keeps != "class":
+        await world.delete(ZONE_CLASSES, ObjectKey("platform", "public"))
+
+    await world.delete(ZONES, ZONE)
+    await without_provider()
+
+    assert left(world) == {} if keeps == "nothing" else not world.unit(ZONE).metadata.deleting
