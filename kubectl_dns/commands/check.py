@@ -8,7 +8,6 @@ import click
 
 from kubectl_dns.check import findings, pods, requirements, solver
 from kubectl_dns.check.finding import Finding
-from kubectl_dns.check.rollback import report as rollback
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
@@ -70,6 +69,8 @@ def _looked(cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | N
         yield from requirements.findings(cluster)
         return
     if rollback_to:
+        from kubectl_dns.check.rollback import report as rollback  # noqa: PLC0415 — slow imports, rarely needed
+
         yield from rollback.findings(cluster)
         return
     yield from findings.findings(cluster, namespace)
