@@ -12,6 +12,7 @@ concurrency:
   cancel-in-progress: true
 env:
   ROUTE53_PORT: "8053"
+  DNS_PORT: "8054"
   AWS_ACCOUNT_ID: "123456789012"
 jobs:
   kind:
@@ -47,11 +48,12 @@ jobs:
       - name: start the Route 53 emulator
         run: |
           sudo apt-get install --yes --quiet socat
-          .venv/bin/python -m e2e.emulators.route53 --port "$ROUTE53_PORT" --port-file route53.json \
+          .venv/bin/python -m e2e.emulators.route53 --port "$ROUTE53_PORT" --dns-port "$DNS_PORT" --port-file route53.json \
             --account-id "$AWS_ACCOUNT_ID" > route53.log 2>&1 &
           gateway=$(docker network inspect kind --format '{{range .IPAM.Config}}{{.Gateway}} {{end}}' | tr ' ' '\n' | grep -m1 '\.')
           socat "TCP-LISTEN:$ROUTE53_PORT,bind=$gateway,fork,reuseaddr" "TCP:127.0.0.1:$ROUTE53_PORT" &
           echo "ROUTE53_EMULATOR_URL=http://127.0.0.1:$ROUTE53_PORT" >> "$GITHUB_ENV"
+          echo "DNS_ADDRESS=127.0.0.1:$DNS_PORT" >> "$GITHUB_ENV"
           cat > values.yaml <<VALUES
           global:
             image: {tag: e2e}

@@ -8,7 +8,7 @@ from typing import Annotated
 
 import typer
 
-from e2e.cluster import images, network, node, release
+from e2e.cluster import backends, images, network, node, release
 from e2e.cluster.layout import ROUTE53_PORT, Layout
 from e2e.cluster.programs import ClusterError, find
 from e2e.controlplane import BinariesMissingError
@@ -63,6 +63,7 @@ def _pytest(layout: Layout, *arguments: str) -> None:
     environment = dict(os.environ) | DUMMY_CREDENTIALS | dict(endpoints(url))
     environment |= {"KUBECONFIG": str(layout.kubeconfig("admin")), "ROUTE53_EMULATOR_URL": url}
     environment |= {"AWS_ACCOUNT_ID": ACCOUNT_ID, "DNSAPI_CLUSTER": str(layout.directory)}
+    environment |= {"DNS_ADDRESS": backends.name_server(layout)}
     command = [sys.executable, "-m", "pytest", "-q", *arguments]
     answer = subprocess.run(network.inside(command), env=environment, cwd=ROOT, check=False)  # noqa: S603 — composed here
     raise typer.Exit(answer.returncode)

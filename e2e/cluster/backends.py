@@ -3,6 +3,7 @@
 They listen on the loopback address of the cluster's network namespace. Pods reach them through `forward`.
 """
 
+import json
 import sys
 from base64 import b64encode
 
@@ -30,6 +31,11 @@ _CLUSTER_AUTHORITY = "/var/run/secrets/kubernetes.io/serviceaccount/ca.crt"
 def bind(layout: Layout) -> Bind:
     """Return the cluster's BIND."""
     return Bind(layout.directory / "bind", BIND_PORT, key=_KEY)
+
+
+def name_server(layout: Layout) -> str:
+    """Return the `host:port` at which the Route 53 emulator answers DNS queries."""
+    return str(json.loads((layout.directory / "route53.json").read_text())["dns"])
 
 
 def prepare(layout: Layout) -> dict[str, list[str]]:
