@@ -18,7 +18,9 @@ _RECORD = f"_acme-challenge.{_NAME}."
 
 def solve(layout: Layout, kube: Kube) -> None:
     """Apply the Zone of examples/certificates, and check that a token appears at Route 53 and disappears again."""
-    demo.apply_and_wait(kube, example("Namespace", "Route53Identity", "ZoneClass", "Zone"))
+    (zone_class,) = example("ZoneClass")
+    zone_class["spec"]["parameters"]["sameNameZonePolicy"] = "Allow"  # an uninstall leaves the hosted zone
+    demo.apply_and_wait(kube, [*example("Namespace", "Route53Identity"), zone_class, *example("Zone")])
     zone = kube.get(*address(*example("Zone")))
     challenge = kube.create(_challenge())
     set_status(kube, challenge, processing=True, state="pending")

@@ -1,7 +1,8 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """Every image in a pod, under the chart's rights and NetworkPolicies. `python -m e2e.cluster suite` runs this.
 
-The Zones stay, so that the uninstall has records of these providers to delete.
+The Zones stay, so that the uninstall has records of these providers to delete. They collide with examples of
+the end-to-end suite, so a second run of that suite needs a new cluster.
 """
 
 import json
