@@ -19,15 +19,17 @@ COMPONENT, VERSION = "app.kubernetes.io/component", "app.kubernetes.io/version"
 DAY = 86400
 SHORT = 7
 """Warn if a certificate is valid for fewer days than this. The alert uses the same limit."""
+_STARTING = (None, "ContainerCreating", "PodInitializing")
 _DAYS_LEFT = re.compile(r"^dnsapi_webhook_certificate_days_left (\S+)$", re.MULTILINE)
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
-    """Yield the versions, and how long the webhook's certificate is valid; nothing where there is none."""
+    """Yield the versions, the pods that cannot start, and how long the webhook's certificate is valid."""
     pods = _listed(cluster, "pods", "v1", SELECTOR)
     if found := sorted({version for one in pods or () if (version := one["metadata"]["labels"].get(VERSION))}):
         result = ExplanationResult.OK if all(near(one, __version__) for one in found) else ExplanationResult.WAIT
         yield Finding("version", result, f"dnsapi {', '.join(found)} runs here; this program is {__version__}")
+    yield from failed_starts(pods or ())
     hooks = _listed(cluster, "validatingwebhookconfigurations", "admissionregistration.k8s.io/v1")
     if hooks is None:
         yield Finding("certificate", ExplanationResult.UNKNOWN, "you may not read the webhook's configuration")
@@ -39,6 +41,17 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
         message = f"the webhook's {whose} is valid for {days:.0f} days"
         page = "" if days >= SHORT else "runbooks/DnsapiWebhookCertificateExpires.md"
         yield Finding("certificate", ExplanationResult.WAIT if page else ExplanationResult.OK, message, page)
+
+
+def failed_starts(pods: Sequence[Document]) -> Iterator[Finding]:
+    """Warn of containers that cannot start. After a bad upgrade, the old pods still serve and hide this."""
+    for pod in pods:
+        status, metadata = pod.get("status") or {}, pod["metadata"]
+        for container in (*status.get("initContainerStatuses", ()), *status.get("containerStatuses", ())):
+            reason = container.get("state", {}).get("waiting", {}).get("reason")
+            if reason not in _STARTING:
+                command = f"kubectl describe pod {metadata['name']} --namespace {metadata['namespace']}"
+                yield Finding("pods", ExplanationResult.WAIT, f"a container cannot start ({reason}); see `{command}`")
 
 
 def near(one: str, other: str) -> bool:
