@@ -87,7 +87,7 @@ class PendingStatuses:
         return write if older is None else _after(older[0], write)
 
     def put_back(self, write: WriteRecordSetStatus) -> None:
-        """Keep a write that failed; if there is a newer one, add the events to that."""
+        """Queue a failed status write again, or add its events to a newer write for the same RecordSet."""
         newer = self.get(write.key)
         self.put(write if newer is None else _after(write, newer))
 

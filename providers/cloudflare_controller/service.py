@@ -103,7 +103,7 @@ class CloudflareService(RestService):
         return tuple(found for found in record_sets(records) if name in {"", found.key.name})
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
-        """Change these names in one call.
+        """Send a batch of record changes to Cloudflare, in one call if possible.
 
         If the batch is too large for the zone's Cloudflare plan, it is split into several calls. If a later one fails,
         the outcome is unknown.

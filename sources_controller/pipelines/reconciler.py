@@ -161,7 +161,7 @@ class PipelineReconciler:
         return objects, next((key for id_, key in elsewhere.items() if id_ not in owned), None)
 
     def _stopped(self, source: PipelineObject, pipeline: Pipeline) -> tuple[set[str], str | None]:
-        """Return the names of the Zones that are stopped because a provider zone was skipped, and the message."""
+        """Return the names of the Zones that an older pipeline's discovery does not reach, and a message saying why."""
         identity = self._tables.identity(source, pipeline)
         # The table may lag behind the spec, and these must be the filters that `wanted_zones` uses.
         fresh = replace(self._tables.without_zones(source), zones=pipeline.zones)

@@ -70,7 +70,7 @@ def _order(key: RecordKey) -> tuple[str, ...]:
 
 
 def _marked(key: RecordKey) -> MarkedRecord:
-    """Return the status entry. Escapes can make a name longer than its limit."""
+    """Return the status entry of a marked record. Its name is cut, because escapes can make it too long."""
     return MarkedRecord(name=key.name[:MAX_NAME], type=key.type, set_identifier=key.set_identifier[:MAX_NAME] or None)
 
 
