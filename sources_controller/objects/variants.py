@@ -1,4 +1,4 @@
-"""Evaluates an object again for each reading that can give another result. Most objects have none. Pure."""
+"""Evaluates a source object again for each setting of `spec.compatibility` that changes its records. Pure."""
 
 from collections.abc import Callable
 from dataclasses import replace

@@ -103,7 +103,7 @@ class Journal:
             self.size += note.size
 
     def drop(self, count: int) -> None:
-        """Forget the first notes."""
+        """Remove the oldest `count` notes from the journal."""
         self.size -= sum(self.notes.popleft().size for _ in range(count))
         self.sending = 0
 
