@@ -11,6 +11,7 @@ import dns.name
 import dns.rdata
 from dns.rdataclass import IN
 from dns.rdtypes.ANY.CERT import CERT
+from dns.rdtypes.ANY.LOC import LOC
 
 from libdnsapi.dns import _rdata
 from libdnsapi.dns.names import is_address, target_name_problem
@@ -55,6 +56,7 @@ def parse(type_: str, text: str) -> dns.rdata.Rdata:
     """Read a value as a zone file has it. Names are absolute, with or without a final dot. Raises ValueError."""
     try:
         rdata = dns.rdata.from_text(IN, str(type_), text, origin=dns.name.root, relativize=False)
+        rdata = _exact_altitude(rdata) if isinstance(rdata, LOC) else rdata
         rdata.to_wire()  # some numbers are checked only now
     except (dns.exception.DNSException, OverflowError, struct.error) as error:
         raise ValueError(str(error)) from None
@@ -86,6 +88,12 @@ def target(rdata: dns.rdata.Rdata) -> str | None:
     """Return the name that a value refers to, in lower case without a final dot. None for the root, or without one."""
     name = next(iter(_names(rdata).values()), dns.name.root)
     return None if name == dns.name.root else name.to_text(omit_final_dot=True).lower()
+
+
+def _exact_altitude(at: LOC) -> dns.rdata.Rdata:
+    """Remove a floating-point error: dnspython reads 1.14m as 113.999… centimetres, and would send 113."""
+    sizes = (at.size, at.horizontal_precision, at.vertical_precision)
+    return LOC(IN, at.rdtype, at.latitude, at.longitude, round(at.altitude, 3), *sizes)  # type: ignore[no-untyped-call]
 
 
 def _names(rdata: dns.rdata.Rdata) -> dict[str, dns.name.Name]:

@@ -7,11 +7,12 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 import dns.name
+import dns.rdata
 import dns.tsig
 import dns.update
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.dns.presentation import meaning
+from libdnsapi.dns.presentation import meaning, parse_rdata
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
 from libdnsapi.engine.dialect import CNAME
 from rfc2136_controller.computed import ADDRESSES, GUARDED, stored_type
@@ -51,7 +52,7 @@ def message(
         for gone in change.before:
             update.delete(name, gone.key.type)
         for new in change.after:
-            update.add(name, new.ttl, new.key.type, *new.values)
+            update.add(name, new.ttl, *_content(new))
     return update
 
 
@@ -69,7 +70,7 @@ def _require(update: dns.update.UpdateMessage, change: NameChange, terms: Terms)
     """Add the prerequisites: the records that were read are unchanged, and no new record conflicts."""
     name = dns.name.from_text(change.name)
     for standing in change.before:
-        update.present(name, standing.key.type, *(() if standing.key in terms.loose else standing.values))
+        update.present(name, *([standing.key.type] if standing.key in terms.loose else _content(standing)))
     if not change.before and not change.beside:
         update.absent(name)
         return
@@ -78,6 +79,12 @@ def _require(update: dns.update.UpdateMessage, change: NameChange, terms: Terms)
     for type_ in _absent_types(change):
         if terms.private_types or type_ not in GUARDED:
             update.absent(name, GUARDED.get(type_, type_))
+
+
+def _content(record_set: RecordSet) -> Sequence[str | dns.rdata.Rdata]:
+    """Return type and values as arguments for dnspython. Its own parser can lose a centimetre of a LOC's altitude."""
+    type_, values = record_set.key.type, record_set.values
+    return [parse_rdata(type_, value) for value in values] if type_ == RecordType.LOC else (type_, *values)
 
 
 def _needs_delegation(change: NameChange) -> bool:

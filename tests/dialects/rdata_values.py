@@ -99,7 +99,7 @@ _association = _fields(
 )
 _expressions = st.sampled_from([r"!^(.*)$!sip:\1@example.net!", r"!^\+49(.*)$!tel:\1;a=b!i", '/^"(a)"$/\\1/']) | _texts
 _rewriting = _fields(_expressions.map(_quoted), st.just(".")) | _fields(st.just('""'), _hosts)
-_metres = st.integers(-10_000_000, 4_000_000_000).map(lambda number: f"{number / 100:.2f}m")
+_metres = (st.just(114) | st.integers(-10_000_000, 4_000_000_000)).map(lambda number: f"{number / 100:.2f}m")
 _precisions = st.lists(st.sampled_from(["0m", "0.07m", "0.29m", "1m", "10", "25m", "10000m"]), max_size=3).map(" ".join)
 
 VALUES: dict[str, Texts] = {
@@ -130,7 +130,10 @@ VALUES: dict[str, Texts] = {
 
 def meant(type_: str, value: str) -> bytes:
     """Return the data that the author of a value means, as DNS carries it."""
-    return carried(dns.rdata.from_text("IN", type_, value, origin=dns.name.root, relativize=False))
+    rdata = dns.rdata.from_text("IN", type_, value, origin=dns.name.root, relativize=False)
+    if type_ == "LOC":  # dnspython can lose a centimetre. RFC 1876 counts the altitude from 100,000 m below zero.
+        return carried(rdata)[:-4] + (10_000_000 + round(rdata.altitude)).to_bytes(4)
+    return carried(rdata)
 
 
 def carried(rdata: dns.rdata.Rdata) -> bytes:

@@ -9,7 +9,7 @@ from pathlib import Path
 import dns.message
 import dns.name
 import dns.rdata
-import dns.rrset
+import dns.tsig
 import pytest
 import yaml
 from hypothesis import assume, given, settings
@@ -22,8 +22,9 @@ from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
-from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet, UnwritableError
+from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet, UnwritableError
 from libdnsapi.testing.conformance import declared_types
+from rfc2136_controller import updates
 from rfc2136_controller.dialect import Rfc2136Dialect
 from route53_controller.aws import shapes
 from route53_controller.dialect import ROUTE53
@@ -66,9 +67,9 @@ def through_route53(desired: RecordSet) -> Trip:
 
 def through_dns(desired: RecordSet) -> Trip:
     message = dns.message.Message(id=1)
-    message.answer.append(
-        dns.rrset.from_text(f"{desired.key.name}.", desired.ttl, "IN", desired.key.type, *desired.values)
-    )
+    update = updates.message(DOMAIN, [NameChange(desired.key.name, (), (desired,))], dns.tsig.Key("key", "c2VjcmV0"))
+    message.origin = update.origin
+    message.answer.extend(update.update)
     (rrset,) = dns.message.from_wire(message.to_wire(want_shuffle=False)).answer
     key = RecordKey(rrset.name.to_text(omit_final_dot=True), rrset.rdtype.name)
     return RecordSet(key, rrset.ttl, tuple(rdata.to_text() for rdata in rrset)), rrset

@@ -54,6 +54,17 @@ async def test_a_back_reference_survives_and_another_spelling_causes_no_write(se
     assert server.serial(DOMAIN) == serial
 
 
+async def test_an_altitude_is_served_to_the_centimetre_and_can_be_edited(server: NameServer) -> None:
+    world = await published(server, rdata("hill", "LOC", "1 N 1 E 1.14m"))
+    assert [each.altitude for each in answers(server, f"hill.{DOMAIN}", "LOC")] == [114]
+
+    edited = rdata("hill", "LOC", "1 N 1 E 0.29m", generation=2)
+    await world.set_items(edited)
+    await world.run()
+    world.check_programmed(edited)
+    assert [each.altitude for each in answers(server, f"hill.{DOMAIN}", "LOC")] == [29]
+
+
 async def test_drift_that_admission_would_refuse_is_corrected(server: NameServer) -> None:
     items = (
         rdata("drift", "NAPTR", '1 1 "u" "" "" .'),

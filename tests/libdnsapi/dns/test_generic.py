@@ -160,3 +160,11 @@ def test_likely_mistakes_draw_a_warning(type_: str, name: str, body: dict[str, o
     found = advice(type_, name, **body)
     assert len(found) == bool(told)
     assert told in "".join(found)
+
+
+@pytest.mark.parametrize(("metres", "centimetres"), [("1.14", 114), ("1.13", 113), ("0.29", 29), ("-1.14", -114)])
+def test_an_altitude_loses_no_centimetre(metres: str, centimetres: int) -> None:
+    value = f"1 N 1 E {metres}m"
+
+    assert _generic.problem("LOC", value) is None
+    assert int(_generic.meaning("LOC", value)[-8:], 16) == 10_000_000 + centimetres
