@@ -50,8 +50,8 @@
   provider: rules
 - rule: An update requires the values that were read
   function: rfc2136.updates:_require
-  old: else standing.values
-  new: else ()
+  old: else _content(standing)
+  new: else [standing.key.type]
   provider: rfc2136
 - rule: A name after the end of a page is not absent
   function: route53.reading:NameReading.take
