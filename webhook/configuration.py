@@ -56,7 +56,7 @@ def configuration(
     name: str = NAME,
     acme: bool = False,
 ) -> JsonObject:
-    """Return the whole object.
+    """Return the ValidatingWebhookConfiguration.
 
     `ca_bundle` is PEM. It is empty if another component adds it. `controller_accounts` are the user names of core and
     of the provider controllers, whose requests skip the webhook. Never add the sources controller. `acme` adds the
@@ -75,7 +75,7 @@ def configuration(
 
 
 def _hooks(entry: AdmissionEntry, accounts: Sequence[str]) -> list[JsonObject]:
-    """Return the webhooks of an entry: one for writes, one for deletions."""
+    """Return the webhook definitions for one kind's admission rules: one for writes, one for deletions."""
     hooks = []
     operations = [word for word, rule in (("CREATE", entry.create), ("UPDATE", entry.update)) if rule]
     if operations:

@@ -28,7 +28,7 @@ class Lookup(Protocol):
     """Provides the snapshot for a review."""
 
     async def gather(self, entry: AdmissionEntry, review: Review) -> Snapshot:
-        """Return all data that the entry's rules need for this review."""
+        """Return the cluster data that a kind's admission rules need for this request."""
         ...
 
 

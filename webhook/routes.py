@@ -78,7 +78,7 @@ class AdmissionEntry:
 
     @property
     def guards_deletion(self) -> bool:
-        """True if deletions depend on this entry. It must then accept objects of any stored size."""
+        """True if these admission rules can refuse a deletion. They must then accept objects of any stored size."""
         return self.delete is not None and not self.warns
 
     def rule(self, review: Review) -> Rule | None:

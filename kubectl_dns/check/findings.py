@@ -21,7 +21,7 @@ ALL_ZONES = "kubectl dns zones --all-namespaces"
 
 
 def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
-    """Yield the findings, from the API to the claims. Objects that you may not read give `unknown`."""
+    """Check the API, webhook, controllers, identities, Zones and records. Unreadable objects give `unknown`."""
     api = _api(cluster)
     yield api
     if api.result is ExplanationResult.FAIL:

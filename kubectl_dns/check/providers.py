@@ -25,11 +25,11 @@ class InstalledProvider:
 
     @property
     def row(self) -> ProviderRow | None:
-        """Its row in the table of built-in providers, or None."""
+        """The provider's row in the table of built-in providers, or None."""
         return next((row for row in BUILT_IN if row.group == self.name), None)
 
     def page(self, alert: str) -> str:
-        """Return the runbook for one of its alerts. An outside provider has none here."""
+        """Return the runbook for an alert of a built-in provider, or the troubleshooting page for other providers."""
         return f"runbooks/{self.row.alert_prefix}{alert}.md" if self.row else "troubleshooting.md"
 
 

@@ -25,7 +25,7 @@ UNAVAILABLE = Finding(
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
-    """Yield findings if the solver is installed. Every user may ask for its discovery."""
+    """Check the ACME solver and its controller, if installed. The solver's API discovery needs no special rights."""
     try:
         cluster.request("GET", f"/apis/{SOLVER_GROUP}/{SOLVER_VERSION}")
     except RequestError as error:

@@ -143,7 +143,7 @@ def _is(record: ClaimedRecord, wanted: str) -> bool:
 def _explain(
     group: Group, zones: Mapping[ZoneKey, Document], records: Sequence[ClaimedRecord], servers: Sequence[str] | None
 ) -> Iterator[Explained]:
-    """Explain each owner. DNS is asked once for all of them, and not at all if `servers` is None."""
+    """Explain each RecordSet that owns a name and type. Query DNS once for all, or never if `servers` is None."""
     zone, owners = zones.get(group.first.zone), [record for _, record in group.owners.values()]
     above = [*relations.parent(zone, zones)]
     own = [

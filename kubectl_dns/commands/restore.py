@@ -73,7 +73,7 @@ def command(  # noqa: PLR0913 — one argument an option
 
 
 def _finish(cluster: Cluster, shown: list[Review], now: list[Review], patience: float, *, adopts: bool) -> ExitCode:
-    """Finish the Zones whose list is still the one that was shown. The question may have been open for hours."""
+    """Finish restoring each Zone whose changes are still as shown. The prompt may have been open for hours."""
     current, done = {one.ledger.key: one for one in now if one.is_ready}, 0
     for old in shown:
         new = current.get(old.ledger.key)

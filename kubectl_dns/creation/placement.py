@@ -26,7 +26,7 @@ class ZoneOptions:
 
     @property
     def complete(self) -> bool:
-        """True if the cluster need not be asked."""
+        """True if the options give the Zone, its domain and its provider, so no lookup in the cluster is needed."""
         return bool(self.zone and self.domain and self.provider)
 
 

@@ -26,7 +26,7 @@ class Place(NamedTuple):
 
 
 def places(zones: Sequence[Document], listed: Sequence[Document], granted: Sequence[Document] = ()) -> list[Place]:
-    """Return the Zones that may be read, that give a grant, or that one's own RecordSets are in."""
+    """Return the Zones that the user knows of: readable Zones, and those named by ZoneGrants or RecordSets."""
     found, by_zone = dict[ZoneKey, Place](), {grants.zone_of(one): one for one in granted}
     for zone in zones:
         key, spec = claims.key_of(zone), zone["spec"]

@@ -85,7 +85,10 @@ class Explanation:
 
     @property
     def actions(self) -> list[Action]:
-        """Who can fix the first step that failed, and how. Faults of the RecordSet itself follow: they outlast it."""
+        """Advice for a record set that is not live: who can fix the first failed step, and how.
+
+        Faults of the RecordSet itself follow, because they remain after that step is fixed.
+        """
         if self.record.due_at:
             return [*self._while_it_waits()]
         if self.record.unclaimed and self.record.deleted:

@@ -20,7 +20,7 @@ class Group:
 
     @property
     def first(self) -> ClaimedRecord:
-        """The owner that is closest to Live."""
+        """Among the RecordSets that own this name and type, the one whose state is closest to Live."""
         return next(iter(self.owners.values()))[1]
 
     def add(self, claim: Document, record: ClaimedRecord) -> None:

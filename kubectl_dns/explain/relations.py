@@ -13,7 +13,7 @@ from libdnsapi.api.states import CONDITIONS, summarise
 
 
 def routing(record: ClaimedRecord, group: Sequence[ClaimedRecord]) -> Iterator[Step]:
-    """Yield the policy of a member. `group` has the members of this cluster."""
+    """Yield a step that describes a record set's routing policy. `group` has its group's members in this cluster."""
     if not record.set_identifier:
         return
     check = f", health check {record.routing[members.HEALTH_CHECK]}" if members.HEALTH_CHECK in record.routing else ""

@@ -92,7 +92,7 @@ class Written:
     left: list[tuple[Entry, str]] = field(default_factory=list)
 
     def begin(self, zone: ExportedZone, *, with_id: bool = False) -> None:
-        """Add the first lines."""
+        """Add the header comments that describe the exported zone."""
         self.comment(HEAD.format(domain=zone.domain))
         if zone.private:
             self.comment(PRIVATE)
@@ -109,7 +109,7 @@ class Written:
         self.commented.append((one, why))
 
     def leave_out(self, one: Entry) -> None:
-        """Name a record set that DNS cannot hold."""
+        """Skip a record set that is not valid in DNS, and say so in a comment in the exported file."""
         self.comment(f"Left out: {one.record.name} {one.record.title}, because {INVALID}.")
         self.left.append((one, INVALID))
 

@@ -22,7 +22,7 @@ _SERVICES = ("amazonaws.com.", "cloudfront.net.", "elasticbeanstalk.com.", "awsg
 
 
 def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
-    """Return the file."""
+    """Return a zone's record sets as an octoDNS YAML file."""
     file = Written("#")
     file.begin(zone, with_id=any(one.alias and one.alias.get("hostedZoneID") == zone.id for one in entries))
     sets = Counter(one.record.name for one in entries)

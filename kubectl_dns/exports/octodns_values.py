@@ -36,7 +36,7 @@ class InexpressibleError(Exception):
 
 
 def value(type_: str, text: str) -> object:
-    """Return a value of a ClaimedRecord. Raises ValueError if it is invalid."""
+    """Convert one record value to octoDNS's format. Raises ValueError if it is invalid."""
     if not _rdata.is_generic(type_):
         return _typed(type_, values.parsed(type_, text))
     words = _WORD.findall(values.rdata(type_, text))
@@ -71,7 +71,7 @@ def is_unusual(type_: str, name: str, listed: Sequence[Any]) -> bool:
 
 
 def _typed(type_: str, parsed: _rdata.Value) -> object:
-    """Return a value of a type with a body of its own. Its members have the same names in octoDNS."""
+    """Convert a value for octoDNS if its record type has its own spec field. Both use the same field names."""
     if isinstance(parsed, dict):
         if "\\;" in parsed.get("value", ""):
             raise InexpressibleError("octoDNS would drop the backslash before a semicolon")

@@ -34,7 +34,7 @@ _WRITER = _rdata.writer(string=_quoting.zone_string, strings=_quoting.zone_strin
 
 
 def parsed(type_: str, text: str) -> _rdata.Value:
-    """Return a value of a ClaimedRecord as a body has it, but with names as zone files write them.
+    """Parse a record value into its form in a RecordSet's spec, but with DNS names in zone-file syntax.
 
     Raises ValueError if it is no value of this type.
     """

@@ -19,7 +19,7 @@ _PLAIN_TAG = re.compile(r'[^\s,"\\]*')
 
 
 def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
-    """Return the file."""
+    """Return a zone's record sets as a BIND zone file."""
     types: dict[str, set[str]] = {zone.domain: {"SOA"}}
     for one in entries:
         types.setdefault(one.record.name, set()).add(one.record.type)

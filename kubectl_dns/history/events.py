@@ -25,7 +25,7 @@ def selected(
     since: datetime | None,
     is_wanted: Callable[[ZoneKey], bool],
 ) -> list[Document]:
-    """Return the subject's Events in the wanted Zones, oldest first.
+    """Return the Events of the RecordSets that the user asked about, in the wanted Zones, oldest first.
 
     The Zone of a deleted RecordSet is unknown, and its DNS name can only be read from an Event's message.
     """

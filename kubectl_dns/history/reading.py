@@ -31,7 +31,7 @@ def subject_of(text: str, namespace: str) -> Subject:
 
 
 def read(cluster: Cluster, subject: Subject, zone: str, namespace: str, *, exact: bool = True) -> Histories:
-    """Read the history of the Zone that --zone names, or of every Zone that may have the subject.
+    """Read the history of the Zone that --zone names, or of every Zone that may have the requested records.
 
     Without `exact`, the API server answers from its cache. For a full history that takes a ninth of its time.
     """

@@ -57,7 +57,7 @@ class Write:
 
     @property
     def record_set(self) -> Document:
-        """The RecordSet for which it was written. Empty for a marker of ExternalDNS."""
+        """The reference to the RecordSet that caused this write. Empty for a TXT marker of ExternalDNS."""
         return self.entry.get("recordSet") or {}
 
     @property

@@ -50,7 +50,7 @@ def _listing(entries: Sequence[Entry], options: ReadOptions) -> Read:
 
 
 def _fields(members: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the members in lower case. The API has most of them below `properties`, and az does not."""
+    """Return an Azure object's fields with lower-case keys. The API nests most in `properties`, and az does not."""
     return {name.lower(): value for name, value in {**members, **(members.get("properties") or {})}.items()}
 
 

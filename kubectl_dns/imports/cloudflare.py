@@ -92,7 +92,7 @@ def with_shared_options(merged: Found, records: Sequence[Found]) -> Found:
 
 
 def _parts(remark: str) -> tuple[str, str]:
-    """Return comment and tags. The last mark outside of quoted tag values divides them."""
+    """Split a Cloudflare record comment into text and tags, at the last `cf_tags=` outside of quoted tag values."""
     start = len(remark)
     while (start := remark.rfind(_TAGS, 0, start)) >= 0:
         listed = remark[start + len(_TAGS) :]

@@ -43,7 +43,7 @@ class CloudFormats:
     """Reads a resource for a record set, given the zone's domain."""
 
     def entries(self, documents: Sequence[Entry]) -> list[Entry]:
-        """Return the entries of a file: each document is one, or has a list of them."""
+        """Return the record sets in a cloud's listing. Each document is one record set, or has a list of them."""
         if any(self._wraps(one) and (one.get("nextPageToken") or one.get("nextLink")) for one in documents):
             raise CommandError("this is only one page of a zone's record sets", "List them with the cloud's program.")
         return [entry for one in documents for entry in (one[self.wrapper] if self._wraps(one) else (one,))]

@@ -99,7 +99,7 @@ class _Reader:
     defaulted: int = 0
 
     def record(self, annotations: Mapping[str, Any], entry: Document) -> Found:
-        """Return the record set of an entry. Its own properties go before the annotations of its object."""
+        """Convert one endpoint to a record set. Its `providerSpecific` overrides the DNSEndpoint's annotations."""
         own = {_bare(one["name"]): one["value"] for one in entry.get("providerSpecific") or ()}
         settings, type_ = {**annotations, **own}, single(entry.get("recordType") or "").upper()
         left = _unsupported(sorted(own.keys() - _KNOWN))

@@ -64,7 +64,7 @@ class Found:
         return replace(self, changes=(*self.changes, how), **fields)
 
     def reduced(self, how: str) -> Self:
-        """Return a copy with a change that loses a part of its meaning."""
+        """Return a copy of the record set, with a note that the import loses a part of its meaning."""
         return self.changed(how, losses=(*self.losses, how))
 
 

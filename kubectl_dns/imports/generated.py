@@ -24,7 +24,7 @@ class Generated:
     _characters: int = 0
 
     def add(self, entry: Entry) -> None:
-        """Count a line. Raises LineError if it exceeds a limit."""
+        """Add the output size of a $GENERATE line to the totals. Raises LineError if a limit is exceeded."""
         span, words = _span(entry), entry.words[2:]
         try:
             widths = [int(width) for word in words for width in _WIDTH.findall(word)]
@@ -43,7 +43,7 @@ class Generated:
 
 
 def lines(entry: Entry) -> Iterator[str]:
-    """Yield the line of each record. Quotes around the value only keep its words together."""
+    """Expand a $GENERATE directive into record lines. Quotes around the value only keep its words together."""
     if not entry.words[4:]:
         raise LineError(entry.line, "$GENERATE needs a range, a name, a type and a value", _EXAMPLE)
     value = entry.words[-1]

@@ -25,7 +25,7 @@ def object_names(found: Iterable[tuple[str, Found]]) -> Iterator[str]:
 
 
 def with_suffix(name: str, suffix: str) -> str:
-    """Return a name that ends with the suffix once. After a hyphen, it could be another RecordSet's set identifier."""
+    """Append `.SUFFIX` to an object name, once. `-SUFFIX` could collide with another RecordSet's set identifier."""
     if not suffix or name.endswith(f".{suffix}"):
         return name
     room = NAME_LENGTH - len(suffix) - 1
@@ -43,7 +43,7 @@ def _shortened(name: str, identity: str, length: int) -> str:
 
 
 def _generated(one: Found) -> str:
-    """Return the name. An identifier that must be respelt gets a digest, so that `Blue` and `blue` stay apart."""
+    """Build a RecordSet's object name. A respelt set identifier gets a digest, so `Blue` and `blue` stay apart."""
     plain = "-".join(re.findall("[a-z0-9]+", one.set_identifier.lower()))
     digest = "" if plain == one.set_identifier else _digest(one.set_identifier)
     return "-".join(filter(None, [".".join(map(_label, one.name.split("."))), one.type.lower(), plain, digest]))

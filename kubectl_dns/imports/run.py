@@ -118,7 +118,7 @@ def _remark(one: Found, reason: str) -> dict[str, str]:
 
 
 def _write_removed(path: str, read: Read, result: ImportResult) -> list[str]:
-    """Write the blocks, and return a note for each resource that gets none."""
+    """Write Terraform `removed` blocks to a file, and return a note for each resource that gets none."""
     blocks, kept = terraform.removed(result.taken, result.left, read.other_addresses)
     try:
         Path(path).write_text(blocks, encoding="utf-8")

@@ -14,7 +14,7 @@ SHOWN = 20
 
 
 def changes(result: ImportResult) -> list[tuple[Found, str]]:
-    """Return each change with its record set."""
+    """Return each change that the import made to a record set, paired with that record set."""
     return [(one, change) for one in result.taken for change in one.changes]
 
 

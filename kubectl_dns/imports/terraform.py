@@ -83,7 +83,7 @@ def _notes(zone: StateZone, domain: str, others: Sequence[StateZone]) -> Iterato
 
 
 def _unread(managed: Sequence[Resource], zone: StateZone) -> Iterator[str]:
-    """Name the other resources that make records, unless they say that they are in another zone."""
+    """Yield notes on skipped Terraform resources that create records, except those known to be in another zone."""
     types = (one["type"] for one in managed if zone.may_have(one))
     unread = Counter(type_ for type_ in types if type_ not in RECORDS and _RECORD.search(type_))
     for type_, number in unread.items():

@@ -14,7 +14,7 @@ class KnownFields:
         self._parents = {path[:place] for path in self._paths for place, sign in enumerate(path) if sign == "."}
 
     def checked(self, one: Found, entry: Mapping[str, object] | list[object]) -> Found:
-        """Return a record set with a loss for each unknown field of its entry."""
+        """Return the record set with a note for each unknown field that the import drops."""
         for path in dict.fromkeys(self.unknown(entry)):
             one = one.reduced(f"its field {path[:80]} is dropped: import does not know it")
         return one

@@ -60,7 +60,7 @@ class _Scan:
     files: int = 0
 
     def file(self, text: str, name: str) -> Included:
-        """Count a file, and return what it includes."""
+        """Check a YAML file against the expansion limits, and return the content of the files that it includes."""
         included: dict[str, yaml.Node] = {}
         scope, self.files = self.files, self.files + 1
         for event in yaml.parse(text, self.loader):

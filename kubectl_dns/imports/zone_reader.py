@@ -43,7 +43,7 @@ class ZoneReader:
     _soa: list[str] | None = None
 
     def __post_init__(self) -> None:
-        """Start at the domain."""
+        """Use the zone's domain as the initial $ORIGIN and owner name."""
         self._origin = self._owner = self.domain
 
     def read(self, text: str) -> None:

@@ -40,7 +40,7 @@ def owned_by(text: str, namespace: str, records: list[ClaimedRecord]) -> Test:
 
 
 def tests_of(pattern: str | None, filters: dict[str, str | bool | None]) -> list[Test]:
-    """Return the filters. They ignore case and the final dot of names."""
+    """Return a predicate for each filter of `kubectl dns records`. They ignore case and the final dot of names."""
     tests: list[Test] = []
     if pattern:
         wanted = typed_names.dns_name(pattern)

@@ -63,7 +63,7 @@ def record_set(cluster: Cluster, text: str, namespace: str) -> ZoneKey:
 def record_sets(
     cluster: Cluster, text: str, namespace: str, listing: Callable[[str], list[ClaimedRecord]] | None = None
 ) -> tuple[ZoneKey, list[ClaimedRecord]]:
-    """Return the text as an object's name. If there is no such object, also return the RecordSets of that DNS name.
+    """Parse an argument as a RecordSet's key. If none has that key, also return the RecordSets with that DNS name.
 
     Only one namespace is searched. `listing` replaces `records_in`, so that several names can share one list.
     """

@@ -31,7 +31,7 @@ def write(hold: Hold) -> None:
 
 
 def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
-    """Yield what the manifests alone do not restore."""
+    """Yield advice on what the user needs, besides the printed manifests, to manage the kept records again."""
     yield from _remarks_on_protection(hold)
     if not hold.reserves and (made := sum(map(is_made_by_source, hold.record_sets))):
         yield (

@@ -42,7 +42,7 @@ def release(cluster: Cluster, key: ZoneKey, uids: Collection[str], patience: flo
 
 
 def add_to_request(cluster: Cluster, zone: Document, entry: str) -> None:
-    """Add an entry to the annotation, unless the Zone has it or has changed. `release` removes it again."""
+    """Add a missing entry to the `keep-records` annotation, unless the Zone has changed. `release` removes it."""
     if entry not in _listed(zone):
         _annotate(cluster, zone, _listed(zone) | {entry})
 
@@ -52,7 +52,7 @@ def _listed(zone: Document) -> frozenset[str]:
 
 
 def _annotate(cluster: Cluster, zone: Document, uids: Collection[str]) -> bool:
-    """Write the annotation. Return False if the Zone has changed: another run may have listed uids of its own."""
+    """Set the `keep-records` annotation. Return False if the Zone has changed: another run may have added uids."""
     annotations = {KEEP_RECORDS_ANNOTATION: ",".join(sorted(uids)) or None}
     metadata = {"resourceVersion": zone["metadata"].get("resourceVersion"), "annotations": annotations}
     try:

@@ -48,7 +48,7 @@ class Hold:
 
 
 def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
-    """Return the hold once the Zone and its RecordSets agree about it. Raises CommandError after `patience` seconds."""
+    """Return the held deletions once Zone and RecordSets agree. Raises CommandError after `patience` seconds."""
     until, is_first = time.monotonic() + patience, True
     while True:
         zone = cluster.get("zones", key[1], key[0])
@@ -85,7 +85,7 @@ def listed_in(cluster: Cluster, key: ZoneKey) -> list[Document]:
 
 
 def held_among(record_sets: Sequence[Document], count: int) -> list[Document] | None:
-    """Return the held ones of a Zone's RecordSets, or None if that is not clear yet.
+    """Return the RecordSets whose deletion the Zone holds, or None if that is not clear yet.
 
     After a mass deletion, statuses can be two minutes late, so the right number is enough. The Zone's count is higher
     if it includes markers, withdrawn delegations or RecordSets that the user may not list. Then the statuses decide.

@@ -10,7 +10,7 @@ from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTAT
 
 
 def warn(record_sets: Sequence[Document], zone: Document, action: str) -> bool:
-    """Name the RecordSets whose records may go although they ask to stay. Return True if there are any."""
+    """Warn of RecordSets whose records may be deleted despite an attempt to retain them. Return True if any exist."""
     unsaved = [one for one in selection.waiting(record_sets) if _asks_in_vain(one, zone)]
     if unsaved:
         output.say(
@@ -33,6 +33,6 @@ def _asks_in_vain(claim: Document, zone: Document) -> bool:
 
 
 def _has_a_near_miss(claim: Document) -> bool:
-    """Return True if Retain stands under a misspelt key, or in a label."""
+    """Return True if any annotation or label has the value Retain, which suggests a misplaced deletion policy."""
     values = (value for part in ("annotations", "labels") for value in (claim["metadata"].get(part) or {}).values())
     return any(value.lower() == "retain" for value in values)

@@ -17,7 +17,7 @@ from libdnsapi.dns import _rdata
 
 @dataclass(frozen=True, slots=True)
 class Waiting:
-    """The waiting records in the form of RecordSets. `unseen` counts them if the ledger may not be read."""
+    """The records that wait for deletion, as RecordSets. `unseen` counts them if the ledger may not be read."""
 
     record_sets: Sequence[Document] = ()
     unseen: int = 0

@@ -22,7 +22,7 @@ _ROLE = "route53.aws.roleARN"
 
 
 def joined(drafts: Sequence[Draft], target: Target) -> Document:
-    """Return the values for all pipelines.
+    """Return the merged Helm values that dnsapi needs for all new pipelines.
 
     Drafts get a warning about settings that would apply to other pipelines, too.
     """

@@ -27,7 +27,7 @@ _PRINCIPALS = {
 
 
 def refuse_differences(drafts: Sequence[Draft]) -> None:
-    """Refuse each deployment whose setting would change what another one selects."""
+    """Refuse each ExternalDNS deployment with a flag that is global in dnsapi and would affect another deployment."""
     for flag in _GLOBAL:
         affected = [one for one in drafts if one.is_read and flag not in one.refused and _concerns(flag, one.spec)]
         for draft in (one for one in affected if one.many(flag)):
@@ -60,7 +60,7 @@ def compare_with_cluster(draft: Draft, others: Sequence[Document], target: Targe
 
 
 def keep_principals(drafts: Sequence[Draft]) -> None:
-    """Let each pipeline act as its own principal, although the controller runs as that of the first."""
+    """Let each pipeline keep its cloud principal, although the controller runs as the first pipeline's principal."""
     for type_, (path, key, acts_as, right) in _PRINCIPALS.items():
         users = [one for one in drafts if one.spec["type"] == type_ and not {"zones", "credentialsRef"} & {*one.spec}]
         first = next(filter(None, (mapping(one.values, path).get(key) for one in users)), None)

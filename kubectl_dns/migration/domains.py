@@ -42,7 +42,7 @@ def _plain(text: str) -> str:
 
 
 def _pattern(domains: list[str]) -> str:
-    """Return an expression for the same names. The controller matches it against names in Unicode."""
+    """Convert a domain filter to a regular expression. The controller matches it against names in Unicode."""
     starts = ("" if one.startswith(".") else r"(^|\.)" for one in domains)
     return "|".join(f"{start}{_escaped(one)}$" for start, one in zip(starts, domains, strict=True))
 

@@ -61,7 +61,7 @@ class Draft:
         self.notes.append(Note(fate, subject, text, options))
 
     def revise(self, flag: str, fate: Fate, text: str, *options: Option) -> None:
-        """Replace the table's note about a flag, unless that refuses it."""
+        """Replace the migration report's line about a flag, unless the flag table has refused that flag."""
         if flag in self.refused:
             return
         subject = self.flags[flag].subject if flag in self.flags else f"--{flag}"
@@ -69,12 +69,15 @@ class Draft:
         self.note(fate, subject, text, *options)
 
     def has(self, fate: Fate) -> bool:
-        """Return True if any note has this fate."""
+        """Return True if any line of the migration report has this outcome, such as REFUSED."""
         return any(one.fate is fate for one in self.notes)
 
     @property
     def lacks_only_options(self) -> bool:
-        """True if options end all refusals, or there is none. `--name` and `--chart` cannot name a deployment."""
+        """True if the migration refuses nothing, or if more command-line options would resolve every refusal.
+
+        With several deployments, `--name` and `--chart` do not count: they cannot be limited to one deployment.
+        """
         refusals = [one.options for one in self.notes if one.fate is Fate.REFUSED]
         names = {one.name for options in refusals for one in options}
         return all(refusals) and not (self.scope and names & {"--name", "--chart"})

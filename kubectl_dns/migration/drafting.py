@@ -15,7 +15,7 @@ from kubectl_dns.terminal.errors import CommandError
 
 
 def drafted(found: Sequence[Installation], request: Request, installed: Target) -> list[Draft]:
-    """Translate installations, and choose the Zones of each."""
+    """Translate each ExternalDNS installation into a draft pipeline, and choose its Zones."""
     _check_scopes(found, request)
     release = installed.namespace or manual.NAMESPACE
     home = request.pipeline_namespace or next(iter(installed.setting("sources", "pipeline-namespace")), release)
@@ -34,7 +34,7 @@ def drafted(found: Sequence[Installation], request: Request, installed: Target) 
 
 
 def _with_zones(drafts: Sequence[Draft], request: Request, installed: Target) -> list[Draft]:
-    """Choose the Zones. Return the drafts in the order in which they must be applied."""
+    """Choose the Zones of each draft pipeline. Return the drafts in the order in which they must be applied."""
     for draft in (one for one in drafts if one.has(Fate.REFUSED) and one.is_read and one.lacks_only_options):
         if not (draft.refused & zones.FILTERS or draft.request.zones or request.create_zones):
             zones.refuse_second_zones(draft, installed)
@@ -69,5 +69,5 @@ def _names(found: Sequence[Installation]) -> list[str]:
 
 
 def printed(drafts: Sequence[Draft]) -> list[Draft]:
-    """Return the drafts that get a pipeline."""
+    """Return the draft pipelines that are printed as manifests: those with no refused setting."""
     return [one for one in drafts if not one.has(Fate.REFUSED)]

@@ -85,12 +85,12 @@ def unresolved(value: str) -> str:
 
 
 def missing_variables(value: str) -> tuple[Option, ...]:
-    """Return the options for a value's variables. `$(NAME)` belongs to one pod, `${NAME}` to all files."""
+    """Return a --var option for each variable in a value. `$(NAME)` belongs to one pod, `${NAME}` to all files."""
     return tuple(variable(own or shared, is_shared=not own) for own, shared in _PLACEHOLDER.findall(value))
 
 
 def with_blanks(value: str) -> str:
-    """Return a value with a blank for each variable."""
+    """Replace each variable in a value with a placeholder such as `<NAME>`, for the user to fill in."""
     return _PLACEHOLDER.sub(lambda match: blank(match[1] or match[2]), value)
 
 

@@ -17,7 +17,7 @@ _NAMES = {"--as", "--as-group", "--cluster", "--context", "--kubeconfig", "--use
 
 
 def lines(program: str, connection: Sequence[str], request: Request, drafts: Sequence[Draft]) -> Iterator[str]:
-    """Yield the end of the report, if options can give an installation its pipeline."""
+    """Yield the command to run next, if additional options would let an ExternalDNS installation be translated."""
     helped = [one for one in drafts if one.lacks_only_options]
     added = dict.fromkeys(
         (option.name, option.value if option.is_shared else draft.scope + option.value)
@@ -44,7 +44,7 @@ def lines(program: str, connection: Sequence[str], request: Request, drafts: Seq
 
 
 def _setting(option: str, value: str) -> tuple[str, str]:
-    """Return what an option sets. A new value for it replaces the old one."""
+    """Return a key for the setting that a command-line option sets, so that a new value can replace the old one."""
     if option in {"--name", "--aws-account-id"}:
         return option, scoped(value)[0]
     return option, value.partition("=")[0]

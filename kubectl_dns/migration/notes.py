@@ -32,12 +32,12 @@ def setting(flag: str, value: str = "") -> Option:
 
 
 def variable(name: str, *, is_shared: bool = False) -> Option:
-    """Return the option that asks for a variable."""
+    """Return the option `--var NAME=<NAME>`, in which the user fills in a variable's value."""
     return Option("--var", f"{name}={blank(name)}", is_shared)
 
 
 def blank(name: str) -> str:
-    """Return what stands for a missing value."""
+    """Return a placeholder such as `<NAME>` for a value that the user must fill in."""
     return f"<{name.upper().replace('-', '_')}>"
 
 

@@ -49,7 +49,7 @@ def _subjects(draft: Draft, fate: Fate) -> str:
 
 
 def _advice(note: Note, draft: Draft) -> str:
-    """Return a note's text. Among several deployments, the options in it are only for this one."""
+    """Return a report line's text. With several deployments, limit the options that it suggests to this one."""
     if any(one.is_shared for one in note.options):
         return note.text
     return re.sub(r"--(?:set|var|witness|zone) (?=\S+[=/])", lambda option: option[0] + draft.scope, note.text)

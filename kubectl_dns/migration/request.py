@@ -44,12 +44,12 @@ class Request:
 
     @property
     def scopes(self) -> set[str]:
-        """The deployments that options name."""
+        """The deployment names that option values have as a `DEPLOYMENT:` prefix."""
         texts = (*self.variables, *self.flags, *self.aws_account_ids, *self.zones, *self.witnesses)
         return {scoped(one)[0] for one in texts} - {""}
 
     def of(self, *names: str) -> "Request":
-        """Return the options for the deployment with these names. Its own override those for all."""
+        """Return the options for one deployment. Those prefixed with one of its names override the general ones."""
 
         def own(texts: Iterable[str]) -> dict[str, str]:
             return {scoped(one)[1]: one for scope in ("", *names) for one in texts if scoped(one)[0] == scope}

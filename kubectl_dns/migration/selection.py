@@ -28,7 +28,7 @@ def translate(draft: Draft) -> None:
 
 
 def sources(draft: Draft) -> None:
-    """Set the kinds that the pipeline reads, and name the others."""
+    """Translate --source into the pipeline's `spec.sources`, and report the sources that dnsapi does not support."""
     named = [name.strip() for value in draft.many("source") for name in value.split(",")]
     served = [name for name in dict.fromkeys(named) if name in SOURCE_NAMES]
     for name in (name for name in named if name not in SOURCE_NAMES and name != "empty"):
@@ -66,7 +66,7 @@ def _networks(draft: Draft) -> None:
 
 
 def _types(draft: Draft) -> list[str]:
-    """Set the types, and return those that are published. The default is written out: dnsapi's is all types."""
+    """Set the pipeline's record types explicitly, because dnsapi defaults to all. Return the published types."""
     known = list(RecordType)
     managed, excluded = draft.many("managed-record-types"), draft.many("exclude-record-types")
     for name in (name for name in managed if name not in known and name not in excluded):

@@ -14,7 +14,7 @@ from libdnsapi.api._providers import PIPELINE_PROVIDERS
 
 
 def sort(draft: Draft) -> dict[str, Given]:
-    """Fill the draft's flags and notes. Return all flags, also those without effect."""
+    """Classify ExternalDNS's flags and variables in the draft. Return all flags, also those without effect."""
     found, notes = flags.read(draft.installation, draft.request.flags)
     draft.notes += [*draft.installation.notes, *notes]
     for name, given in found.items():

@@ -47,7 +47,7 @@ class Target:
 
 
 def look(cluster: Cluster) -> Target:
-    """Read the installation. Raises if a part of it is too old for the new fields of a pipeline."""
+    """Read the cluster's dnsapi installation. Raises if a part of it is too old for the new fields of a pipeline."""
     groups = {one["name"] for one in cluster.request("GET", "/apis").document["groups"]}
     if DNS.partition("/")[0] not in groups:
         return Target(
@@ -87,7 +87,7 @@ def look(cluster: Cluster) -> Target:
 
 
 def _old_schemas(cluster: Cluster, providers: Sequence[Document]) -> Iterator[str]:
-    """Ask for the OpenAPI document, which everybody may read, unlike the CRDs."""
+    """Report CRDs and Providers that are too old to migrate. Uses OpenAPI, which everybody may read, unlike CRDs."""
     if '"takeOver"' not in cluster.text(f"/openapi/v3/apis/{API_VERSION}"):
         yield "The CRD of ClusterDNSProvider has no spec.takeOver."
     built_in = {row.group for row in BUILT_IN}

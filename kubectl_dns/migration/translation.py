@@ -29,7 +29,7 @@ PROVIDERS: Mapping[str, Callable[[Draft, Mapping[str, Given]], None]] = {
 
 
 def translate(draft: Draft) -> None:
-    """Fill a draft. If it gets a note that refuses, its pipeline is incomplete."""
+    """Translate an ExternalDNS installation into the draft's pipeline. A refused setting leaves it incomplete."""
     given = sorting.sort(draft)
     provider = OTHER_NAMES.get(draft.one("provider"), draft.one("provider"))
     if provider not in PROVIDERS and (provider or "provider" not in given or not given["provider"].values):
@@ -63,7 +63,7 @@ def translate(draft: Draft) -> None:
 
 
 def manifest(draft: Draft) -> Document:
-    """Return the pipeline."""
+    """Return the draft pipeline as a ClusterDNSProvider manifest."""
     kind = CLUSTER_DNS_PROVIDERS.kind
     return {"apiVersion": API_VERSION, "kind": kind, "metadata": {"name": draft.name}, "spec": draft.spec}
 

@@ -120,7 +120,7 @@ def finds_parents(draft: Draft) -> bool:
 
 
 def reach_of(draft: Draft) -> list[str]:
-    """Return `domains_of`, extended to the highest possible parent zones. Top-level domains are not counted."""
+    """Return the highest domains at which a managed pipeline may find zones, including parent zones below a TLD."""
     return [".".join(one.split(".")[-2:]) if finds_parents(draft) else one for one in domains_of(draft)]
 
 

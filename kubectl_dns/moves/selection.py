@@ -17,7 +17,7 @@ ADOPTION = {"enabled": True}
 
 @dataclass(frozen=True, slots=True)
 class Move:
-    """One RecordSet. `before` is None once the old object is gone, `after` until the new one exists."""
+    """The move of one RecordSet. `before` is None once the old object is gone, `after` until the new one exists."""
 
     old: ZoneKey
     new: ZoneKey

@@ -33,7 +33,7 @@ def records(
 def record(
     claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document] | None = None
 ) -> ClaimedRecord:
-    """Return a RecordSet as a record. `zones` tell which deletions are held, and what resolvers reach."""
+    """Summarise a RecordSet for display. `zones` tell which deletions are held, and what resolvers reach."""
     spec, metadata, zone = claim["spec"], claim["metadata"], zone_of(claim)
     status, child = claim.get("status") or {}, child_of(spec, metadata["namespace"])
     name = status.get("fqdn") or _full(spec.get("name", ""), domains.get(zone), zone)
@@ -147,7 +147,7 @@ def domains(zones: Iterable[Document], listed: Iterable[Document] = ()) -> dict[
 
 
 def known_domains(cluster: "Cluster", zones: Iterable[Document], listed: Sequence[Document]) -> dict[ZoneKey, str]:
-    """Return `domains`, and ask the ZoneGrants of the RecordSets whose domain is still unknown."""
+    """Return the domain of each Zone, from the Zone itself, from its RecordSets, or else from a ZoneGrant."""
     known = domains(zones, listed)
     return grants.domains(cluster, (key_of(one)[0] for one in listed if zone_of(one) not in known)) | known
 

@@ -85,7 +85,7 @@ def waiting_deletions(zone: Zone) -> int:
 
 
 def delays_deletions(zone: Zone) -> bool:
-    """Return True if records can wait in a Zone. They go on waiting when its protection is removed."""
+    """Return True if a Zone is protected or has delayed deletions. Removing the protection does not end a delay."""
     return is_protected(zone) or waiting_deletions(zone) > 0
 
 

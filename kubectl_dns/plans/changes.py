@@ -82,7 +82,7 @@ class PlannedChange:
         return replace(self, file=self.file or file)
 
     def refused(self, *reasons: str) -> "PlannedChange":
-        """Return a refused copy, with the reasons before its notes."""
+        """Return a copy of the change that is marked as refused, with the reasons before its other notes."""
         return replace(self, verdict=PlanVerdict.REFUSED, notes=(*reasons, *self.notes))
 
     def untried(self) -> "PlannedChange":
@@ -90,7 +90,7 @@ class PlannedChange:
         return replace(self, verdict=PlanVerdict.ACCEPTED, notes=())
 
     def warned(self, *notes: str) -> "PlannedChange":
-        """Return a copy that needs care for these reasons, if there are any."""
+        """Return the change with these warnings added, and with `needs_care` set if there are any."""
         return replace(self, needs_care=True).noted(*notes) if notes else self
 
     def noted(self, *notes: str) -> "PlannedChange":
@@ -99,7 +99,7 @@ class PlannedChange:
 
 
 def place_of(key: Key, spec: Document) -> Place:
-    """Return the place that a RecordSet's spec asks for."""
+    """Return the Zone, record name and type in a RecordSet's spec."""
     shown = _claim(key, spec)
     return claims.zone_of(shown), shown["spec"]["name"], shown["spec"]["type"]
 

@@ -44,21 +44,21 @@ class Contest:
         return address_rival(one, [*self.staying, *own]) if self.is_protected else None
 
     def refused_successor(self, old: RecordSet) -> str:
-        """Return the RecordSet that a deleted one waits for, or ""."""
+        """Return the name of the refused RecordSet that would replace a deleted one, or ""."""
         near = (one for _, one in self.asking if one[0][1] == old[0][1])
         successors = list(self.in_the_way(old, near))
         return "" if not successors or any(one in self.staying for one in successors) else _title(min(successors))
 
 
 def address_rival(one: RecordSet, owners: Iterable[RecordSet]) -> RecordSet | None:
-    """Return the owner that has the addresses of a name in another namespace."""
+    """Return the RecordSet of another namespace that owns the address records at this RecordSet's name, or None."""
     by_claim = {_Claim.of(other): other for other in owners if isinstance(other[1].get("type"), str)}
     found = address_owner(_Claim.of(one), by_claim)
     return by_claim[found] if found else None
 
 
 def decide(name: Contest, result: dict[Key, PlannedChange]) -> None:
-    """Decide as core does if the deletions come last, as with `kubectl apply --prune`.
+    """Decide which RecordSets get a DNS name, as core does if deletions come last (`kubectl apply --prune`).
 
     The oldest RecordSet goes first, but one that needs a deletion follows the others. A deleted record stays until a
     successor in its namespace is admitted, and until then it blocks other namespaces.

@@ -57,7 +57,7 @@ class _Zone:
 def noted(
     changes: Sequence[PlannedChange], domains: Mapping[ZoneKey, str], around: Surroundings
 ) -> list[PlannedChange]:
-    """Add the warnings. The changes have their final verdicts."""
+    """Add warnings about a DS without an NS, and about names that a delegation hides. The verdicts must be final."""
     planned = {one.key: one for one in changes}
     members = {one.key: member for one in changes if (member := _member(one))}
     zones = {one.place[0]: _Zone(domains.get(one.place[0], "")) for one in changes if one.place}

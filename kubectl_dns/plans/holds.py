@@ -28,7 +28,10 @@ def has_record(change: PlannedChange, around: Surroundings) -> bool:
 def notes(
     zone: Document, own: Sequence[PlannedChange], lost: Sequence[Document], around: Surroundings
 ) -> Iterator[str]:
-    """Yield the notes about a Zone. `lost` are its deleted RecordSets and waiting records that nobody takes over."""
+    """Yield a plan's notes about the held and waiting deletions of a protected Zone.
+
+    `lost` are its deleted RecordSets and waiting records that nobody takes over.
+    """
     key, waiting = claims.key_of(zone), [one[DUE_AT] for one in lost if DUE_AT in one]
     name, ledger = "/".join(key), around.ledger(key)
     if len(lost) > len(waiting) and (verb := _holds(zone, own, lost, around)):
@@ -41,7 +44,7 @@ def notes(
 
 
 def _holds(zone: Document, own: Sequence[PlannedChange], lost: Sequence[Document], around: Surroundings) -> str:
-    """Return "will", "may" or "". Only the ledger knows all records and their ages."""
+    """Predict if a Zone holds the deletions: "will", "may" or "". Only the ledger has all records and their ages."""
     key = claims.key_of(zone)
     if zone_facts.held_deletions(zone):
         return "will"

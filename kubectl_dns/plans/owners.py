@@ -67,7 +67,7 @@ def _is_retained(one: PlannedChange) -> bool:
 
 
 def _look_around(name: Contest, result: dict[Key, PlannedChange], around: Surroundings) -> None:
-    """Add the stored RecordSets outside of the plan, if the webhook's answers do not settle this name.
+    """Add the cluster's other RecordSets that compete for a name, if the dry runs do not show who gets it.
 
     The webhook names only the first owner, and does not run a Provider's rules for pairs.
     """

@@ -33,7 +33,7 @@ class PairRules:
         return contract is not None and bool(contract.pair_rules)
 
     def exclude(self, zone_key: ZoneKey, one: RecordSet, other: RecordSet) -> bool:
-        """Return True if the two cannot both exist. The Provider is the one that `other` names."""
+        """Return True if two RecordSets cannot share a DNS name, by the rules of the Provider that `other` names."""
         mine, theirs = (RecordSetKey(str(spec.get("type")), members.identifier(spec)) for _, spec in (one, other))
         if mine.type == theirs.type and (mine.conflicts_with(theirs) or one[0][1] != other[0][1]):
             return True  # a group belongs to one namespace

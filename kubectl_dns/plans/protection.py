@@ -26,7 +26,7 @@ UNSEEN = "You may not read Zone {zone}. If it is protected, a waiting or kept re
 def noted(
     changes: Sequence[PlannedChange], rules: PairRules, around: Surroundings
 ) -> tuple[list[PlannedChange], list[str]]:
-    """Return the changes with their notes, and the notes about whole Zones."""
+    """Return the planned changes with notes on the effects of Zone protection, and the notes about whole Zones."""
     result, notes = {one.key: one for one in changes}, list[str]()
     by_zone = defaultdict[ZoneKey, list[PlannedChange]](list)
     for one in changes:
@@ -45,14 +45,14 @@ def noted(
 
 @dataclass(frozen=True, slots=True)
 class _ProtectedZone:
-    """One Zone, and the changes of the plan, which get their notes."""
+    """Adds notes on the effects of one Zone's protection to the planned changes."""
 
     zone: Document
     rules: PairRules
     result: dict[Key, PlannedChange]
 
     def follow(self, own: Sequence[PlannedChange], around: Surroundings) -> list[Document]:
-        """Add the notes. Return the deleted RecordSets and waiting records that nobody takes over."""
+        """Add notes on delays and takeovers. Return the deleted RecordSets and waiting records with no successor."""
         deleted = [one.stored for one in own if one.stored and _is_delayed(one, around)]
         leaving = [*deleted, *around.waiting(claims.key_of(self.zone))]
         by_name = defaultdict[str, list[Document]](list)
@@ -81,7 +81,7 @@ class _ProtectedZone:
                     self._warn(one.key, f"It is not published while the name is kept for namespace {rival[0][1]}.")
 
     def _enter(self, new: RecordSet, leaving: Sequence[Document]) -> Iterator[Document]:
-        """Say what a new RecordSet finds at its name. Yield the records that it takes over at once."""
+        """Note which deleted records a new RecordSet replaces or waits for. Yield those it takes over at once."""
         replaced = [old for old in leaving if self.rules.exclude(claims.key_of(self.zone), _pair(old), new)]
         rival = address_rival(new, map(_pair, leaving))
         for old in (old for old in leaving if old in replaced or _pair(old) == rival):
@@ -116,7 +116,10 @@ class _ProtectedZone:
         self.result[key] = self.result[key].warned(note)
 
     def _note(self, key: Key, note: str) -> None:
-        """Replace the webhook's warning, which knows neither the other changes nor when they are applied."""
+        """Add a note to a planned change, in place of the webhook's warning that the record stays.
+
+        The webhook knows neither the other changes nor when they are applied.
+        """
         others = tuple(one for one in self.result[key].notes if RECORD_STAYS not in one)
         self.result[key] = replace(self.result[key], notes=others).noted(note)
 

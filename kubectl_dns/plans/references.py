@@ -28,7 +28,7 @@ class References:
     """Finds referenced objects, first in the plan and then in the cluster."""
 
     def __init__(self, changes: Iterable[PlannedChange], around: Surroundings) -> None:
-        """Take the changes with their verdicts."""
+        """Index the planned changes of Zones and ZoneClasses, which already have their verdicts."""
         self._planned = {one.key: one for one in changes if one.key[0] in FIELDS}
         self._around = around
         self._near = cache(self._nearest)

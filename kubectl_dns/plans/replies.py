@@ -49,7 +49,7 @@ def previewed(change: PlannedChange, warnings: Sequence[str], *, webhook: bool) 
 
 
 def _without_zone(warning: str) -> str:
-    """Name the field, and drop the advice for a RecordSet that has been created."""
+    """Reword the webhook's warning about a missing Zone: name the field, and drop advice for existing RecordSets."""
     return f"spec.zoneRef: {warning.partition(' spec.zoneRef cannot be changed')[0]}"
 
 

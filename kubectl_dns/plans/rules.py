@@ -23,7 +23,7 @@ UNSEEN = "The cluster cannot check it against its Zone, and you may not read the
 
 
 def judged(changes: Sequence[PlannedChange], around: Surroundings) -> list[PlannedChange]:
-    """Return the changes with the verdicts of their ZoneClasses, then of their Zones."""
+    """Return the changes after checking Zones against their ZoneClasses, then RecordSets against their Zones."""
     result = list(changes)
     for kind, judge in (("Zone", _zone), ("RecordSet", _record_set)):
         references = References(result, around)

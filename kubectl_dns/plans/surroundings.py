@@ -38,7 +38,7 @@ class Surroundings:
     """Reads each object once, and only when it is needed."""
 
     def __init__(self, new: Manifests, old: Manifests, cluster: Cluster | None = None) -> None:
-        """Without a cluster, everything outside of the manifests is unknown."""
+        """Take a plan's new and old manifests. Without a cluster, all other objects are unknown."""
         self._new, self._old, self._cluster = new, old, cluster
         self._objects: dict[tuple[str, str, str], Document | Absent] = {}
         self._listed: dict[str, dict[tuple[ZoneKey, str], list[Document]]] = {}

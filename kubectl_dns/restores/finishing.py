@@ -16,7 +16,7 @@ AGAIN = "Check the controllers (kubectl dns check), then run the command again."
 
 
 def finish(cluster: Cluster, review: Review, patience: float, *, adopts: bool) -> None:
-    """Carry out what the review has shown. The ZoneUnit comes last, because it ends the pause."""
+    """Finish a ledger's restore as shown to the user. The ZoneUnit is written last, because that ends the pause."""
     ledger, released = review.ledger, left_over(review)
     if (uids := deleted_uids(review)) and release(cluster, ledger.key, uids, patience):
         raise CommandError("core has not released the deleted RecordSets", AGAIN, code=ExitCode.TIMEOUT)
@@ -26,7 +26,7 @@ def finish(cluster: Cluster, review: Review, patience: float, *, adopts: bool) -
 
 
 def left_over(review: Review) -> set[ZoneKey]:
-    """Return the keys of the items to release."""
+    """Return the keys of the items that a restore removes from the ledger, while their DNS records stay."""
     return {ledgers.owner(item) for item, _ in review.ledger.pairs() if review.is_released(item)}
 
 
@@ -57,7 +57,7 @@ def _confirmed(item: Document) -> Document:
 
 
 def _write(cluster: Cluster, one: Document, released: Container[ZoneKey], *, adopts: bool) -> bool:
-    """Return False if a controller wrote the object at the same time."""
+    """Finish the restore of one ledger object. Return False if a controller wrote it at the same time."""
     try:
         live = cluster.request("GET", ledgers.path(one)).document
         cluster.request("PUT", ledgers.path(one), finished(live, released, adopts=adopts))

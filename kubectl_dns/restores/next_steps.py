@@ -21,7 +21,7 @@ ADOPTS = (
 
 
 def with_ledger(unit: Document) -> Iterator[str]:
-    """Yield the advice for a Zone whose ledger is in use. The annotation applies only once."""
+    """Yield restore advice for a Zone whose ledger is in use. The restore annotation applies only once."""
     namespace, name = claims.key_of(unit)
     if ledgers.is_in_review(unit):
         yield f"  Its restore has begun. {FINISH}"

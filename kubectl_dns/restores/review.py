@@ -44,7 +44,7 @@ class Review:
 
     @property
     def lacks_zone(self) -> bool:
-        """True if the controllers wait for the Zone."""
+        """True if the ledger's Zone is missing and the ledger is not being deleted, so the controllers wait."""
         return self.zone is None and "deletionTimestamp" not in self.ledger.unit["metadata"]
 
     @property

@@ -14,7 +14,7 @@ from libdnsapi.dns.names import APEX, fqdn, fqdn_problem
 
 
 def lines(request: ZoneRequest) -> Iterator[str]:
-    """Yield the whole text."""
+    """Yield the instructions that `init` prints: what the manifests do, what they need, and the next steps."""
     yield f"These manifests describe the protected Zone {request.namespace}/{request.name}."
     for text in (*_zone_facts(request), *_publishers(request), *_replacements(request)):
         yield from wrapped(text, "  - ")

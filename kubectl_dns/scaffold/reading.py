@@ -41,7 +41,7 @@ class InitOptions:
 
 
 def read(options: InitOptions) -> ZoneRequest:
-    """Return the request. Raises CommandError with a line for each mistake."""
+    """Turn the options of `init` into a ZoneRequest. Raises CommandError with a line for each mistake."""
     domain, owners, row = _domain(options.domain or ""), list[ImportOwner](), _provider(options.provider or "")
     problems = [*_name_problems(options, domain)]
     for text in options.owners:
@@ -90,7 +90,7 @@ def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequen
 
 
 def _name_problems(options: InitOptions, domain: str) -> Iterator[str]:
-    """Yield no value in a message: somebody may have given --secret the secret itself."""
+    """Yield errors in the names given to `init`, without the values: --secret may hold the secret itself."""
     if options.domain is None:
         yield "DOMAIN is required, such as example.com"
     elif problem := domain_name_problem(domain):

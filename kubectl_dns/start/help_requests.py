@@ -6,7 +6,10 @@ HELP = ("-h", "--help")
 
 
 def subject(arguments: list[str]) -> str | None:
-    """Return the command, "" for the program itself, or None if click must decide, as for an unknown option."""
+    """Return the command whose help the arguments ask for, or "" for the program itself.
+
+    Return None if click must decide, as for an unknown option.
+    """
     words = [word for word in arguments if word != "--debug"]
     if words[0] in HELP:
         return "" if len(words) == 1 or not words[1].startswith("-") else None

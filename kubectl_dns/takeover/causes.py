@@ -20,7 +20,7 @@ _EFFECTS = {
 
 
 def with_causes(rows: Sequence[Row], record_sets: Iterable[Document], pipeline: Document) -> list[Row]:
-    """Add to each row the differences that can explain its result."""
+    """Add to each row of `migrate status` the differences from ExternalDNS's behaviour that can explain it."""
     noted = {key_of(one): annotations(one).get(DIFFERENCES_ANNOTATION, "").split(",") for one in record_sets}
     by_name: dict[str, set[str]] = {}
     namespaces: dict[str, str] = {}

@@ -38,26 +38,26 @@ class Comparison:
 
     @property
     def is_preview(self) -> bool:
-        """True before the switch."""
+        """True if the pipeline has `spec.preview`, so it has not taken over from ExternalDNS yet."""
         return bool(self.pipeline["spec"].get("preview"))
 
     @property
     def counts(self) -> Counter[Result]:
-        """The number of each result, with the marked records beyond the limit of a Zone's list."""
+        """The number of record sets with each result, including unmanaged ones that Zones count but do not list."""
         return Counter(row.result for row in self.rows) + Counter({Result.UNMANAGED: self.unlisted})
 
     @property
     def unlisted(self) -> int:
-        """How many records that are no longer managed have no row."""
+        """How many unmanaged records with an ExternalDNS marker the Zones count but do not list."""
         return sum(one.get("unmanagedCount", 0) - len(one.get("unmanaged") or ()) for one in self.reports.values())
 
     def total(self, field: str) -> int:
-        """Return the sum of a number in the reports about markers."""
+        """Return the sum of one field over all Zones' reports about ExternalDNS markers."""
         return sum(report.get(field) or 0 for report in self.reports.values())
 
     @property
     def code(self) -> ExitCode:
-        """Whether the switch would change an answer."""
+        """The exit code, which says whether switching from ExternalDNS would change a DNS answer."""
         counts = self.counts
         if self.problems or counts[Result.UNKNOWN] or (self.total("encryptedCount") and not self.total("count")):
             return ExitCode.UNKNOWN

@@ -35,7 +35,7 @@ class ZoneRemoval:
 
 
 def removal_in(key: ZoneKey, zone: Document, request: str) -> ZoneRemoval:
-    """Read a Zone's status."""
+    """Read from a Zone's status how far the removal of ExternalDNS markers has come."""
     report, token = status(zone).get("markers") or {}, (status(zone).get("heldDeletions") or {}).get("token")
     if not report.get("removing") or report.get("request") != request:
         return ZoneRemoval(key, {})
@@ -43,7 +43,7 @@ def removal_in(key: ZoneKey, zone: Document, request: str) -> ZoneRemoval:
 
 
 def remove(cluster: Cluster, keys: Collection[ZoneKey], request: str, until: float) -> list[ZoneRemoval]:
-    """Annotate the Zones, and wait until each is done or held. Only those that are not done keep the annotation."""
+    """Ask Zones to remove markers, and wait until each is done or held. Only unfinished Zones keep the annotation."""
     annotated, progress = set[ZoneKey](), comparison.Progress()
     with taken_back(cluster, REMOVE_MARKERS_ANNOTATION, annotated):
         for key in keys:

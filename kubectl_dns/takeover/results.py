@@ -113,7 +113,7 @@ def _unmanaged(marked: Document, zone: ZoneKey) -> Row:
 
 
 def _with_contests(found: list[Row], record_sets: list[Document]) -> list[Row]:
-    """Mark the previews that lose their name to another with other answers. At the switch, either can come first."""
+    """Mark as unknown each preview that loses its name to one with other values. At the switch, either can win."""
     winners: dict[tuple[ZoneKey, str], list[object]] = {}
     previews = [(row, one) for row, one in zip(found, record_sets, strict=True) if claims.is_preview(one)]
     for row, one in previews:
@@ -145,7 +145,7 @@ def _row(claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey
 
 
 def result_of(summary: Summary, *, lacks_permission: bool) -> Result:
-    """Return the result for a RecordSet's state. `lacks_permission`: its Zone does not allow it to take over."""
+    """Map a RecordSet's state to its migration result. `lacks_permission`: its Zone does not allow the takeover."""
     if summary.state is State.LIVE:
         return Result.LIVE
     if summary.reason == Reason.NOT_ALLOWED_BY_ZONE and lacks_permission:

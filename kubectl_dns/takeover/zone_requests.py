@@ -17,7 +17,7 @@ class ZoneRequests:
     """The requests of one command. `markers` is the value for list-markers; "" asks only for a comparison."""
 
     def __init__(self, cluster: Cluster, markers: str) -> None:
-        """Start without a request."""
+        """Store the value for the list-markers annotation. No Zone is annotated yet."""
         self._cluster = cluster
         self.markers = markers
         self.annotated: set[ZoneKey] = set()

@@ -42,7 +42,7 @@ class Change:
 
     @property
     def key(self) -> RecordKey:
-        """The record set."""
+        """The name, type and set identifier of the changed record set."""
         return self.reversal.record.key
 
     @property
@@ -56,7 +56,7 @@ Act = Sequence[Change]
 
 
 def around(changes: Iterable[Change], sent: datetime) -> Act:
-    """Return the act that has the batch of this time, oldest change first."""
+    """Return the changes from the same user action as the batch sent at this time, oldest first."""
     batches = [list(same) for _, same in groupby(sorted(changes, key=lambda one: one.sent), lambda one: one.sent)]
     own = sum(one[0].sent < sent for one in batches)
     acts = batches[max(own - _BATCHES, 0) : own + _BATCHES]
@@ -70,7 +70,7 @@ def around(changes: Iterable[Change], sent: datetime) -> Act:
 
 
 def _link(first: Act, second: Act) -> tuple[int, timedelta] | None:
-    """Return how closely two neighbours belong together, the closest lowest. None: they are two acts."""
+    """Rank how closely two consecutive groups of changes are related, closest lowest. None: separate user actions."""
     if any(all(one.is_repair for one in act) for act in (first, second)):
         return None
     keys, left = {one.key for one in first}, {one.key for one in first if one.new}

@@ -12,7 +12,7 @@ from kubectl_dns.undo.plan import UndoPlan
 
 
 def notes(cluster: Cluster, found: UndoPlan, gone: frozenset[str]) -> Iterator[Note]:
-    """Yield the verdicts. A missing Zone and the namespaces that are `gone` have their own steps."""
+    """Yield notes from a dry run of an undo. A missing Zone and the `gone` namespaces are reported elsewhere."""
     wanted = [*found.manifests, *(note.needed for note in found.notes if note.needed)]
     new = manifests.of([one for one in wanted if one["metadata"]["namespace"] not in gone])
     deleted = [("RecordSet", *claims.key_of(one.claim)) for one in found.deletions]

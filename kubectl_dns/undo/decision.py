@@ -45,7 +45,7 @@ def title(reversal: Reversal) -> str:
 
 
 def decide(history: History, reversal: Reversal, terminating: frozenset[str]) -> Results:
-    """Yield what brings one record set back. `terminating` are the namespaces that take no new objects."""
+    """Yield the manifests and steps that restore one record set. `terminating` namespaces take no new objects."""
     record, undone = reversal.record, reversal.undone
     if not reversal.is_certain:
         yield Note(Step.UNCERTAIN, title(reversal))
@@ -215,7 +215,10 @@ def _remarks(goal: _Goal, content: Document) -> Iterator[Note]:
 
 
 def _child_zone(goal: _Goal) -> Document | None:
-    """Return the Zone that had the earlier name servers. The entry of an edit does not say which side it had."""
+    """Return the child Zone whose name servers an undo restores in an NS record, or None.
+
+    History entries of edits are skipped: they do not say whether the child Zone had the old or the new servers.
+    """
     writes = (one for one in (goal.write, goal.reversal.earlier) if one and not (one.old and one.new))
     found = (one.entry.get("childZone") for one in writes if goal.content in (one.old, one.new))
     return next(filter(None, found), None)

@@ -14,7 +14,7 @@ from kubectl_dns.undo.records import Record, Reversal, asking, excludes
 
 
 def successors(record: Record, neighbours: Sequence[Record]) -> Iterator[Deletion]:
-    """Yield the RecordSets for which a deleted one waits. They would keep its replacement from the name."""
+    """Yield deletions for the successors of a deleted RecordSet. They would keep the restored one from its name."""
     if leaving := record.leaving:
         for claim in _rivals(record, neighbours):
             if claim["metadata"]["namespace"] == leaving["metadata"]["namespace"]:
@@ -62,7 +62,7 @@ def commands(history: History, found: Sequence[Deletion], made: Sequence[Documen
 
 
 def _confirmations(history: History, deleted: Sequence[Document], made: Sequence[Document]) -> Iterator[Note]:
-    """Yield the commands that end the delay. A record has none if its own namespace replaces it."""
+    """Yield `confirm` commands for an undo's delayed deletions. A record that its namespace replaces needs none."""
     coming = defaultdict[tuple[str, str], list[RecordKey]](list)
     for key, (manifest, *_) in asking(history, made).items():
         coming[key[0], manifest["metadata"]["namespace"]].append(key)

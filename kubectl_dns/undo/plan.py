@@ -41,7 +41,7 @@ class Surroundings:
 
 @dataclass(slots=True)
 class UndoPlan:
-    """The answer for one Zone. `is_relevant` is False if nothing that was asked about has changed there."""
+    """The manifests and steps of one Zone's undo. `is_relevant` is False if no requested record changed there."""
 
     manifests: list[Document] = field(default_factory=list)
     notes: list[Note] = field(default_factory=list)

@@ -90,7 +90,7 @@ class Reversal:
 
     @property
     def earlier(self) -> Write | None:
-        """The last write that stays."""
+        """The record set's last write that is not undone, or None."""
         return self.record.writes[self.start - 1] if self.start else None
 
 

@@ -97,7 +97,7 @@ def _is_bound(key: RecordKey, others: Iterable[RecordKey]) -> bool:
 
 
 def is_own(record: Record, subject: Subject) -> bool:
-    """Return True if the question is about the RecordSet that has a record now."""
+    """Return True if the user's undo request covers the RecordSet that owns this record now."""
     claim = record.holder or record.leaving
     return claim is not None and subject.has(record.key[0], claims.key_of(claim))
 

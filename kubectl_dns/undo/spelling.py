@@ -15,7 +15,7 @@ from kubectl_dns.undo.notes import Note, Remark
 def like_the_others(
     zone: ZoneKey, made: Sequence[Document], existing: Sequence[Document]
 ) -> tuple[list[Document], list[Note]]:
-    """Return the manifests, with the spelling of most RecordSets there for new objects, and a note if it is a guess."""
+    """Write `zoneRef` in new manifests as most RecordSets in the Zone's namespace do. Add a note if it is a guess."""
     namespace, name = zone
     own = [one for one in existing if one["metadata"]["namespace"] == namespace and claims.zone_of(one) == zone]
     new = {key for key in map(claims.key_of, made) if key[0] == namespace} - set(map(claims.key_of, own))

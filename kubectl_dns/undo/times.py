@@ -23,7 +23,7 @@ def is_before(time: datetime | None, moment: datetime) -> bool:
 
 
 def edited(claim: Document) -> datetime | None:
-    """Return when a RecordSet got its spec. Those of the sources have no managedFields that would tell."""
+    """Return when a RecordSet's spec was last set, or None. Edits by the sources leave no managedFields to tell."""
     metadata = claim["metadata"]
     if metadata.get("generation") == 1:
         return of(metadata, "creationTimestamp")
@@ -32,7 +32,7 @@ def edited(claim: Document) -> datetime | None:
 
 
 def asked(claim: Document) -> datetime | None:
-    """Return since when a RecordSet has both its spec and its name."""
+    """Return the later of two times: when a RecordSet's spec was last set, and when it was accepted."""
     time, accepted = edited(claim), conditions(claim).get(ConditionType.ACCEPTED, {})
     return time and max(time, (claims.accepted(claim) and of(accepted, "lastTransitionTime")) or time)
 

@@ -16,7 +16,7 @@ def paused_since(history: History) -> datetime | None:
 
 
 def may_be_withdrawn(reversal: Reversal, moment: datetime, paused: datetime | None) -> bool:
-    """Return True if a change may have waited at a time, and was then taken back before it was published."""
+    """Return True if a record change may have been pending at `moment`, and was reverted before it was published."""
     record = reversal.record
     claim = record.holder or record.leaving
     if claim and not reversal.undone:
@@ -40,7 +40,7 @@ def _is_settled(claim: Document, moment: datetime) -> bool:
 
 
 def _spare_edits(reversal: Reversal, moment: datetime) -> int:
-    """Return how many generations after the last write that stays are unexplained.
+    """Count a RecordSet's generations that the history cannot explain, since the last write that is not undone.
 
     One generation is not counted: it can be an edit of `adoption`, and taking a change back needs two.
     """

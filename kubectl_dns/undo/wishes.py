@@ -59,7 +59,7 @@ def _back_to(record: Record, moment: datetime) -> Reversal | None:
 
 
 def within_a_pause(reversal: Reversal, moment: datetime) -> Reversal:
-    """Mark a reversal to a time in a pause as uncertain if the RecordSet of that time is gone, with its spec."""
+    """Mark an undo to a time when the Zone was paused as uncertain, if that time's RecordSet and spec are gone."""
     claim = reversal.record.holder or reversal.record.leaving
     existed = (
         claim and DUE_AT not in claim and times.is_before(times.of(claim["metadata"], "creationTimestamp"), moment)
@@ -68,7 +68,7 @@ def within_a_pause(reversal: Reversal, moment: datetime) -> Reversal:
 
 
 def without_drift(reversal: Reversal, zone_created: datetime | None) -> Reversal:
-    """Return a reversal whose first write begins with our own content, whatever it found at the provider."""
+    """Make an undo restore the content that dnsapi last wrote, instead of drift that it found at the provider."""
     if not reversal.undone or reversal.undone[0].entry["cause"] == "Adopted":
         return reversal
     first, earlier, record = reversal.undone[0], reversal.earlier, reversal.record
@@ -85,14 +85,14 @@ def without_drift(reversal: Reversal, zone_created: datetime | None) -> Reversal
 
 
 def _stays(found: Reversal, moment: datetime) -> bool:
-    """Return True if the next write only repaired drift, or was asked for before the time."""
+    """Return True if the first write to undo can stay: it only repaired drift, or was requested before `moment`."""
     first, earlier, holder = found.undone[0], found.earlier, found.record.holder
     is_known = not (earlier and earlier.new) or looks_like(first.key[1], earlier.new, first.new)
     return (first.entry["cause"] == "Restored" and is_known) or times.is_before(times.of_write(first, holder), moment)
 
 
 def _began_after(found: Reversal, moment: datetime) -> bool:
-    """Return True unless the next write may include an edit that was waiting at the time."""
+    """Return True unless the first write to undo may include an edit that was already pending at `moment`."""
     first, earlier = found.undone[0], found.earlier
     if times.is_before(times.of(first.old_record_set, "deletedAt"), moment):
         return False

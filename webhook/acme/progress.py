@@ -26,7 +26,7 @@ class Underway:
 
 
 def expected_at(record: ChallengeRecord | Unsolvable, resolved: str) -> ChallengeRecord | Unsolvable:
-    """Return the record if cert-manager has resolved the same name."""
+    """Return the challenge record if cert-manager looks for it at the same DNS name, or else why it is unsolvable."""
     if isinstance(record, Unsolvable) or normalized(resolved) == record.fqdn:
         return record
     return Unsolvable(
@@ -37,7 +37,7 @@ def expected_at(record: ChallengeRecord | Unsolvable, resolved: str) -> Challeng
 
 
 def obstacle(key: str, place: PlacedRecord, found: RecordSet | None) -> Underway | Unsolvable | None:
-    """Return None if a key is live. `found` is the place's RecordSet."""
+    """Return why an ACME token is not live in DNS, or None if it is. `found` is the RecordSet that should have it."""
     fqdn, subject = place.record.fqdn, f"RecordSet {place.key}"
     if found is not None and found.metadata.deleting:
         return Underway(f"The previous token at {fqdn} is still being deleted. See {subject}.")

@@ -63,7 +63,10 @@ class Solver:
             await self._changed.wait()
 
     def _obstacle(self, request: ChallengeRequest) -> Underway | Unsolvable | None:
-        """Return the best result of the Challenges that the call can mean, so that a copy cannot stop the original."""
+        """Return why the token in cert-manager's request is not live, or None if it is.
+
+        If several Challenges match, the best result counts, so that a copy cannot block the original.
+        """
         with_key = filter(None, map(self._challenges.fitting, self._challenges.by_index(BY_KEY, request.key)))
         named = [one for one in with_key if one.spec.dns_name == request.dns_name]
         meant = [one for one in named if not one.status.presented] or named

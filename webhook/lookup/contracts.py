@@ -40,7 +40,7 @@ class Contracts:
         return known[1]
 
     async def current(self, name: str, version: str) -> Contract | None:
-        """Return a contract that serves this version if possible, otherwise the known one."""
+        """Return a compiled Provider. If the cached one does not serve this version, try to refresh it first."""
         contract = self.cached(name)
         found = None if contract is None else contract.version(version)
         if not name or (found is not None and found.served):

@@ -57,7 +57,7 @@ class ClusterLookup:
         self._ledger_writers = ledger_writers
 
     async def gather(self, entry: AdmissionEntry, review: Review) -> Snapshot:
-        """Return the data for the entry's rules.
+        """Return the cluster data that a kind's admission rules need for this request.
 
         Raises KubernetesError if the owner of a deleted object cannot be read.
         """
@@ -183,7 +183,7 @@ class ClusterLookup:
         return {} if contract is None else {name: contract}
 
     async def _owner(self, entry: AdmissionEntry, review: Review) -> PartialObject | None:
-        """Read the owner from the API server. An old cache could allow a deletion, which cannot be undone."""
+        """Read a ledger object's owner from the API server. A stale cache could allow an irreversible deletion."""
         if entry.resource == ZONE_UNITS:
             resource, reference = ZONES, object_at(review.old, "spec", "zone", "ref")
         else:

@@ -19,7 +19,7 @@ from webhook.validators.shape import read
 
 
 async def unsolvable_names(client: Kubernetes, caches: Caches, review: Review) -> tuple[Unsolvable, ...]:
-    """Return the reasons. Raises KubernetesError if the ClusterIssuer cannot be read."""
+    """Return why names of an ACME Order cannot be proven. Raises KubernetesError if its issuer cannot be read."""
     kind, name = (text_at(review.object, "spec", "issuerRef", part) for part in ("kind", "name"))
     order = read(Order, review.object, bulky=review.bulky)
     if not isinstance(order, Order) or kind != CLUSTER_ISSUERS.kind or not is_object_name(name):

@@ -41,7 +41,7 @@ class Material:
 
 
 def renewed(stored: Material | None, names: Sequence[str], now: datetime, served_under: bytes = b"") -> Material:
-    """Return the content that should be stored now. If nothing must be renewed, it is the same.
+    """Return the CA and server certificate to store in the Secret: renewed if necessary, or else unchanged.
 
     If the Secret was deleted, `served_under` is the authority of the certificate in use, in PEM. It stays trusted.
     """
@@ -62,7 +62,7 @@ class SelfMadeSource:
     def __init__(
         self, client: Kubernetes, secret: ObjectKey, names: Sequence[str], trust: TrustPublisher, clock: Clock
     ) -> None:
-        """Store the dependencies. Nothing is read before `read`."""
+        """Store the shared Secret's key and the certificate's names. Nothing is read before `read`."""
         self._client = client
         self._secret = secret
         self._names = tuple(names)

@@ -28,13 +28,13 @@ class TrustPublisher:
     """
 
     def __init__(self, client: Kubernetes, configuration: str, api_service: str = "") -> None:
-        """Store the names of the objects."""
+        """Store the names of the ValidatingWebhookConfiguration and the APIService that get the CA bundle."""
         self._client = client
         self._key = ObjectKey("", configuration)
         self._api_service = api_service
 
     async def publish(self, trusted: bytes) -> None:
-        """Write the bundle into the configuration. Raises ConflictError and other KubernetesErrors.
+        """Write `caBundle` into the webhook configuration. Raises ConflictError and other KubernetesErrors.
 
         A missing configuration is not an error, because the next check finds it later.
         """

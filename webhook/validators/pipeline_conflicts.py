@@ -142,5 +142,5 @@ def _spans(texts: Iterable[str]) -> list[tuple[int, int]]:
 
 
 def _meet(one: Spans, other: Spans) -> bool:
-    """Return True if any address is in both. The ranges within each argument must not overlap."""
+    """Return True if two lists of IP ranges share an address. The ranges within each list must not overlap."""
     return any(after[0] <= before[1] for before, after in pairwise(sorted((*one, *other))))

@@ -17,7 +17,7 @@ SELECTING = (
 
 
 def known_pipeline(source: PipelineObject) -> KnownPipeline:
-    """Return the part of a pipeline that rules for others need."""
+    """Return a pipeline's owner id, domain filters and selection, to check other pipelines for conflicts with it."""
     filters = source.spec.domain_filter or DomainFilter()
     return KnownPipeline(
         source.key,

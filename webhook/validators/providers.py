@@ -39,7 +39,7 @@ def declared_version(reference: ProviderRef, target: Target, snapshot: Snapshot)
 
 
 def stored_version(reference: ProviderRef, snapshot: Snapshot) -> Declared:
-    """Return the version, served or not. A ledger may also name an old one."""
+    """Look up the Provider version that a reference names, served or not. A ledger may also name an old one."""
     contract = snapshot.contracts.get(reference.name)
     if contract is None:
         there = f"write one of {', '.join(snapshot.providers[:NAMED])}" if snapshot.providers else INSTALL

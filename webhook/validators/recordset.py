@@ -53,7 +53,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 def _in_zone(
     problems: tuple[Problem, ...], review: Review, record_set: RecordSet, snapshot: Snapshot
 ) -> Iterable[Problem]:
-    """Return the problems, with the relative name for a full one if the Zone admits the namespace."""
+    """Return a RecordSet's problems. If the Zone admits its namespace, suggest the relative name for a full one."""
     spec, zone = record_set.spec, snapshot.zone
     known = KnownRecordSet(review.key, record_set.zone_key, spec.name, spec.type)
     if not problems or zone is None or not admits_namespace(zone_refusal(zone, known, snapshot)):

@@ -17,7 +17,7 @@ ReasonCheck = Callable[[str, str, str], bool]
 
 
 def no_additional_reasons(type_: str, status: str, reason: str) -> bool:
-    """Return False: there are no reasons in addition to the core table."""
+    """Return False, so that only core's own condition reasons are allowed."""
     del type_, status, reason
     return False
 

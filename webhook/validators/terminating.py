@@ -18,7 +18,7 @@ _ADVICE = {
 
 
 def terminating_warnings(kind: str, review: Review) -> Iterator[str]:
-    """Yield the warning, unless the update only steers the deletion, as a confirmation or a deletion policy does."""
+    """Warn that an apply does not stop a deletion, unless the update only steers it (confirmation or policy)."""
     if review.changes("spec") or _instructions(review.object) == _instructions(review.old):
         advice = _ADVICE.get(kind, "Apply it again when it is gone.")
         yield f"{kind} {review.key} is being deleted, and applying it does not stop that. {advice}"

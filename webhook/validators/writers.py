@@ -39,7 +39,7 @@ def newest_generation(review: Review, snapshot: Snapshot, metadata: ObjectMeta, 
 
 
 def writer_refusal(review: Review, snapshot: Snapshot) -> AdmissionAnswer | None:
-    """Refuse all other users, before any message about the content."""
+    """Refuse a user who may not write ledgers. This comes before any message about the object's content."""
     if may_write_ledgers(review.user, snapshot):
         return None
     return forbidden(

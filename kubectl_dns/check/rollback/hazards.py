@@ -6,7 +6,7 @@ _DELETE_PIPELINE = "Delete the pipeline; its RecordSets stay."
 
 
 class Hazard(Enum):
-    """The name is the id of a finding, and the value is its advice."""
+    """A risk of rolling back to 0.3.0. A member's name is the finding's id, and its value is the advice."""
 
     CERTIFICATES = "0.3.0 has no solver and cleans up no tokens. Switch off certificates."
     RESTORE = "0.3.0 would trust what only the ledger asks for. Run `kubectl dns restore`."

@@ -26,14 +26,14 @@ _LONGEST_ZONE_ID = 63
 
 
 def of_provider(provider: Document) -> Hazards:
-    """Judge a Provider. The rollback replaces the built-in ones."""
+    """Return the rollback hazards of a Provider. Built-in Providers have none, because the rollback replaces them."""
     is_outside = all(row.group != provider["metadata"]["name"] for row in BUILT_IN)
     versions = provider["spec"]["versions"]
     return {Hazard.ALIAS_TYPES: is_outside and any(one.get("recordSet", {}).get("aliasTypes") for one in versions)}
 
 
 def of_zone(zone: Document) -> Hazards:
-    """Judge a Zone."""
+    """Return the rollback hazards of a Zone."""
     return {
         Hazard.DELETION: "deletionTimestamp" in zone["metadata"],
         Hazard.PROTECTION: zone_facts.is_protected(zone),
@@ -41,7 +41,7 @@ def of_zone(zone: Document) -> Hazards:
 
 
 def of_record_set(claim: Document) -> Hazards:
-    """Judge a RecordSet."""
+    """Return the rollback hazards of a RecordSet."""
     spec, noted = claim["spec"], annotations(claim)
     return {
         Hazard.CERTIFICATES: names.ACME_CHALLENGE_LABEL in claim["metadata"].get("labels", {}),
@@ -65,7 +65,7 @@ def _is_newer_alias(spec: Document) -> bool:
 
 
 def of_pipeline(pipeline: Document) -> Hazards:
-    """Judge a DNSProvider or ClusterDNSProvider."""
+    """Return the rollback hazards of a DNSProvider or ClusterDNSProvider."""
     spec, gateways = pipeline["spec"], pipeline["spec"].get("gateways", {})
     anywhere = "namespace" not in pipeline["metadata"] and any(
         "namespace" not in one for one in gateways.get("refs", ())
@@ -81,7 +81,7 @@ def of_pipeline(pipeline: Document) -> Hazards:
 
 
 def of_ledger(ledger: Ledger) -> Hazards:
-    """Judge the ledger of a Zone as a whole."""
+    """Return the rollback hazards of a Zone's ledger as a whole."""
     state = ledger.unit.get("status", {}).get("provider", {}).get("state", {})
     return {
         Hazard.RESTORE: ledger.is_unfinished,
@@ -91,7 +91,7 @@ def of_ledger(ledger: Ledger) -> Hazards:
 
 
 def of_item(item: Document) -> Hazards:
-    """Judge an item of a ledger. Its RecordSet may be gone."""
+    """Return the rollback hazards of a ledger item. Its RecordSet may be gone."""
     is_claimed = DUE_AT not in item and not item.get(KEPT)
     return {
         Hazard.WAITING_DELETION: DUE_AT in item,
@@ -116,7 +116,7 @@ def is_inherited(one: Document) -> bool:
 
 
 def copies_in_parents(record_sets: Sequence[Document], zones: Sequence[Document]) -> Iterator[Document]:
-    """Yield the RecordSets whose pipeline has their name in a public Zone below too, and may delete them."""
+    """Yield the RecordSets whose pipeline also publishes their name in a public child Zone, and may delete them."""
     domains = claims.domains(zone for zone in zones if not zone_facts.is_private(zone))
     by_name = defaultdict[tuple[str, str], list[tuple[str, Document]]](list)
     for claim in record_sets:

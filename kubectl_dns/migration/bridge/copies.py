@@ -23,7 +23,7 @@ _EXPANDED = re.compile(r"\$[$(]")
 
 @dataclass(slots=True)
 class Copies:
-    """What one container needs. `original` is that container as the workload has it."""
+    """The Secrets, ConfigMaps and values to copy for a container. `original` is that container in the workload."""
 
     draft: Draft
     original: Document
@@ -70,7 +70,7 @@ class Copies:
         return {"name": key, "valueFrom": {"secretKeyRef": {"name": self.prefix, "key": key}}}
 
     def steps(self) -> list[Step]:
-        """Return the step that makes all copies, if any is needed."""
+        """Return the instruction that copies the container's Secrets, ConfigMaps and inline values, if it has any."""
         lines = [self._object_copy(kind, name, copy) for (kind, name), copy in self.objects.items()]
         lines += [self._inline_copy()] if self.inline else []
         words = (

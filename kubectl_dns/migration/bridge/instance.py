@@ -21,7 +21,7 @@ _IDENTITIES = ("eks.amazonaws.com/role-arn", "iam.gke.io/gcp-service-account", "
 
 
 def name_of(pipeline: str) -> str:
-    """Return the name of a pipeline's instance: the same, unless an instance cannot have it."""
+    """Return the bridge instance's name: the pipeline's name if that is valid, or else a short form with a hash."""
     if re.fullmatch(INSTANCE_PATTERN, pipeline):
         return pipeline
     short = re.sub(r"[^a-z0-9]+", "-", pipeline.replace("external-dns", "")).lstrip("-0123456789")[:13].rstrip("-")
@@ -29,7 +29,7 @@ def name_of(pipeline: str) -> str:
 
 
 def values(draft: Draft, container: Document, original: Document, port: int) -> Document:
-    """Return the instance, and add the step that copies its credentials. `original` is the workload's container."""
+    """Return a bridge instance's chart values, and add a step to copy credentials from the `original` container."""
     copies = Copies(draft, original, f"bridge-{name_of(draft.name)}")
     command, arguments = settings.words(container, copies)
     mounts, mounted = volumes.mounted(draft, container, copies)

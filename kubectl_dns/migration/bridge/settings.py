@@ -37,7 +37,7 @@ def is_harmless(name: str, value: str) -> bool:
 
 
 def variables(container: Document, copies: Copies) -> Iterator[Document]:
-    """Yield the variables. They refer to the copies of Secrets and ConfigMaps."""
+    """Yield the provider container's `env` entries, rewritten to refer to the copied Secrets and ConfigMaps."""
     for one in objects(container, "env"):
         name, value = text(one, "name"), text(one, "value")
         if source := mapping(one, "valueFrom"):

@@ -16,7 +16,7 @@ _WHAT = (
 
 
 def translate(draft: Draft) -> None:
-    """Set the zones whose witnesses concern this installation. Each domain of its filter needs one."""
+    """Set a bridged pipeline's zones from the matching --witness options. Each --domain-filter domain needs one."""
     wanted = [one.removeprefix(".") for one in domains.listed(draft, "domain-filter")]
     named = {entry: _domain(entry) for text in draft.request.witnesses for entry in entries(text)}
     used = {entry: domain for entry, domain in named.items() if not wanted or any(_meet(domain, one) for one in wanted)}

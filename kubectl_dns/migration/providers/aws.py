@@ -30,7 +30,7 @@ _ROLE = re.compile(r"arn:(?P<partition>aws[a-z-]*):iam::(?P<account>[0-9]{12}):r
 
 
 def translate(draft: Draft, given: Mapping[str, Given]) -> None:
-    """Set the config and the TTL. Without existing Zones, also the identity."""
+    """Set the pipeline's Route 53 config and default TTL. Without --zone, also set its account and credentials."""
     del given
     draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or TTL)
     for flag in ("aws-evaluate-target-health", "aws-prefer-cname"):
@@ -43,7 +43,7 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
 
 
 def _parents(draft: Draft) -> None:
-    """Warn about parent zones.
+    """Translate the ExternalDNS flag that also selects parent hosted zones, and warn where dnsapi selects more.
 
     ExternalDNS skips them for a domain that begins with a dot, but the pipeline does not.
     """
@@ -87,7 +87,7 @@ def _identity(draft: Draft) -> None:
 
 
 def _keys(draft: Draft) -> dict[str, str]:
-    """Return the variable for each key of the Secret, "" for keys in a file. Nothing if ExternalDNS has a role."""
+    """Map each key of the AWS Secret to its environment variable, "" for keys in a file. Empty if a role is used."""
     found = draft.installation
     named = {key: next(filter(found.variables.get, names), "") for key, names in _KEYS.items()}
     has_file = found.variables.get("AWS_SHARED_CREDENTIALS_FILE") or any(".aws" in one for one in found.mounts)

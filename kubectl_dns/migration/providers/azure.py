@@ -33,7 +33,7 @@ _IN_FILE = {
 
 
 def translate(draft: Draft, given: Mapping[str, Given]) -> None:
-    """Set the TTL. Without existing Zones, also the zones and the identity."""
+    """Set the pipeline's default TTL. Without --zone, also set its Azure zones, resource group and credentials."""
     del given
     draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or TTL)
     subscription, group = _scope(draft)

@@ -13,7 +13,7 @@ AUTO = 1
 
 
 def translate(draft: Draft, given: Mapping[str, Given]) -> None:
-    """Set the config and the TTL. Without existing Zones, also the Secret."""
+    """Set the pipeline's Cloudflare config and default TTL. Without --zone, also set the API token's Secret."""
     del given
     draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or AUTO)
     for flag in ("cloudflare-proxied", "cloudflare-record-comment"):

@@ -21,7 +21,7 @@ LINK = "iam.gke.io/gcp-service-account"
 
 
 def translate(draft: Draft, given: Mapping[str, Given]) -> None:
-    """Set the config and the TTL. Without existing Zones, also the identity."""
+    """Set the pipeline's Cloud DNS config and default TTL. Without --zone, also set its project and credentials."""
     del given
     draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or TTL)
     _visibility(draft)
@@ -64,7 +64,7 @@ def _project(draft: Draft) -> None:
 
 
 def _key(draft: Draft) -> None:
-    """Ask for the key file. It is mounted, so no variable names its Secret."""
+    """Tell the user to store the service account's key. The file is mounted, so no variable names its Secret."""
     secrets.require(draft, {KEY_FILE: ""}, "the key")
     create = create_command(draft.spec["credentialsRef"]["name"], draft.home, [KEY_FILE])
     words = (

@@ -24,7 +24,7 @@ _SHAPES = {
 
 
 def translate(draft: Draft, given: Mapping[str, Given]) -> None:
-    """Set the TTL. Without existing Zones, also the server, its zones and the Secret."""
+    """Set the pipeline's default TTL. Without --zone, also set its DNS server, zones and TSIG Secret."""
     ttl = max(seconds(draft, "min-ttl"), seconds(draft, "rfc2136-min-ttl"))
     draft.put("spec.defaults.ttl", ttl or DEFAULT_TTL)
     if not ttl:

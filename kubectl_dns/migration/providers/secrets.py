@@ -53,7 +53,7 @@ def _argument(found: Installation, variable: str) -> str:
 
 
 def _written(found: Installation, variable: str) -> str:
-    """Return a template for kubectl that takes a value out of the workload; "" if it does not stand there."""
+    """Return a kubectl template that extracts an inline credential from the workload, or "" if it is not inline."""
     if (value := _argument(found, variable)) and f"{_flag(variable)}={value}" in found.literals:
         start = f"{_flag(variable)}="
         test = f'and (gt (len .) {len(start)}) (eq (slice . 0 {len(start)}) "{start}")'
@@ -69,7 +69,7 @@ def _written(found: Installation, variable: str) -> str:
 
 
 def _copies(found: Installation, stored: Mapping[str, SecretKey], name: str, home: str) -> list[str]:
-    """Return a command for each source. Each has its own field manager, so that it keeps the keys of the others."""
+    """Return a copy command for each source Secret. Each has its own field manager, to keep the others' keys."""
     commands = []
     for number, source in enumerate(dict.fromkeys(one.name for one in stored.values()), 1):
         data = (

@@ -20,7 +20,7 @@ _HIDDEN = {"unifi": "MX"}
 
 
 def translate(draft: Draft, given: Mapping[str, Given]) -> None:
-    """Set the TTL. Without existing Zones, also the instance and its zones."""
+    """Set the pipeline's default TTL. Without --zone, also set its bridge instance and zones."""
     is_built_in = draft.one("provider") != TYPE
     _ttl(draft)
     if draft.spec.pop("zoneIDFilter", None):

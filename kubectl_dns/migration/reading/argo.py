@@ -52,7 +52,10 @@ def _origin(source: Document, file: Path) -> Origin:
 def from_application(
     application: Document, file: Path, files: ValueFiles, around: Surroundings, request: Request
 ) -> Iterator[Installation]:
-    """Yield its installations. Inline values override `valueFiles`, and `parameters` override both."""
+    """Yield the ExternalDNS installations of an Argo CD Application.
+
+    Inline values override `valueFiles`, and `parameters` override both.
+    """
     name = text(application, "metadata.name")
     namespace = text(application, "spec.destination.namespace") or request.namespace
     known = {"ARGOCD_APP_NAME": name, "ARGOCD_APP_NAMESPACE": namespace, **files.variables}

@@ -24,7 +24,7 @@ _IN_FILE = {"azure": {"aadClientSecret"}}
 
 
 def container(values: Document, name: str, provider: str) -> Document:
-    """Return members of the container. `name` is that of the Deployment, and of the chart's own Secret."""
+    """Return the container fields that Bitnami's chart sets. `name` names the Deployment and the chart's Secret."""
     sources = (("configMapRef", "extraEnvVarsCM"), ("secretRef", "extraEnvVarsSecret"))
     return {
         "env": [*_variables(values, name, provider), *objects(values, "extraEnvVars")],
@@ -34,7 +34,7 @@ def container(values: Document, name: str, provider: str) -> Document:
 
 
 def unknown(values: Document) -> Iterator[str]:
-    """Yield the paths below a provider's key that are not read."""
+    """Yield the paths of the provider-specific values of Bitnami's chart that the migration does not read."""
     for provider, known in {**{name: set() for name in clouds.NAMES}, **_READ, **_IN_FILE}.items():
         paths = (f"{provider}.{key}" for key in mapping(values, provider) if key not in known)
         yield from (path for path in paths if path not in CHARTS[BITNAMI].flags)

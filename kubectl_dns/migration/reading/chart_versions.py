@@ -71,5 +71,5 @@ def of_bitnami(version: Version) -> Version:
 
 
 def at_least(version: Version) -> Version:
-    """Return the oldest ExternalDNS that a chart can have which is newer than this table."""
+    """Return the minimum ExternalDNS version of a chart that is newer than all known charts, or () for any other."""
     return version_of(f":{_TAGS[max(_TAGS)]}") if version > _NEWEST else ()

@@ -110,7 +110,7 @@ class _Source:
 
 
 def _whole(sources: Sequence[_Source], file: Path, files: ValueFiles, notes: list[Note]) -> Iterator[Document]:
-    """Yield the values of each source. Files of values stand in for missing ones."""
+    """Yield the Helm values of each `valuesFrom` entry. If its object is missing, read local values files instead."""
     generated = {one: _generated(one, file) for one in sources if one.content is None}
     spare = [one for one in files.near(file) if one not in generated.values()]
     spare = spare if any(are_values(files.given[one]) for one in spare) else []

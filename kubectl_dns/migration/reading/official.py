@@ -13,7 +13,7 @@ _PROBE = {"httpGet": {"path": "/healthz", "port": "http-webhook"}, "timeoutSecon
 
 
 def container(values: Document) -> Document:
-    """Return members of the container of ExternalDNS."""
+    """Return the fields that the official chart sets in the container of ExternalDNS."""
     mounts = objects(values, "extraVolumeMounts")
     if at(values, "secretConfiguration.enabled"):
         paths = {key: text(values, f"secretConfiguration.{key}") for key in ("mountPath", "subPath")}
@@ -22,7 +22,7 @@ def container(values: Document) -> Document:
 
 
 def sidecars(values: Document, provider: str) -> list[Document]:
-    """Return the other containers."""
+    """Return the containers that the official chart runs beside ExternalDNS: the webhook and `extraContainers`."""
     own = mapping(values, "provider.webhook")
     if provider != WEBHOOK or not own:
         return objects(values, "extraContainers")
@@ -33,7 +33,7 @@ def sidecars(values: Document, provider: str) -> list[Document]:
 
 
 def volumes(values: Document, name: str) -> list[Document]:
-    """Return the volumes. `name` is that of the Deployment, and of the chart's own Secret."""
+    """Return the pod volumes that the official chart sets. `name` names the Deployment and the chart's Secret."""
     own = [{"name": _SECRETS, "secret": {"secretName": name}}] if at(values, "secretConfiguration.enabled") else []
     return [*own, *objects(values, "extraVolumes")]
 

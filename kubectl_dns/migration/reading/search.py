@@ -73,7 +73,7 @@ def in_files(
 
 
 def _of_values(loose: Sequence[tuple[Path, Document]], around: Surroundings, request: Request) -> Installation:
-    """Return the installation of files of values. A Chart.yaml beside the first says which chart reads them."""
+    """Read an ExternalDNS installation from Helm values files. A Chart.yaml beside the first identifies the chart."""
     values: Document = reduce(merged, (unwrapped(one) for _, one in loose), {})
     origin = Origin()
     if chart := beside(loose[0][0], CHART_FILE):

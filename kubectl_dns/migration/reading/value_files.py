@@ -33,7 +33,7 @@ class ValueFiles:
         return self.given[path]
 
     def near(self, release: Path) -> list[Path]:
-        """Return the given files to which no other release's file is closer."""
+        """Return the user's values files whose paths are at least as close to this Helm release as to any other."""
         return [
             path
             for path in self.given

@@ -18,5 +18,5 @@ VARIABLES = {name: row for row in providers.VARIABLES for name in row.names.spli
 
 
 def row_of(flag: str) -> Row:
-    """Return the row of any flag, also of an unknown one."""
+    """Return the translation table's row for an ExternalDNS flag. An unknown flag gets a fallback row."""
     return FLAGS.get(flag, providers.OF_ANOTHER if flag.startswith(providers.OTHER_PROVIDERS) else providers.UNKNOWN)

@@ -47,5 +47,5 @@ def copied(name: str, field: str, takes: Takes = Takes.ONE, only: str = "", rema
 
 
 def coded(name: str, field: str, takes: Takes = Takes.ONE, only: str = "", remark: str = "") -> Row:
-    """Return the row of a flag that code translates."""
+    """Return the table row for an ExternalDNS flag whose value is translated by code, and not just copied."""
     return Row(name, Fate.TRANSLATED, field, takes, only, remark=remark)
