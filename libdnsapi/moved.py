@@ -93,7 +93,7 @@ class _Left(SourceFileLoader):
         self._names = names
 
     def exec_module(self, module: ModuleType) -> None:
-        """Run the module's code and add the look-up."""
+        """Run the module's code, and add a `__getattr__` that resolves its moved names."""
         super().exec_module(module)
         vars(module)["__getattr__"] = self._look_up
 

@@ -51,11 +51,11 @@ class Route53Dialect(ZoneFileDialect):
         return wire.spec_fields(record_set)
 
     def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
-        """Whether both mean the same, however they are spelled."""
+        """Return True if the desired and the observed record set are equivalent, however they are spelled."""
         return wire.matches(desired, observed)
 
     def digest(self, record_set: RecordSet) -> str:
-        """Return a digest of the meaning."""
+        """Return a digest of a record set's content that does not depend on its spelling."""
         return wire.digest(record_set)
 
     def targets(self, record_set: RecordSet) -> Collection[str]:
@@ -72,7 +72,7 @@ class Route53Dialect(ZoneFileDialect):
         return elements, characters
 
     def shown(self, record_set: RecordSet) -> str:
-        """Return the values or the alias; for a member also its policy and health check."""
+        """Describe a record set's values or alias; with a set identifier, also its routing policy and health check."""
         if not record_set.key.set_identifier:
             return _content(record_set)
         routing = wire.routing_of(record_set)

@@ -1,4 +1,4 @@
-"""Finds the member of a group that a refusal is about. Pure.
+"""Finds the set identifier of the record set that a Route 53 error is about. Pure.
 
 Route 53 repeats a set identifier in its sentences without escaping it, and tenants write identifiers.
 """
@@ -17,7 +17,7 @@ _IDENTIFIER = re.compile(r""", set-identifier='(?P<quoted>[^']*)'|, SetIdentifie
 
 
 def named_member(text: str, sent: Collection[str]) -> str | None:
-    """Return the identifier that a sentence names; `text` is what follows the name and type.
+    """Return the set identifier that a Route 53 error message names; `text` is what follows the name and type.
 
     `sent` are the batch's identifiers of that name and type. The result is "" if the sentence is about all of them, and
     None if it is not clear which one is meant. Ids are masked in the sentence, so two identifiers can read alike.

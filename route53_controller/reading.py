@@ -31,16 +31,16 @@ class NameReading:
     """The calls so far, without those that were `DENSE`."""
 
     def next_name(self) -> str:
-        """Return the name to read from."""
+        """Return the first unread DNS name in Route 53's sort order."""
         return min(self.unread, key=wire.sort_key)
 
     def resolve(self, name: str, record_sets: tuple[RecordSet, ...]) -> None:
-        """Note all record sets of a name."""
+        """Store all record sets that Route 53 has at a DNS name, and mark the name as read."""
         self.found[name] = record_sets
         self.unread.discard(name)
 
     def take(self, start: str, page: RecordPage) -> None:
-        """Process one page that begins at `start`."""
+        """Store the DNS names that a page of record sets shows completely or proves absent. It begins at `start`."""
         runs = by_name(page.record_sets)
         complete = runs if page.next is None or not runs or page.next.name != runs[-1][0] else runs[:-1]
         if not runs or runs[0][0] != start:
@@ -50,7 +50,7 @@ class NameReading:
         self._take_gaps([start, *(name for name, _ in runs)], last=page.next is None)
 
     def _take_gaps(self, names: list[str], *, last: bool) -> None:
-        r"""Note that names between those of a page do not exist, if the page is sorted as we expect.
+        r"""Mark the unread DNS names that a page skips as absent, if the page is sorted as we expect.
 
         AWS does not document whether a wildcard sorts as `*` or as `\052`, so this never proves a wildcard absent.
         """
@@ -105,5 +105,5 @@ async def _read_one(route53: Route53, zone_id: str, reading: NameReading, priori
 
 
 def _is_cut(start: str, page: RecordPage) -> bool:
-    """Whether the page ends within the name it began with."""
+    """Return True if the record sets of the DNS name `start` continue on the next page."""
     return page.next is not None and page.next.name == start

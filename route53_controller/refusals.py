@@ -62,7 +62,7 @@ _QUOTE = re.compile(r"(encountered with|Duplicate Resource Record:) '.*", re.DOT
 
 
 def read_refusals(batch: Sequence[NameChange], messages: Sequence[str]) -> tuple[Refusal, ...]:
-    """Return a refusal for each sentence. If its record set cannot be identified, the refusal has no name.
+    """Turn Route 53's error messages into refusals. A refusal has no name if its record set cannot be identified.
 
     If a value or set identifier in the batch looks like Route 53's own wording, a sentence that quotes it could blame
     the wrong record set. In that case none is blamed.
@@ -108,7 +108,7 @@ class _Sent:
         return frozenset(_values(self._batch))
 
     def accused(self, message: str) -> Iterable[RecordKey]:
-        """Return the record sets that a sentence is about: those of the type that it names, or all of the name."""
+        """Return the record sets that an error message blames: those of the type that it names, or all of the name."""
         if message.startswith(_NEEDS_CHECK):
             return [found.key for found in self._created if found.values and is_primary_without_check(found)]
         named = self._named(message)
@@ -123,7 +123,7 @@ class _Sent:
         return self._having(value[1]) if value else ()
 
     def without_values(self, key: RecordKey | None, message: str) -> str:
-        """Return a sentence without the values that it quotes, because they could be mistaken for Route 53's words."""
+        """Remove the quoted record values from an error message, as they could be mistaken for Route 53's words."""
         words = _QUOTE.sub(r"\1", message)
         suspects = self._suspects if key is None else _suspects(_values(self._changes[key.name]))
         for value in suspects:
@@ -135,7 +135,7 @@ class _Sent:
         return _suspects(self.values)
 
     def _named(self, message: str) -> list[RecordKey] | None:
-        """Return the record sets that a sentence names. None if it is not clear which member of a group it means."""
+        """Return the record sets that an error message names. None if it is unclear which set identifier it means."""
         found: list[RecordKey] = []
         for pattern in (_NAMED, _OF_TYPE, _WITH_NAME, _SET):
             for match in pattern.finditer(message):

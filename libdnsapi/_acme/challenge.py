@@ -65,6 +65,6 @@ class Challenge(KubernetesObject):
 
     @property
     def is_open(self) -> bool:
-        """True if dnsapi should publish the key now."""
+        """True if dnsapi should publish this Challenge's TXT value now."""
         is_over = self.metadata.deleting or self.status.state in FINAL_STATES
         return self.spec.solver.ours is not None and self.status.processing and not is_over

@@ -53,7 +53,7 @@ def is_acme_challenge(name: str, type_: str) -> bool:
 
 
 def is_token_set(labels: Mapping[str, str], texts: Sequence[str]) -> bool:
-    """Return True for a RecordSet that is made from Challenges. Anybody can set the label, so its texts count too."""
+    """Return True if a RecordSet has the ACME label and, as anybody can set that label, only ACME tokens as values."""
     return labels.get(ACME_CHALLENGE_LABEL) == "true" and bool(texts) and all(map(ACME_TOKEN.fullmatch, texts))
 
 

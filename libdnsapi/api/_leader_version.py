@@ -9,7 +9,7 @@ KEY = f"{GROUP}/leader-version"
 
 
 def annotations_of(holder: str) -> dict[str, str]:
-    """Return the annotation for a holder. It names the holder, because an older release would leave it unchanged."""
+    """Return a Lease's version annotation. It names the holder, because an older release would leave it unchanged."""
     return {KEY: f"{__version__} {holder}"}
 
 

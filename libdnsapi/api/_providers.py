@@ -49,7 +49,10 @@ class ProviderRow:
 
     @property
     def has_instances(self) -> bool:
-        """True if it runs once for each instance: Lease `<process>-<instance>`, controllerName `<group>/<instance>`."""
+        """True if the provider runs a separate controller for each instance.
+
+        Each has the Lease `<process>-<instance>` and the controllerName `<group>/<instance>`.
+        """
         return bool(self.instance_pattern)
 
     @property
@@ -85,7 +88,7 @@ class ProviderRow:
 
     @property
     def folder(self) -> str:
-        """The path of that package in the repository."""
+        """The path of the provider's controller package in the repository."""
         return f"{self.parent_folder}/{self.package}" if self.parent_folder else self.package
 
     @property
@@ -133,7 +136,7 @@ PIPELINE_PROVIDERS = {
 
 
 def own_modules(pattern: str) -> dict[ProviderRow, ModuleType]:
-    """Import a module for each provider with a type of pipeline, if it has one. `{}` in the pattern is its name."""
+    """Import the module `pattern`, if it exists, of each provider with a pipeline type. `{}` is the provider's name."""
     found = {}
     for row in PIPELINE_PROVIDERS.values():
         name = pattern.format(row.name)

@@ -25,7 +25,7 @@ _SHARED_ENDING = 'dns.appthrust.io/allow-adoption: "true", in one cluster at a t
 
 
 def released_cause(reason: str, message: str) -> WaitCause | None:
-    """Return the cause of a Programmed condition, if it is one on which a decision depends.
+    """Infer what an old release's Programmed condition waits for. Only causes that affect a decision are recognised.
 
     Only the ends of a message count, because its middle may quote names and values.
     """

@@ -13,12 +13,12 @@ OPEN_OBJECT: JsonDict = {"x-kubernetes-preserve-unknown-fields": True}
 
 
 def list_map(*keys: str) -> JsonDict:
-    """Return the additions for a list whose items are identified by these fields."""
+    """Return the CRD schema extensions for a list whose items are identified by these fields."""
     return {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": list(keys)}
 
 
 def in_order(*names: str) -> Callable[[JsonDict], None]:
-    """Return the additions that put inherited and own fields into this order.
+    """Return a function that puts a schema's inherited and own fields into this order.
 
     The names are those of the JSON fields.
     """
@@ -47,7 +47,7 @@ def immutable(*fields: str) -> list[JsonDict]:
 
 
 def immutable_field(name: str) -> JsonDict:
-    """Return the additions for a field whose value cannot change.
+    """Return the CRD schema extension for a field whose value cannot change.
 
     Use it in objects that are written often: for each `self.field`, the API server copies the schemas of all fields.
     """
@@ -55,7 +55,7 @@ def immutable_field(name: str) -> JsonDict:
 
 
 def validations(*rules: JsonDict) -> JsonDict:
-    """Return the additions for an object with CEL rules."""
+    """Return the CRD schema extension `x-kubernetes-validations` with these CEL rules."""
     return {"x-kubernetes-validations": list(rules)}
 
 

@@ -107,7 +107,7 @@ class ConversionClient(Protocol):
 
 
 async def converted(client: ConversionClient, call: "WebhookCall") -> ConversionOutcome:
-    """Make a call and read its answer. An unusable answer is not cached."""
+    """Call a conversion webhook and read its answer. An unusable answer is not cached."""
     outcome = read_answer(call, await client.post(call))
     if not isinstance(outcome, Converted):
         client.forget(call)
@@ -142,7 +142,7 @@ def plan_conversion(
 def _unresolved(
     contract: Contract, version: str, served: VersionContract | None, storage: VersionContract | None
 ) -> str:
-    """Return which version is missing, or ""."""
+    """Return a message if the Provider does not serve this version or has no storage version, otherwise ""."""
     provider = contract.provider.metadata.name
     if served is None:
         return f"Provider {provider} has no version {version}."

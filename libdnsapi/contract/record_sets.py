@@ -110,7 +110,7 @@ class ZonePairRules:
         return self.storage.coexistence_allowed(one.to_json(), other.to_json(), self.zone.to_json(), self.deadline)
 
     def problem(self, one: NameClaim, other: NameClaim) -> str:
-        """Return another reason why the two cannot both exist, or ""."""
+        """Return why the Provider's validation rules forbid these two RecordSets at one name, or ""."""
         if self.storage is None or self.zone is None or not (self.storage.pair_rules and self.whole_items):
             return ""
         problems = self.storage.pair_problems(one.to_json(), other.to_json(), self.zone.to_json(), self.deadline)

@@ -52,7 +52,7 @@ class Section(NamedTuple):
 
 
 def section(version: ProviderVersion, target: Target) -> Section | None:
-    """Return what the version declares for the target, or None."""
+    """Return what a Provider version declares for one kind (ZoneClass, Zone or RecordSet), or None."""
     sections: dict[Target, ZoneClassContract | ZoneContract | RecordSetContract | None] = {
         Target.ZONE_CLASS: version.zone_class,
         Target.ZONE: version.zone,

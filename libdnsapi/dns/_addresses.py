@@ -11,14 +11,14 @@ ONE_NAMESPACE = "in a protected Zone, A, AAAA, HTTPS and SVCB of one name belong
 
 
 def address_rivals(claim: "NameClaim", owners: Iterable["C"]) -> "list[C]":
-    """Return the owners of the name that have another of these types in another namespace, sorted by key."""
+    """Return other namespaces' RecordSets at the name with another address type (A, AAAA, HTTPS, SVCB), by key."""
     others = ADDRESS_TYPES - {claim.type} if claim.type in ADDRESS_TYPES else ()
     rivals = (one for one in owners if one.type in others and _namespace(one) != claim.key.namespace)
     return sorted(rivals, key=lambda one: one.key)
 
 
 def address_owner(claim: "NameClaim", owners: Iterable["C"]) -> "C | None":
-    """Return the owner that keeps a new RecordSet out of a protected Zone, or None.
+    """Return another namespace's address RecordSet that blocks a new one at its name in a protected Zone, or None.
 
     A namespace that has this type already may go on: a pair from before the protection must survive a renaming.
     """

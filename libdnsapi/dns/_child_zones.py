@@ -24,7 +24,7 @@ def name_servers(child: Zone) -> tuple[str, ...]:
 
 
 def is_failing(child: Zone) -> bool:
-    """Return True if the name servers in a Zone's status may not have its zone: it is not accepted, or was lost."""
+    """Return True if a Zone is not accepted or its hosted zone was lost, so its name servers may not serve it."""
     programmed = find_condition(child.status.conditions, ConditionType.PROGRAMMED)
     return not has_condition(child, ConditionType.ACCEPTED) or (programmed is not None and programmed.reason in _LOST)
 

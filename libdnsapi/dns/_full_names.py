@@ -24,18 +24,18 @@ def meant_name(spec: RecordSetSpec, domain: str) -> str | None:
 
 
 def admits_namespace(refusal: str | None) -> bool:
-    """Return True if the answer of a Zone's policy shows that it allows the namespace some name."""
+    """Return True unless a Zone's policy has refused the namespace as a whole."""
     return refusal != NAMESPACE_NOT_ALLOWED
 
 
 def explained_refusal(refusal: str, spec: RecordSetSpec, domain: str) -> str:
-    """Return a policy's refusal, followed by the hint if it applies. Like the refusal, it has no full stop."""
+    """Return a Zone policy's refusal, with a hint if `spec.name` should be relative. It has no final full stop."""
     meant = meant_name(spec, domain) if admits_namespace(refusal) else None
     return refusal if meant is None else f"{refusal}. {FIELD} is relative to the Zone; for {spec.name} write {meant}"
 
 
 def with_meant_name(problems: Iterable[Problem], spec: RecordSetSpec, domain: str) -> Iterator[Problem]:
-    """Yield the problems. If a full name is also misspelt, recommend the relative name, not another full one."""
+    """Yield a RecordSet's problems. For a misspelt full name, recommend the relative name, not another full one."""
     for one in problems:
         meant = meant_name(spec, domain) if one.path == FIELD else None
         wrong = re.split(r"[:,]", one.message)[0]

@@ -12,7 +12,7 @@ BY_DOMAIN = "domain"
 
 
 def by_domain(zone: Zone) -> tuple[str, ...]:
-    """Return the index value of a Zone."""
+    """Return a Zone's domain name as its value in a cache index."""
     return (zone.spec.domain_name,)
 
 
@@ -40,14 +40,14 @@ def has_condition(zone: Zone, type_: ConditionType) -> bool:
 
 
 def served(zone: Zone) -> OtherZone | None:
-    """Return a Zone as others see it. None if it is not accepted or is being deleted."""
+    """Return a Zone's key, domain and name servers. None if it is not accepted or is being deleted."""
     if zone.metadata.deleting or not has_condition(zone, ConditionType.ACCEPTED):
         return None
     return OtherZone(zone.key, zone.spec.domain_name, zone.status.name_servers or ())
 
 
 def first_seen(viewer: Zone, others: Iterable[Zone | None]) -> OtherZone | None:
-    """Return the first served Zone that is known to have the viewer's visibility."""
+    """Return the first accepted, undeleted Zone that is known to share the visibility (public, private) of `viewer`."""
     own = visibility_of(viewer)
     alike = (served(other) for other in others if other is not None and visibility_of(other) is own)
     return None if own is ZoneVisibility.UNKNOWN else next(filter(None, alike), None)

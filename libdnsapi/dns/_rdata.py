@@ -141,7 +141,7 @@ def is_text(type_: str) -> bool:
 def writer(
     *, string: Callable[[str], str], strings: Callable[[str], str], name: Callable[[str], str] | None = None
 ) -> Converters:
-    """Return the converters that write a format. `name` spells all names except the root."""
+    """Return the converters that write a record's fields as text. `name` spells all names except the root."""
     quoting = {Field.STRING: string, Field.STRINGS: strings}
     if name is None:
         return quoting
@@ -153,7 +153,7 @@ def writer(
 
 
 def reader(*, name: Callable[[str], str], unquote: Callable[[str], str], strict: bool = False) -> Converters:
-    """Return the converters that read a format. `name` may return "" for the root.
+    """Return the converters that parse a record's fields from text. `name` may return "" for the root.
 
     With `strict`, a number has no sign and no more digits than its largest value, and a tag is ASCII.
     """

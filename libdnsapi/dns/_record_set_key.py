@@ -12,7 +12,7 @@ class RecordSetKey(NamedTuple):
     set_identifier: str = ""
 
     def conflicts_with(self, other: "RecordSetKey") -> bool:
-        """Return whether the two cannot both exist at one name.
+        """Return True if record sets with these two keys cannot both exist at one name.
 
         Record sets of one type need an identifier each, and different ones. A CNAME excludes other types; a provider
         may have other rules for that, so ask it if you can.

@@ -21,7 +21,7 @@ class Target(NamedTuple):
     types: frozenset[str]
 
     def is_in(self, types_at: TypesAt) -> bool:
-        """Return True if the name has a needed type, or gets it from a wildcard (RFC 4592, 3.3.1).
+        """Return True if the target has a record of a needed type, itself or from a wildcard (RFC 4592, 3.3.1).
 
         A name that exists only because of names below it is not seen to end a wildcard. That errs towards True.
         """

@@ -52,7 +52,7 @@ class PairRules(Protocol):
         ...
 
     def problem(self, one: NameClaim, other: NameClaim) -> str:
-        """Return another reason why the two cannot both exist, or ""."""
+        """Return why two RecordSets cannot share a name, apart from the CNAME rule, or ""."""
         ...
 
 
@@ -91,7 +91,7 @@ def conflict(claim: NameClaim, owners: Iterable[C], rules: PairRules) -> NameCon
 
 
 def displaced(claims: Iterable[C], rules: PairRules, is_published: Callable[[C], bool]) -> list[C]:
-    """Return the owners that must give up their name to an earlier one. `claims` begins with the highest priority.
+    """Return the RecordSets that lose their DNS name to an earlier one. `claims` begins with the highest priority.
 
     Two owners conflict only after somebody edited or restored a ledger. A published record set gives way only to
     an owner of the same record set, because the provider may allow any other pair.

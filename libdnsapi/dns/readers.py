@@ -25,7 +25,7 @@ class TenantReader:
         return record.key.namespace == self.namespace or self._takes(self.zone, record.name, record)
 
     def may_know_zone(self, zone: OtherZone, record: Published) -> bool:
-        """Return True if another Zone would accept this record set from them. They may then see the Zone's name."""
+        """Return True if this tenant may see another Zone's name, because it could publish this record set there."""
         other = self.others.get(zone.key)
         if other is None:
             return False

@@ -104,7 +104,7 @@ class EndedWildcard:
 
 @dataclass(frozen=True, slots=True)
 class Visibility:
-    """The effects between one record set and its neighbours."""
+    """What hides a record set from resolvers, and which records or wildcard answers the record set itself hides."""
 
     hidden_by: Published | None = None
     """The delegation above the record set."""
@@ -125,7 +125,7 @@ class Visibility:
 
 
 def visibility(mine: Published, zone: ZoneView) -> Visibility:
-    """Return the effects between a record set and its neighbours. The record set need not be published yet."""
+    """Return what hides a record set from resolvers, and what it hides. The record set need not be published yet."""
     above = _delegation_above(mine, zone)
     other = _other_zone(mine, zone)
     if above is not None:

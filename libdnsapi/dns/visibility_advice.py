@@ -59,7 +59,7 @@ def abandoned_advice(mine: Published, domain: str) -> Advice:
 
 
 def passing_advice(mine: Published, seen: Visibility, domain: str, reader: Reader) -> Iterator[Advice]:
-    """Yield warnings about effects on other record sets.
+    """Yield warnings if a record set hides others by a delegation, or stops a wildcard from answering.
 
     They are shown once, to the person who applies the record set.
     """

@@ -53,7 +53,7 @@ class Creations(WireModel):
 
 
 class EarlierSize(WireModel):
-    """The largest size before the deletions of one hour. `at` is the time of the last one."""
+    """A Zone's largest number of record sets before one hour's deletions. `at` is the time of the last deletion."""
 
     at: datetime
     size: int
@@ -77,7 +77,7 @@ class SizeHistory(WireModel):
         return {one: at for one, at in created if waiting_since.get(one, now) - at < DAY}
 
     def largest(self, size: int, now: datetime) -> int:
-        """Return the largest size of the last day. Record sets that left without a deletion are no loss."""
+        """Return the Zone's peak number of record sets in the last day, without those released but not deleted."""
         largest, deleted = size, 0
         for each in reversed(self._recent(now)):
             deleted += each.deleted
@@ -85,12 +85,12 @@ class SizeHistory(WireModel):
         return largest
 
     def holds(self, counted: AbstractSet[str], going: AbstractSet[str], now: datetime) -> bool:
-        """Return True if the deletion of `going` leaves too few of the record sets that count."""
+        """Return True if deleting `going` leaves a protected Zone too few of the record sets in `counted`."""
         lost = len(going & counted)
         return lost > 0 and is_too_small(len(counted) - lost, self.largest(len(counted), now))
 
     def with_deletions(self, size: int, deleted: int, now: datetime) -> Self:
-        """Return a copy that knows of these deletions. `size` is the size before them."""
+        """Return a copy of the size history with these deletions added. `size` is the Zone's size before them."""
         if not deleted:
             return self
         sizes = self._recent(now)
@@ -100,7 +100,7 @@ class SizeHistory(WireModel):
         return self.model_copy(update={"sizes": (*sizes, EarlierSize(at=now, size=size, deleted=deleted))})
 
     def with_young(self, created: Mapping[str, datetime]) -> Self:
-        """Return a copy in which exactly these record sets are young."""
+        """Return a copy of the size history with these as its recently created record sets, at most `MOST_YOUNG`."""
         hours: list[tuple[datetime, list[str]]] = []
         for at, one in sorted((at, one) for one, at in created.items())[:MOST_YOUNG]:
             if not hours or at - hours[-1][0] >= STEP:

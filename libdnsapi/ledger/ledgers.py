@@ -46,7 +46,7 @@ class Ledgers:
     """Access to all ledgers, at the API server and in the caches."""
 
     def __init__(self, client: Kubernetes, units: Store[ZoneUnit], slices: Store[ZoneUnitSlice]) -> None:
-        """Store the dependencies."""
+        """Set up access to ZoneUnits and ZoneUnitSlices through this API client and their caches."""
         self.units = StoredObjects(client, ZONE_UNITS, units)
         self.slices = StoredObjects(client, ZONE_UNIT_SLICES, slices)
         self._client = client
@@ -147,7 +147,7 @@ class Ledgers:
 
 
 def _naming_items(error: InvalidError, body: JsonObject) -> InvalidError:
-    """Return the error with the wrong items, if the server names any. It identifies them by their position."""
+    """Add the invalid ledger items to an API server's error, if it names any. It identifies them by position."""
     fields = defaultdict[int, list[str]](list)
     for found in filter(None, map(_ITEM_FIELD.match, error.fields)):
         fields[int(found[1])].append(found[2])

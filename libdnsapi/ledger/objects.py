@@ -26,7 +26,7 @@ class StoredObjects(Generic[T]):
     """Access to the objects of one kind, at the API server and in the cache."""
 
     def __init__(self, client: Kubernetes, resource: ResourceType, store: Store[T]) -> None:
-        """Store the dependencies."""
+        """Set up access to the objects of one kind through this API client and cache."""
         self.resource = resource
         self.store = store
         self._client = client

@@ -21,12 +21,12 @@ class Turn:
     """True if a new worker was started. The worker of this reconcile must end afterwards."""
 
     async def take(self) -> None:
-        """Wait for a free turn."""
+        """Wait for a free worker slot and take it."""
         await self.turns.acquire()
         self.held = True
 
     def give_up(self) -> None:
-        """Free the turn, if this reconcile has one."""
+        """Release the worker slot, if this reconcile holds one."""
         if self.held:
             self.held = False
             self.turns.release()

@@ -60,7 +60,7 @@ class DebugPage:
     """Answers requests for the debug page."""
 
     def __init__(self, shown: Shown, problems: RecentProblems) -> None:
-        """Show this process. `problems` are the last warnings and errors from its log."""
+        """Set up the debug page of a process. `problems` are the last warnings and errors from its log."""
         self._shown = shown
         self._problems = problems
 

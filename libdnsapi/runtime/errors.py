@@ -42,7 +42,7 @@ class KubernetesError(DnsapiError):
     """
 
     def __init__(self, status: int, reason: str, message: str) -> None:
-        """Store the three parts and build the text of the error."""
+        """Store the HTTP status, reason and message, and build the text of the error."""
         self.status = status
         self.reason = reason
         self.message = message[:MESSAGE_LIMIT]

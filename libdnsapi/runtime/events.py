@@ -134,7 +134,7 @@ class EventRecorder:
             self._count("dropped-full")
 
     def emit_if_it_stays(self, event: Event, stands: Callable[[], bool]) -> None:
-        """Emit the Event after PATIENCE if `stands` then returns True.
+        """Emit the Event after the delay `PATIENCE`, if the callback `stands` says that it still applies.
 
         If too many Events wait, the oldest are dropped. At the end of the process, all of them are dropped.
         """
@@ -197,7 +197,7 @@ class EventRecorder:
             self._series.popitem(last=False)
 
     async def _repeat(self, event: Event, series: _Series) -> None:
-        """Write a repetition. Events live for about an hour. If the first one is gone, start a new series."""
+        """Update a repeated Event's count. If the Event is gone (they live for about an hour), start a new series."""
         if not await self._write_series(series):
             self._series.pop(fingerprint(event), None)
             await self._write_new(event, series.last)

@@ -185,7 +185,7 @@ class Indexer(ABC, Generic[T, E, C]):
         return self._drop(key)
 
     def lean(self, found: RawObject) -> RawObject:
-        """Return an object from a list in the form for `replace`. It is trimmed at once to save memory."""
+        """Trim a listed object at once to save memory, before `replace` stores the whole list."""
         known = self._entries.get(found.key)
         return self._trimmed(found if known is None else found._replace(key=known.key))
 

@@ -64,7 +64,7 @@ class Fed(Protocol):
         ...
 
     def lean(self, found: RawObject) -> RawObject:
-        """Return an object from a list in the form for `replace`."""
+        """Trim a listed object before `replace` stores the whole list."""
         ...
 
     def listing(self) -> AbstractContextManager[None]:

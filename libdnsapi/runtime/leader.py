@@ -45,7 +45,7 @@ class LeadershipLostError(DnsapiError):
 
 @dataclass(frozen=True, slots=True)
 class LeaseTimes:
-    """The times of client-go. Required: `lease_duration` > `renew_deadline` > 1.2 times `retry_period`."""
+    """Lease timing as in client-go. Required: `lease_duration` > `renew_deadline` > 1.2 times `retry_period`."""
 
     lease_duration: timedelta = timedelta(seconds=15)
     renew_deadline: timedelta = timedelta(seconds=10)
@@ -92,7 +92,7 @@ class LeaderElector:
         metrics: Metrics | None = None,
         random: Random = system_random.random,
     ) -> None:
-        """Prepare. No request is made before `run`."""
+        """Set up the leader election. No request is made before `run`."""
         self._client = client
         self._candidate = candidate
         self._clock = clock
@@ -137,7 +137,7 @@ class LeaderElector:
         return self._vacant != "" and self._taken == self._vacant
 
     async def look(self) -> None:
-        """Remember the lease if it is free.
+        """Read the Lease, and remember its resource version if it has no holder.
 
         If this happens before the first list and nobody else becomes the leader, no second list is needed. A missing or
         expired lease does not count as free, because its last holder may still be working.

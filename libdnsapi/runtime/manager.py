@@ -85,7 +85,7 @@ class Manager:
         metrics: Metrics | None = None,
         on_synced: Callable[[], None] = lambda: None,
     ) -> None:
-        """Prepare the parts.
+        """Set up the metrics, Event recorder and health server of a process.
 
         `name` is the name of the lease and the sender of Events. `on_synced` is called when all caches are complete.
         """
@@ -157,7 +157,7 @@ class Manager:
         trim: Trim | None = None,
         optional: bool = False,
     ) -> SummaryInformer[T, D]:
-        """Add a cache that stores only digests. SummaryInformer describes the options."""
+        """Add a cache that stores only a summary of each object. SummaryInformer describes the options."""
         informer = SummaryInformer(
             self.client,
             resource,
@@ -173,7 +173,7 @@ class Manager:
         return informer
 
     def show(self, cache: _Cache) -> None:
-        """Show another part's cache on the debug page.
+        """Show a cache that the manager does not run itself on the debug page.
 
         If the cache becomes silent after its first list, the process is not ready. The start does not wait for this
         cache, because its kind or the right to read it may be missing.

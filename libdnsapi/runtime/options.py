@@ -124,7 +124,7 @@ def _problems(settings: type[BaseSettings], error: ValidationError | SettingsErr
 
 
 def _not_taken_apart(settings: type[BaseSettings], name: str) -> str:
-    """Return how to write a list or map for this field."""
+    """Return the error message for a list or map option that cannot be parsed, with the right syntax."""
     field = settings.model_fields.get(name)
     if field is None:
         return "cannot parse a list or map in the options or environment variables"

@@ -82,7 +82,7 @@ class Sink(Protocol):
     """The receiver of the objects. All calls come from one event loop."""
 
     def lean(self, found: RawObject) -> RawObject:
-        """Return an object from a list in the form for `replace`.
+        """Trim a listed object before `replace` stores the whole list.
 
         It should be small, because it waits for all other pages.
         """

@@ -13,7 +13,7 @@ log = structlog.get_logger(__name__)
 
 
 class PartDiedError(Exception):
-    """A part ended although it should run until the end. Its error was logged."""
+    """A task ended although it should run until the process stops. Its error was logged."""
 
 
 class Parts:
@@ -34,7 +34,7 @@ class Parts:
         self._stopping.set()
 
     async def first_end(self, parts: set[Part]) -> None:
-        """Wait until the process must stop or any part ends."""
+        """Wait until the process must stop or one of these tasks ends."""
         wish = asyncio.create_task(self._stopping.wait())
         try:
             await asyncio.wait({wish, *parts}, return_when=asyncio.FIRST_COMPLETED)
@@ -42,13 +42,13 @@ class Parts:
             wish.cancel()
 
     async def watch_over(self, parts: set[Part]) -> bool:
-        """Wait until the process must stop or any part ends. Return True if a part ended."""
+        """Wait until the process must stop or one of these tasks ends. Return True if one failed or ended too early."""
         await self.first_end(parts)
         failures = [self.report(part) for part in parts if part.done()]
         return any(failures)
 
     def report(self, part: Part) -> bool:
-        """Log the end of a part, once. Return True if it failed or ended too early."""
+        """Log a task that failed or ended too early, once. Return True for such a task."""
         if part in self._reported:
             return True
         error = None if part.cancelled() else part.exception()
@@ -63,12 +63,12 @@ class Parts:
 
 
 def begin(name: str, work: Awaitable[None]) -> Part:
-    """Start a part."""
+    """Start `work` as a named asyncio task."""
     return asyncio.create_task(_awaited(work), name=name)
 
 
 async def cancel(parts: set[Part]) -> None:
-    """Cancel the parts that still run, and wait until they have ended."""
+    """Cancel the tasks that still run, and wait until they have ended."""
     for part in parts:
         part.cancel()
     if parts:

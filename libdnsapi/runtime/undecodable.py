@@ -51,7 +51,7 @@ class UnfitReports:
         log.error("listener failed", kind=self._kind, key=str(key), error=type(error).__name__)
 
     def _is_logged(self) -> bool:
-        """Count an object. Return True if it must be logged."""
+        """Count an object that the cache cannot use. Return True if it is among the first ones, which are logged."""
         if self._counter is not None:
             self._counter.inc()
         self._reported += 1

@@ -13,7 +13,7 @@ NOTHING: Mapping[str, object] = MappingProxyType({})
 
 
 def a(name: str, *addresses: str, generation: int = 1, ttl: int = 300, claim: str = "", **more: object) -> JsonObject:
-    """Return an A item of the claim app/<claim or name>."""
+    """Return a ledger item of type A for the RecordSet `app/<claim or name>`."""
     return item(
         name,
         "A",

@@ -47,11 +47,11 @@ class MemoryDialect(ZoneFileDialect):
         return (len(list(record_sets)),) if self.traits.batch_load else ()
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:
-        """Read `create` and `delete`."""
+        """Read the ZoneClass parameters `create` and `delete`."""
         return ZonePolicy(creates=parameters.get("create") is True, deletes=parameters.get("delete") is True)
 
     def adopted_zone(self, payload: JsonObject) -> str:
-        """Read `id`."""
+        """Return the zone id in `Zone.spec.adoption`."""
         found = payload.get("id")
         if not isinstance(found, str):
             raise InvalidPayloadError("id")
@@ -147,7 +147,7 @@ class MemoryProvider(Service):
     # The service.
 
     async def account(self) -> str:
-        """Return the one account."""
+        """Return the name of the in-memory provider's only account."""
         return ACCOUNT
 
     async def zone(self, zone_id: str, *, priority: Priority = Priority.USER) -> ProviderZone:

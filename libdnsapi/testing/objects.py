@@ -94,7 +94,7 @@ def check_finalizers(was: JsonObject, becomes: JsonObject) -> None:
 
 
 def sent(document: JsonObject, *, metadata_only: bool = False) -> bytes:
-    """Return an object as reads and writes give it."""
+    """Return an object as the JSON body of the API server's response to a read or write."""
     return listed(document, metadata_only=metadata_only).raw
 
 

@@ -95,7 +95,7 @@ class PlainParameters:
         self._dialect = dialect
 
     async def read(self, zone_class: ZoneClass, provider: Provider | None) -> Parameters:
-        """Return the parameters."""
+        """Return a ZoneClass's parameters as the dialect parses them, without a conversion."""
         del provider
         return self._dialect.policy(zone_class.spec.parameters)
 

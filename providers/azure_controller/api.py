@@ -50,11 +50,11 @@ class AzureApi:
         return "".join(f"/{quote(part, safe='@*')}" for part in parts)
 
     def budget(self, zone_id: str, operation: Operation) -> TokenBudget:
-        """Return a zone's budget for these calls."""
+        """Return a zone's rate limit budget for one kind of Azure call."""
         return self.budgets.of(zone_id, operation, private=self.scope.private)
 
     async def get(self, request: ApiRequest, kind: type[ResultT], operation: Operation = Operation.READ) -> ResultT:
-        """Make a call whose answer is of this kind. Raises ServiceError."""
+        """Call Azure and decode the response as `kind`. Raises ServiceError."""
         return await self._call(request, operation, partial(_decoded, request, kind))
 
     async def find(self, request: ApiRequest, kind: type[ResultT], *absent: str) -> ResultT | None:

@@ -62,7 +62,7 @@ class Budgets:
         self._zones: dict[tuple[str, Operation], TokenBudget] = {}
 
     def of(self, zone_id: str, operation: Operation, *, private: bool) -> TokenBudget:
-        """Return a zone's budget for these calls."""
+        """Return a zone's rate limit budget for one kind of Azure call."""
         if (zone_id, operation) not in self._zones:
             limits = operation.limits(self._rates.zone_share, private=private)
             budget = TokenBudget("Azure", limits, self.clock, self._gauges, rest=REST, scope="for this zone")

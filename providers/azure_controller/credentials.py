@@ -82,7 +82,7 @@ def _token_file() -> str:
 
 
 def _failure(error: AzureError) -> ServiceError:
-    """Keep only the number of an error. Its text has ids."""
+    """Translate a failed token request to a ServiceError. Only Azure's error code is kept, because its text has ids."""
     if isinstance(error, CredentialUnavailableError):
         message, advice = "the node has no such managed identity, or does not answer", "check spec.clientID"
         return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message, advice=advice)

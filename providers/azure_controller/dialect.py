@@ -70,7 +70,7 @@ class AzureDialect(ZoneFileDialect):
         return super().spec_fields(record_set)
 
     def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
-        """Return True if both mean the same. The case of a resource id has no meaning."""
+        """Return True if the desired and the observed record set are equivalent, ignoring the case of resource ids."""
         return super().matches(_in_lower_case(desired), _in_lower_case(observed))
 
     def content(self, record_set: RecordSet) -> list[object]:

@@ -31,7 +31,7 @@ class AzureIdentities(RestIdentities[AzureIdentity]):
     metrics_prefix = "azure"
 
     def __init__(self, settings: AzureSettings, context: AdapterContext) -> None:
-        """Make no call yet."""
+        """Store the settings, without calling Azure."""
         super().__init__(settings, context)
         self._azure = settings
         self._zones: defaultdict[str, KnownZone] = defaultdict(KnownZone)
@@ -48,7 +48,7 @@ class AzureIdentities(RestIdentities[AzureIdentity]):
         return None if runtime is None else self._azure.runtime_refusal(identity.metadata.namespace, spec.client_id)
 
     def service(self, identity: AzureIdentity, *, cleanup: bool = False) -> AzureService:
-        """Return Azure as this identity sees it. Raises CREDENTIALS_UNAVAILABLE."""
+        """Return the Azure DNS service with this identity's credentials. Raises CREDENTIALS_UNAVAILABLE."""
         spec, login = identity.spec, self._login(identity, cleanup=cleanup)
         key = f"{spec.subscription_id} {login.client}".lower()
         client = self.expiring_client(identity, login.fetch, credentials=login, budget_key=key, url=login.cloud.api)

@@ -55,7 +55,7 @@ class ZoneReader:
     async def names(
         self, names: Collection[str], size: int, goes_on: Callable[[], bool]
     ) -> dict[str, tuple[ListedSet, ...]]:
-        """Return the record sets of these names, by the calls that end sooner. The zone has about `size` names."""
+        """Read these names' record sets singly or by listing the zone of about `size` names, whichever is faster."""
         private, budgets = self.api.scope.private, self.api.budgets
         pages = max(size, len(self.known.keys or ())) // self.known.page_size + 1
         one_by_one = budgets.seconds(self.zone_id, Operation.READ, len(names) * len(self._types), private=private)

@@ -69,7 +69,7 @@ class Problem:
 
     @property
     def text(self) -> str:
-        """Azure's words, for people."""
+        """Azure's error message and code, as shown to users."""
         return f"{self.message or 'no reason given'} ({self.code or self.status})"
 
 
@@ -85,7 +85,7 @@ def problem(status: int, content: bytes) -> Problem:
 
 
 def call_error(found: Problem, *, writes: bool) -> ServiceError:
-    """Return the failure of any call."""
+    """Translate an error response of any Azure call to a ServiceError."""
     status, code = found.status, found.code
     if status >= HTTPStatus.INTERNAL_SERVER_ERROR or status == HTTPStatus.REQUEST_TIMEOUT:
         failure = Failure.UNKNOWN_OUTCOME if writes else Failure.UNAVAILABLE

@@ -42,7 +42,7 @@ class AzureService(RestService):
 
     @property
     def azure(self) -> AzureApi:
-        """Makes the calls."""
+        """The Azure Resource Manager client for this identity's zones."""
         return AzureApi(self.api, self.scope, self.budgets)
 
     async def zone(self, zone_id: str, *, priority: Priority = Priority.USER) -> ProviderZone:

@@ -66,7 +66,10 @@ class AzureSettings(CloudSettings):
 
     @property
     def zone_units(self) -> ZoneUnitSettings:
-        """The engine's settings. A repeated call can be much later than its intent, so its wait begins anew."""
+        """The settings of the zone controller.
+
+        A retry can be sent long after its batch was recorded, so the wait for an unanswered call begins anew.
+        """
         settings = super().zone_units
         return replace(settings, longest_call=settings.unconfirmed_wait)
 

@@ -88,7 +88,7 @@ class ZoneWriter:
     async def _write(
         self, request: ApiRequest, refuse: Callable[[Problem], ServiceError], *, fills_gap: bool = False
     ) -> int:
-        """Make a call. Once a change has begun, repeat it as soon as Azure allows."""
+        """Send one write to Azure. In the middle of a name's change, retry it as soon as Azure allows."""
         budgets = self.api.budget(self.zone_id, Operation.WRITE), self.api.budgets.subscription
         tries, waited = 0, 0.0
         while True:

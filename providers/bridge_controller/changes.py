@@ -52,7 +52,7 @@ def _refusal(key: RecordKey, cause: Cause, message: str) -> Refusal:
 
 
 def proposed(batch: Batch, view: ZoneView) -> list[Entry]:
-    """Return an entry for each new record set. It keeps the provider's own settings of the one that it replaces."""
+    """Return an endpoint for each new record set. It keeps the provider-specific settings of the one it replaces."""
     return [_entry(new, view) for change in batch for new in change.after]
 
 
@@ -96,7 +96,7 @@ class Replacement:
 
 
 def calls(batch: Batch, view: ZoneView, adjusted: Entries) -> tuple[Body, list[Replacement]]:
-    """Return one body for all plain creations and deletions, and the other changes."""
+    """Split a batch into one request body for all plain creations and deletions, and a list of replacements."""
     together: Body = {}
     replacements = []
     for planned in (each for change in batch for each in _parts(change, view, adjusted)):
@@ -109,7 +109,7 @@ def calls(batch: Batch, view: ZoneView, adjusted: Entries) -> tuple[Body, list[R
 
 
 def _parts(change: NameChange, view: ZoneView, adjusted: Entries) -> Iterator[Replacement]:
-    """Yield the edit of each record set of a name, and then the rest of its change."""
+    """Split a DNS name's change: one part for each edited record set, then one for all creations and deletions."""
     old = {each.key: as_written(each.key, view) for each in change.before}
     new = {each.key: adjusted[each.key] for each in change.after}
     for key in [key for key in old if key in new]:

@@ -56,7 +56,7 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
         return refused(Reason.DENIED_BY_POLICY, message) if message else None
 
     def service(self, identity: BridgeIdentity, *, cleanup: bool = False) -> BridgeService:
-        """Return the provider as this identity sees it. Raises CREDENTIALS_UNAVAILABLE."""
+        """Return the service that calls the webhook provider for this identity. Raises CREDENTIALS_UNAVAILABLE."""
         del cleanup
         if refusal := self.refusal(identity):
             raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, refusal.message, advice="")
@@ -73,7 +73,7 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
         self._unlisted.pop(identity, None)
 
     async def check(self, identity: BridgeIdentity) -> CheckedCredentials:
-        """Look for the witnesses. One zone without its witness does not stop the others."""
+        """Check that the provider lists each zone's known record (witness). One failing zone does not stop others."""
         caller, spec = str(identity.key), identity.spec
         accepted = await self._webhook.domain_filter(caller)
         entries = await self._entries(identity)
@@ -93,7 +93,7 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
         return CheckedCredentials(ready(message), IdentityStatus())
 
     async def _entries(self, identity: BridgeIdentity) -> Entries:
-        """Return a recent list with all witnesses, or else a new one. Lists can cost the provider many requests."""
+        """List the provider's records, or reuse a recent list that shows all zones. A list can cost many requests."""
         latest, spec = self._webhook.latest, identity.spec
         is_recent = latest and self._clock.now() - latest.read_at < self._settings.credential_check_interval
         if latest and is_recent and all(ZoneView(spec, zone, latest.entries).has_witness for zone in spec.zones):

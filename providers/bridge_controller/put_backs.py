@@ -1,4 +1,4 @@
-"""Finds what a change has removed without putting its new record sets there, and the calls that undo that. Pure."""
+"""Restores record sets that a change has removed without creating their replacements: plans the calls. Pure."""
 
 from msgspec.structs import replace
 
@@ -10,7 +10,7 @@ from libdnsapi.engine.adapter import RecordKey
 
 
 def put_back(change: Replacement, view: ZoneView, *, failed: bool) -> list[Body]:
-    """Return the calls that restore old record sets whose place is empty, or has only a part of a failed call."""
+    """Return the calls that restore old record sets that were removed but not replaced, or left half written."""
     there = [key for key in view.entries if key.name == change.name]
     # Labels can hold old ids.
     old = {key: [replace(entry, labels={}) for entry in entries] for key, entries in change.old.items()}
@@ -23,7 +23,10 @@ def put_back(change: Replacement, view: ZoneView, *, failed: bool) -> list[Body]
 
 
 def _is_cut_short(key: RecordKey, change: Replacement, view: ZoneView) -> bool:
-    """Return True if a record set lacks old values and is not the new one. Any other value is somebody else's."""
+    """Return True if a failed call left a record set half written: it lacks old values and is not the new one.
+
+    A value that is neither old nor new belongs to somebody else, so the result is then False.
+    """
     old, new, listed = (_values(key, each) for each in (change.old, change.new, {key: as_written(key, view)}))
     return listed <= old | new and listed != new and not old <= listed and not view.record_set(key).foreign
 

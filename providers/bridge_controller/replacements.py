@@ -37,7 +37,7 @@ class Writer:
     _has_written: bool = field(default=False, init=False)
 
     async def write(self, together: Changes, replacements: Sequence[Replacement]) -> None:
-        """Send all, or raise ServiceError. Each replacement has its own calls, so no other name can make it fail."""
+        """Send a batch, or raise ServiceError. Each replacement has its own calls, so no other name can fail it."""
         failure = await self._send(together) if together else None
         begun: list[Replacement] = []
         for each in replacements:

@@ -18,7 +18,10 @@ INSTANCE_DIGITS = 12
 
 @dataclass(frozen=True, slots=True)
 class BridgeService(Service):
-    """The protocol has no zones: the identity lists them, and their witnesses prove them."""
+    """The zones and records of one identity at a webhook provider.
+
+    The protocol has no zones. The identity lists them, and a known record (witness) in each proves that it exists.
+    """
 
     webhook: Webhook
     spec: BridgeIdentitySpec
@@ -28,7 +31,7 @@ class BridgeService(Service):
     """Called after each list with a domain, and with whether the list showed that domain's zone."""
 
     async def account(self) -> str:
-        """Return the instance."""
+        """Return the name of the bridge instance, which serves as the account."""
         return self.spec.instance
 
     def zone_id(self, domain: str) -> str:
@@ -47,7 +50,7 @@ class BridgeService(Service):
         raise ServiceError(Failure.ACCESS_DENIED, message, advice="its owner must add the zone to spec.zones")
 
     async def zone(self, zone_id: str, *, priority: Priority = Priority.USER) -> ProviderZone:
-        """Return a zone of the identity. This makes no call: each list of records proves the zone."""
+        """Return a zone of the identity without calling the provider. The zone is verified when records are listed."""
         del priority
         return ProviderZone(zone_id, self._zone(zone_id).domain)
 
@@ -56,7 +59,7 @@ class BridgeService(Service):
         return tuple(ProviderZone(self.zone_id(domain), domain) for zone in self.spec.zones if zone.domain == domain)
 
     async def page(self, zone_id: str, start: Hashable = None, *, priority: Priority = Priority.USER) -> Page:
-        """Return all record sets as one page. Raises UNAVAILABLE if the list lacks the witness."""
+        """Return all record sets as one page. Raises UNAVAILABLE if the zone's known record (witness) is not listed."""
         del start, priority
         return Page((await self._view(zone_id)).record_sets())
 

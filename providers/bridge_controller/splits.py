@@ -42,7 +42,7 @@ def undoing(old: Entries, sent: Entries, listed: Entries) -> dict[RecordKey, Rep
 
 
 def refusal(key: RecordKey) -> Refusal:
-    """Return why a text is not published."""
+    """Return the refusal for a TXT record set whose unquoted value the provider splits."""
     return Refusal(key.name, key.type, Cause.OTHER, _PROBLEM)
 
 

@@ -57,7 +57,7 @@ class Webhook:
     """
 
     def __init__(self, transport: Transport, clock: Clock, metrics: CallMetrics, permit: Callable[[], None]) -> None:
-        """Call nobody yet. `permit` raises where another process leads."""
+        """Set up the client without calling the provider. `permit` raises if another process is the leader."""
         self._transport, self.clock, self._metrics, self._permit = transport, clock, metrics, permit
         self._turn = asyncio.Lock()
         self._begun = 0

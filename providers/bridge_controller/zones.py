@@ -19,7 +19,7 @@ CHOOSE_TXT = (
 
 @dataclass(frozen=True, slots=True)
 class ZoneView:
-    """A zone of an identity, in one list."""
+    """One zone's part of a list of all records from the webhook provider."""
 
     spec: BridgeIdentitySpec
     zone: BridgeZone
@@ -32,12 +32,12 @@ class ZoneView:
 
     @property
     def witness(self) -> RecordKey:
-        """The record without which the list is not believed."""
+        """The key of a record that is known to exist in the zone. A list of records without it is not trusted."""
         return RecordKey(self.zone.witness_name, self.zone.witness.type)
 
     @property
     def has_witness(self) -> bool:
-        """True if the list shows the zone."""
+        """True if the provider's list contains the record that is known to exist in this zone."""
         return self.witness in self.entries
 
     @property
@@ -53,12 +53,12 @@ class ZoneView:
         return tuple(self.record_set(key) for key in keys if _longest(key.name, domains) == domain)
 
     def record_set(self, key: RecordKey) -> RecordSet:
-        """Return a listed record set. The witness can never be ours."""
+        """Return a record set from the provider's list. dnsapi can never own the zone's known record (witness)."""
         found = record_set_of(key, self.entries[key], self.txt)
         return replace(found, foreign=WITNESS) if key == self.witness else found
 
     def why_unlisted(self, accepted: DomainFilter) -> tuple[str, str]:
-        """Return what is wrong with a list that lacks the witness, and the remedy."""
+        """Return why the provider's list lacks the zone's known record (witness), and the remedy."""
         name, domain = self.witness.name, self.zone.domain
         if not accepted.has(name):
             return f"{name} is outside the webhook provider's domain filter", "add the zone to that filter"

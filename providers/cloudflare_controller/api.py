@@ -50,7 +50,7 @@ class _Refused(msgspec.Struct, frozen=True):
 async def call(
     api: RestClient, request: ApiRequest, kind: type[ResultT], read_error: ErrorReader | None = None
 ) -> ApiAnswer[ResultT]:
-    """Make a call whose result is of this kind. Raises ServiceError."""
+    """Call Cloudflare and decode the result as `kind`. Raises ServiceError."""
     return await api.call(request, partial(_read, kind, read_error or partial(call_error, in_zone=bool(request.zone))))
 
 

@@ -37,7 +37,7 @@ async def send(api: RestClient, zone_id: str, batch: Sequence[NameChange], limit
 
 
 async def _send(api: RestClient, zone_id: str, ids: dict[RecordKey, set[str]], changes: Sequence[RecordChange]) -> None:
-    """Make one call, and bring `ids` up to date."""
+    """Send record changes to Cloudflare in one request, and update the record ids in `ids`."""
     changes = _in_order(changes)
     lists = {name: [each for each in changes if each.operation is operation] for name, operation in _LISTS.items()}
     body: JsonObject = {name: [_body(each) for each in part] for name, part in lists.items() if part}

@@ -74,7 +74,7 @@ class CloudflareDialect(ZoneFileDialect):
         return {**fields, "options": options} if options else fields
 
     def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
-        """Whether both mean the same, however their values and tags are spelled."""
+        """Return True if two record sets are equivalent, however their values and tags are spelled."""
         ours, theirs = desired.extra, observed.extra
         if ours != theirs and isinstance(ours, Attributes) and isinstance(theirs, Attributes):
             return ours.meaning == theirs.meaning and super().matches(desired, replace(observed, extra=ours))
@@ -87,7 +87,7 @@ class CloudflareDialect(ZoneFileDialect):
         return [key.name, key.type, record_set.foreign != "", means is not None, values, _extra(record_set)]
 
     def digest(self, record_set: RecordSet) -> str:
-        """Return a digest of the meaning. Clusters store it, so it must never change."""
+        """Return a digest of a record set's normalised content. Clusters store it, so it must never change."""
         return compact_digest(self.content(record_set))
 
     def excludes(self, one: str, other: str) -> bool:

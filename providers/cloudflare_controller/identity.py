@@ -48,7 +48,7 @@ class CloudflareIdentities(RestIdentities[CloudflareIdentity]):
     metrics_prefix = "cloudflare"
 
     def __init__(self, settings: CloudflareSettings, context: AdapterContext) -> None:
-        """Store the dependencies. No call is made."""
+        """Start with no known zones, without calling Cloudflare."""
         super().__init__(settings, context)
         self._zones: defaultdict[str, KnownZone] = defaultdict(KnownZone)
 
@@ -100,7 +100,7 @@ async def _token(api: RestClient, path: str) -> Token:
 
 
 async def _as_user(answer: Awaitable[ResultT]) -> ResultT | None:
-    """Return None for a refusal: a token that belongs to an account and not to a user may not make this call."""
+    """Await a Cloudflare call that account-owned tokens may not make. Return None if it is refused."""
     try:
         return await answer
     except ServiceError as error:

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 
 
 def meaning(tag: str) -> tuple[str, str]:
-    """Return the name in lower case, and the value."""
+    """Split a record's tag into its lower-case name and its value, for comparisons."""
     name, _, value = tag.partition(":")
     return name.lower(), value
 

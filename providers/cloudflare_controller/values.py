@@ -24,7 +24,7 @@ def _caa(text: str) -> str:
 
 
 def _srv(text: str) -> str:
-    """Read only a value that was made from `data`, and so ends with a dot. `content` may leave out the priority."""
+    """Parse an SRV value only if it came from `data`, and so ends with a dot. `content` may leave out the priority."""
     if not text.endswith("."):
         raise ValueError(text)
     return rdata_meaning("SRV", text)

@@ -26,7 +26,7 @@ class ApiChange(msgspec.Struct, frozen=True):
 
 
 class Listed(msgspec.Struct, frozen=True, rename="camel"):
-    """One page of any of the three lists. An empty list may be left out."""
+    """One page of managed zones, record sets or changes. Cloud DNS may leave out an empty list."""
 
     managed_zones: tuple[ApiZone, ...] = ()
     rrsets: tuple[ApiRecordSet, ...] = ()
@@ -37,7 +37,7 @@ class Listed(msgspec.Struct, frozen=True, rename="camel"):
 
 
 async def call(api: RestClient, request: ApiRequest, kind: type[ResultT], change: Change | None = None) -> ResultT:
-    """Make a call whose result is of this kind. `change` is the batch that it sends. Raises ServiceError."""
+    """Call Cloud DNS and decode the result as `kind`. `change` is the batch being sent. Raises ServiceError."""
     return await api.call(request, partial(_read, request, kind, change))
 
 

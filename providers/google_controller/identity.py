@@ -48,7 +48,7 @@ class GoogleIdentities(RestIdentities[GoogleIdentity]):
         return self._google.runtime_refusal(identity.metadata.namespace, _impersonated(identity))
 
     def service(self, identity: GoogleIdentity, *, cleanup: bool = False) -> GoogleService:
-        """Return Cloud DNS as this identity sees it. Raises CREDENTIALS_UNAVAILABLE."""
+        """Return the Cloud DNS service with this identity's credentials. Raises CREDENTIALS_UNAVAILABLE."""
         if refusal := self.refusal(identity):
             raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, refusal.message)
         spec, key = identity.spec, None

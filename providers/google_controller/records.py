@@ -41,12 +41,12 @@ class Change:
 
     @classmethod
     def of(cls, batch: Sequence[NameChange]) -> Self:
-        """Return the change for a batch."""
+        """Convert a batch to the deletions and additions of one Cloud DNS change."""
         before = tuple(each for change in batch for each in change.before)
         return cls(before, tuple(each for change in batch for each in change.after))
 
     def body(self) -> JsonObject:
-        """Return the request."""
+        """Return the JSON request body with this change's deletions and additions."""
         return {"deletions": [*map(_body, self.deletions)], "additions": [*map(_body, self.additions)]}
 
 

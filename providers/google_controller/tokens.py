@@ -35,7 +35,7 @@ for _library in ("google.auth", "google.oauth2", "urllib3"):
 
 
 class Key(msgspec.Struct, frozen=True):
-    """All that is taken from a key file. Its `token_uri` would let a tenant send the controller to any host."""
+    """A service account key, without the file's `token_uri`, with which a tenant could send requests to any host."""
 
     type: Literal["service_account"]
     client_email: str

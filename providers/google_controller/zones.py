@@ -13,7 +13,7 @@ TOKEN_LABEL = "dnsapi_token"  # noqa: S105 — no password
 
 
 class ApiZone(msgspec.Struct, frozen=True, rename="camel"):
-    """One managed zone. Of the four configurations, only their presence counts."""
+    """One managed zone as Cloud DNS lists it. For the `*_config` fields, only their presence matters."""
 
     id: str
     name: str

@@ -17,14 +17,14 @@ _NAME = re.compile(r"(\*\.)?([a-z0-9-]+\.)*[a-z0-9-]*[a-z][a-z0-9-]*")
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """One entry. `host` is a network, a name, or `*.` and a suffix. A `port` of None means any."""
+    """An entry of `--allowed-servers`. `host` is a network, a name, or `*.` and a suffix. `port` is None for any."""
 
     host: IPv4Network | IPv6Network | str
     port: int | None
 
     @classmethod
     def parse(cls, text: str) -> "Rule":
-        """Read an entry. Raises ValueError."""
+        """Parse one entry of `--allowed-servers`. Raises ValueError."""
         parts = _WITH_PORT.fullmatch(text)
         host, port = (parts[1], None if parts[2] == "*" else int(parts[2])) if parts else (text, DNS_PORT)
         name = host.lower().removesuffix(".")
@@ -43,13 +43,13 @@ class Rule:
 
 @dataclass(frozen=True, slots=True)
 class AllowedServers:
-    """All entries. Without any, every server is allowed."""
+    """The entries of `--allowed-servers`. Without any, every DNS server is allowed."""
 
     rules: tuple[Rule, ...] = ()
 
     @classmethod
     def parse(cls, entries: Iterable[str]) -> "AllowedServers":
-        """Read the setting. Raises ValueError."""
+        """Parse all entries of `--allowed-servers`. Raises ValueError."""
         return cls(tuple(map(Rule.parse, entries)))
 
     def allows(self, host: str, port: int) -> bool:

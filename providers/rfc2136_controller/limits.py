@@ -40,7 +40,7 @@ def value_problem(record_set: RecordSet) -> str | None:
 
 
 def _free_data(binding: SVCBBase) -> Iterator[bytes]:
-    """Yield the protocol names, and the data of the parameters that came after RFC 9460."""
+    """Yield the ALPN ids of an SVCB or HTTPS record, and the data of its parameters that came after RFC 9460."""
     for key, parameter in binding.params.items():
         if isinstance(parameter, ALPNParam):
             yield from parameter.ids

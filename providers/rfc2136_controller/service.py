@@ -46,7 +46,7 @@ class Rfc2136Service(Service):
     limits: TransferLimits = field(default_factory=TransferLimits)
 
     async def account(self) -> str:
-        """Return server and key."""
+        """Return the text that identifies the DNS server and TSIG key, which serve as the account."""
         return self.name
 
     def zone_id(self, domain: str) -> str:

@@ -40,7 +40,7 @@ class TooLargeError(ServiceError):
     """A transfer has exceeded a size limit."""
 
     def __init__(self, limit: str, option: str) -> None:
-        """Name the limit and its setting."""
+        """Build the error from the exceeded zone transfer limit and the option that raises it."""
         message = f"the zone transfer has more than {limit}"
         advice = f"ask the platform team to raise {option}, and the controller's memory"
         super().__init__(Failure.LIMIT_EXCEEDED, message, advice=advice, reason=Reason.PROVIDER_UNAVAILABLE)

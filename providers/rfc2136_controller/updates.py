@@ -25,7 +25,7 @@ assert len(NEIGHBOURS) <= OTHER_TYPES  # noqa: S101 — sizes count on it
 
 @dataclass(frozen=True, slots=True)
 class Terms:
-    """How the prerequisites differ from the exact ones."""
+    """How the prerequisites of a DNS UPDATE are relaxed. By default they require exactly the records that were read."""
 
     loose: frozenset[RecordKey] = frozenset()
     """Record sets that only have to exist, whatever their values are."""

@@ -63,7 +63,7 @@ class ZoneUpdate:
         return refused(code, self.batch)
 
     async def _other_terms(self) -> Terms:
-        """Return the terms for a second try after a failed prerequisite, or raise BATCH_REFUSED."""
+        """Return relaxed prerequisites for retrying an UPDATE whose prerequisites failed, or raise BATCH_REFUSED."""
         try:
             return await self._terms_for_spellings()
         except ServiceError as error:
@@ -73,7 +73,7 @@ class ZoneUpdate:
             raise read_again(self.batch, error.message) from None
 
     async def _terms_for_spellings(self) -> Terms:
-        """Return terms for record sets that are unchanged, but that the server does not recognise.
+        """Return relaxed prerequisites for unchanged record sets whose values the server does not recognise.
 
         PowerDNS compares a prerequisite with the text that it stores, and may send another spelling. A secondary that
         lags looks the same, but its SOA is not the primary's. So the SOA replaces the values in the prerequisites.

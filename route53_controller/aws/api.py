@@ -130,7 +130,7 @@ class Route53(Protocol):
         ...
 
     async def change_vpc(self, zone_id: str, action: NetworkAction, vpc: Network) -> None:
-        """Make the call that `VPC_ACTIONS` names."""
+        """Associate, disassociate, authorize or deauthorize a VPC for a private hosted zone."""
         ...
 
     async def list_vpc_authorizations(self, zone_id: str) -> tuple[Network, ...]:
@@ -181,7 +181,7 @@ class Route53(Protocol):
     async def get_change(
         self, change_id: str, *, zone_id: str = ACCOUNT_WIDE, priority: Priority = Priority.USER
     ) -> ChangeInfo:
-        """Return whether a change has been propagated. This call takes the turn of this hosted zone."""
+        """Return whether a change has been propagated. For rate limiting, the call is queued under this hosted zone."""
         ...
 
     def hurry(self, zone_id: str) -> None:

@@ -47,7 +47,7 @@ def always() -> None:
 
 
 def ignored() -> None:
-    """Ignore the event."""
+    """Do nothing. This is the default for an optional callback."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +68,7 @@ class AccountAccess:
 
 @dataclass(frozen=True, slots=True)
 class AwsCall:
-    """The settings of one call: its action, the hosted zone whose turn it takes, its priority and its retries."""
+    """The settings of one AWS call: its action, the hosted zone it is queued under, its priority and its retries."""
 
     action: str
     zone: str = ACCOUNT_WIDE
@@ -180,7 +180,7 @@ class AwsClient:
         return await self._send(call, send)
 
     async def change_vpc(self, zone_id: str, action: NetworkAction, vpc: Network) -> None:
-        """Make the call that `VPC_ACTIONS` names."""
+        """Associate, disassociate, authorize or deauthorize a VPC for a private hosted zone."""
         call = AwsCall(VPC_ACTIONS[action], zone_id, retry=retries.WRITE)
         await self._send(call, lambda sdk: vpcs.change(sdk, zone_id, action, vpc))
 
@@ -264,7 +264,7 @@ class AwsClient:
     async def get_change(
         self, change_id: str, *, zone_id: str = ACCOUNT_WIDE, priority: Priority = Priority.USER
     ) -> ChangeInfo:
-        """Return whether a change has been propagated. This call takes the turn of this hosted zone."""
+        """Return whether a change has been propagated. For rate limiting, the call is queued under this hosted zone."""
 
         async def send(sdk: "SdkClient") -> ChangeInfo:
             return shapes.change_info((await sdk.get_change(Id=change_id))["ChangeInfo"])

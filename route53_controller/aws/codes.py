@@ -160,7 +160,7 @@ def masked(text: str, own_names: Iterable[str] = ()) -> str:
 
 
 def _own(names: Iterable[str]) -> frozenset[str]:
-    """Return the DNS names that may stay. They are collected once, because an answer can have a thousand reasons."""
+    """Return the DNS names to leave unmasked. They are collected once, as an AWS error can have a thousand reasons."""
     return frozenset(bare for name in names if "." in (bare := _bare(name)))
 
 

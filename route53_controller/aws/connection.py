@@ -47,7 +47,7 @@ class AwsConnection:
     """The clients of one source, opened when needed. Use them from one event loop."""
 
     def __init__(self, source: CredentialSource, sdk: Sdk) -> None:
-        """Store the source. Nothing is opened yet."""
+        """Store the credential source. No AWS client is opened yet."""
         self.timeouts = sdk.timeouts
         self._source = source
         self._sdk = sdk
@@ -100,11 +100,11 @@ class AwsConnection:
             return await clients.key_id()
 
     def doubt(self) -> None:
-        """Check the account again before the next call."""
+        """Require a new check of the credentials' AWS account before the next call."""
         self._confirmed_key = _DOUBTED
 
     async def retire(self) -> None:
-        """Close when no call is running. A later call opens the connection again, for itself only."""
+        """Close the AWS clients once no call is running. A later call reopens them for that call only."""
         self._retired = True
         await self._close_if_unused()
 

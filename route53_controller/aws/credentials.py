@@ -41,7 +41,7 @@ class CredentialSource:
 
 
 def credential_source(identity: Route53Identity, keys: StaticKeys | None) -> CredentialSource:
-    """Return an identity's source. `keys` are the keys from its Secret, None for `runtime`."""
+    """Return an identity's region, keys and role chain. `keys` come from its Secret, and are None for `runtime`."""
     steps = tuple(
         RoleStep(step.role_arn, step.session_name or session_name(identity.key, index), step.external_id or "")
         for index, step in enumerate(identity.spec.assume_role_chain or ())

@@ -105,12 +105,12 @@ def record_set(shape: "ResourceRecordSetOutputTypeDef") -> RecordSet:
 
 
 def change_shape(change: RecordSetChange) -> "ChangeTypeDef":
-    """Write one change of a batch."""
+    """Convert one change of a batch to botocore's dictionary."""
     return {"Action": change.action.value, "ResourceRecordSet": record_set_shape(change.record_set)}
 
 
 def record_set_shape(record_set: RecordSet) -> "ResourceRecordSetTypeDef":
-    """Write one record set."""
+    """Convert a record set to botocore's dictionary."""
     key = record_set.key
     shape: ResourceRecordSetTypeDef = {
         "Name": record_set.handles[0] if record_set.handles else wire.name_to_wire(key.name),

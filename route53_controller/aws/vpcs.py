@@ -24,7 +24,7 @@ def creation_request(name: str, caller_reference: str, vpc: Network | None) -> "
 
 
 async def change(sdk: "SdkClient", zone_id: str, action: NetworkAction, vpc: Network) -> None:
-    """Make one call for a VPC."""
+    """Associate, disassociate, authorize or deauthorize a VPC for a private hosted zone."""
     match action:
         case NetworkAction.ASSOCIATE:
             await sdk.associate_vpc_with_hosted_zone(HostedZoneId=zone_id, VPC=_shape(vpc))

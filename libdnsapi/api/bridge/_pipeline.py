@@ -1,4 +1,4 @@
-"""What a pipeline of the type webhook takes."""
+"""The settings in `spec.config` for a pipeline of the type `webhook`."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -24,7 +24,7 @@ def entries(text: str) -> list[str]:
 
 
 def zone_of(entry: str) -> BridgeZone | None:
-    """Return the zone and its witness that an entry of `webhook-zones` names; None if it has another form."""
+    """Parse an entry of `webhook-zones` into a domain and its known record (witness). None if it is malformed."""
     if (match := _ZONE.fullmatch(entry.lower())) is None:
         return None
     try:

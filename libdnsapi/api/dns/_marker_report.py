@@ -97,7 +97,7 @@ class MarkerRequest(NamedTuple):
 
 
 def marker_request(annotations: Mapping[str, str]) -> MarkerRequest | None:
-    """Return the valid request among these annotations, or None. A removal has precedence; it also lists."""
+    """Return the annotations' valid request to list or remove TXT markers, or None. A removal wins; it also lists."""
     for name in (REMOVE_MARKERS_ANNOTATION, LIST_MARKERS_ANNOTATION):
         if name in annotations and (settings := marker_settings(annotations[name])) is not None:
             return MarkerRequest(annotations[name], settings, removes=name == REMOVE_MARKERS_ANNOTATION)
@@ -105,7 +105,7 @@ def marker_request(annotations: Mapping[str, str]) -> MarkerRequest | None:
 
 
 def marker_settings(text: str) -> MarkerSettings | None:
-    """Read an annotation's value. None if it is invalid; a misspelt member would select other markers."""
+    """Parse an annotation's TXT marker settings. None if invalid, as a misspelt field would select other markers."""
     if len(text) > MAX_REQUEST:
         return None
     try:

@@ -22,5 +22,5 @@ class WaitsFor(WireModel):
 
     @classmethod
     def of(cls, cause: WaitCause) -> Self:
-        """Return the field for a cause."""
+        """Return the status field `waitsFor` for the cause of a wait."""
         return cls(cause=cause.value, needs_person=WAITS[cause].needs_person)

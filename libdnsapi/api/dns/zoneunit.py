@@ -111,7 +111,7 @@ class RecordSetItem(RecordContent):
 
     @property
     def successor_namespace(self) -> str:
-        """The namespace whose claims may replace the record set while it is being deleted."""
+        """The namespace whose RecordSets may replace the record set while it is being deleted."""
         return self.yields_to or self.record_set_namespace
 
     @property
@@ -126,12 +126,12 @@ class RecordSetItem(RecordContent):
 
     @property
     def is_delayed(self) -> bool:
-        """True if the item outlives its deleted claim in a protected Zone, whether it is due or not."""
+        """True if the ledger item outlives its deleted RecordSet in a protected Zone, even if its deletion is due."""
         return self.deletion_due_at is not None
 
     @property
     def is_waiting(self) -> bool:
-        """True if the claim was deleted, and the record set must be left as it is."""
+        """True if the RecordSet was deleted, but its records at the provider must still be left as they are."""
         return self.is_delayed and not self.is_leaving
 
     @property
@@ -141,7 +141,7 @@ class RecordSetItem(RecordContent):
 
     @property
     def is_unconfirmed(self) -> bool:
-        """True if only a backup asks for this item."""
+        """True if this ledger item was restored from a backup and has not been confirmed since."""
         return self.restored is not None and not self.restored.confirmed
 
 

@@ -8,7 +8,7 @@ from libdnsapi.api.externaldns._compatibility import OPT_IN
 
 
 class Difference(StrEnum):
-    """The ids. Objects store them and scripts read them, so they never change."""
+    """The ids of the differences from ExternalDNS. Objects store them and scripts read them, so they never change."""
 
     POD_RECORDS = "pod-records"
     UNUSUAL_NAMES = "unusual-names"
@@ -65,7 +65,7 @@ class Effect(Flag):
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """What each program does, and how to get the records of ExternalDNS. Without `types`, it can affect any type."""
+    """A difference from ExternalDNS, and how to get ExternalDNS's records. Without `types`, it can affect any type."""
 
     dnsapi: str
     external_dns: str
@@ -79,7 +79,7 @@ class Explanation:
         return self.remedy == _SET_LEVEL
 
     def __str__(self) -> str:
-        """Return it as sentences."""
+        """Return what dnsapi does, what ExternalDNS does, and the remedy, as sentences."""
         return f"dnsapi {self.dnsapi}. ExternalDNS {self.external_dns}. {self.remedy}."
 
 

@@ -41,7 +41,7 @@ class PipelineType:
     """Returns further keys of a managed pipeline that are wrong, each with the reason."""
 
     def wanted_visibility(self, config: Mapping[str, str], *, is_managed: bool) -> str:
-        """Return public, private or any."""
+        """Return the zone visibility that a pipeline asks for: `public`, `private` or `any`."""
         if not self.visibility_key:
             return self.visibility
         return config.get(self.visibility_key, self.visibility if is_managed else "any")

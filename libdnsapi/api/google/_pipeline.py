@@ -1,4 +1,4 @@
-"""What a pipeline of the type google takes."""
+"""The settings in `spec.config` for a pipeline of the type `google`."""
 
 from libdnsapi.api.externaldns._types import PipelineType, Setting
 from libdnsapi.api.google.identity import PROJECT_PATTERN, PROJECT_WORDS, SERVICE_ACCOUNT_PATTERN, SERVICE_ACCOUNT_WORDS

@@ -17,7 +17,7 @@ _CERTIFICATE = b"-----BEGIN CERTIFICATE-----"
 def conversion_problems(
     version: ProviderVersion, storage: ProviderVersion | None, target: Target, engine: CelEngine
 ) -> Iterator[Problem]:
-    """Yield findings about one target's conversion in one version."""
+    """Yield the problems of a Provider version's payload conversion for one kind, such as Zone."""
     declared = section(version, target)
     strategy = declared.to_storage if declared else None
     if strategy is not None:

@@ -14,7 +14,7 @@ _CAMEL_CASE = re.compile(r"[A-Z][A-Za-z0-9]*")
 
 
 def reason_problems(reasons: Sequence[AdditionalConditionReason], target: Target) -> Iterator[Problem]:
-    """Yield findings about a target's additional reasons."""
+    """Yield the problems of a Provider's `additionalConditionReasons` for one kind, such as Zone."""
     seen: set[tuple[str, str, str]] = set()
     for index, reason in enumerate(reasons):
         path = f"additionalConditionReasons[{index}]"

@@ -10,7 +10,7 @@ from libdnsapi.dns.problems import Problem, all_at
 
 
 def schema_problems(schemas: Mapping[str, JsonObject]) -> Iterator[Problem]:
-    """Yield findings about the schemas of one target, by their names."""
+    """Yield the problems of a Provider's payload schemas for one kind. `schemas` maps their names to them."""
     for name, schema in schemas.items():
         yield from all_at(f"schemas.{name}.openAPIV3Schema", _problems(schema))
 

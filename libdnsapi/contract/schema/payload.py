@@ -66,7 +66,7 @@ class PayloadSchema:
         return tuple(islice(explained, MAX_PROBLEMS))
 
     def _errors(self, value: JsonValue) -> Iterator[ValidationError]:
-        """Yield the problems.
+        """Yield the schema validation errors of a value.
 
         For a large value, yield only the first one, because finding the others takes too long.
         """
@@ -149,7 +149,7 @@ def _declared(error: ValidationError, root: Mapping[str, JsonValue]) -> Mapping[
 
 
 def _known(declared: Mapping[str, JsonValue]) -> str:
-    """Return the known fields if there are only a few, because the right one is usually among them."""
+    """Return a hint that lists a schema's fields if there are only a few; the intended one is usually among them."""
     fields = declared.get("properties")
     names = sorted(fields) if isinstance(fields, dict) else []
     return f" (known: {', '.join(names)})" if 0 < len(names) <= MAX_NAMED else ""

@@ -54,7 +54,7 @@ def alias_zone(hostname: str, annotated: str | None = None) -> AliasZone | None:
 
 
 def _zone_of(hostname: str) -> str | None:
-    """Return the hosted zone of the first domain above a host name that is one of AWS's."""
+    """Return the hosted zone id of a host name's nearest parent domain that is a known AWS endpoint domain."""
     parent = hostname.partition(".")[2]
     if parent in _API_GATEWAYS and not hostname.startswith(_CUSTOM_DOMAIN):
         return None

@@ -31,6 +31,6 @@ class Generic:
         yield from repeats("rdata.values", meanings)
 
     def values(self, content: RecordContent) -> Iterator[str]:
-        """Return the meanings. Invalid values are left out."""
+        """Return the `rdata` values in a canonical form for comparisons. Invalid values are left out."""
         texts = content.rdata.values if content.rdata else ()
         return (_generic.meaning(self.type, text) for text in texts if _generic.problem(self.type, text) is None)

@@ -98,7 +98,7 @@ class TestTakeOver:
         await world.check(THEIRS, marker("a-www"))
 
     async def test_a_marker_is_read_again_before_it_counts(self, provider: ProviderSetup) -> None:
-        """The name may have gone to another owner since the last comparison."""
+        """A takeover reads the TXT marker again, because its owner may have changed since the last comparison."""
         world = await _zone_with(provider, a("www"), marker("a-www"))
         await world.pass_time(timedelta(minutes=15))
         await world.stranger_puts(marker("a-www", "staging"))

@@ -63,7 +63,7 @@ class TestTraits:
     async def test_an_atomic_batch_with_one_refused_change_changes_nothing(
         self, provider: ProviderSetup, place: int
     ) -> None:
-        """The provider must refuse one of: a deleted record, a CNAME beside an address, an address that is none."""
+        """An atomic provider must refuse one of: a repeated deletion, a CNAME beside an address, an invalid address."""
         world = await TestedZone.open(provider)
         gone = await _put(world, a("gone"))
         await world.stranger_removes(a("gone"))

@@ -28,7 +28,7 @@ OF_A_CALL = (
 
 
 class KilledError(BaseException):
-    """The process ends here."""
+    """A simulated crash of the controller's process."""
 
 
 async def lose() -> None:
@@ -37,7 +37,7 @@ async def lose() -> None:
 
 
 async def die() -> None:
-    """End the process."""
+    """Simulate a crash of the controller by raising KilledError."""
     raise KilledError
 
 
@@ -103,7 +103,7 @@ class TestFailures:
                 break
 
     async def test_what_a_stranger_creates_after_an_unanswered_deletion_stays(self, provider: ProviderSetup) -> None:
-        """The next process cannot know whether the deletion was made. It deletes only what that call named."""
+        """A restarted controller cannot know whether a deletion was made. It deletes only what that deletion named."""
         world = await TestedZone.open(provider)
         await world.set_items(a("www"))
         await world.run()

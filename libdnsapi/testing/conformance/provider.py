@@ -21,13 +21,13 @@ VERSION_INTERVAL = timedelta(minutes=2)
 
 
 def enabled(_: RecordSet | None) -> JsonObject:
-    """Return the adoption of most providers."""
+    """Return the `spec.adoption` that adopts a record set at most providers."""
     return {"enabled": True}
 
 
 @dataclass
 class ProviderSetup:
-    """A provider under test. The domain has no zone yet where zones are created, else one without records."""
+    """A provider under test. If it creates zones, `domain` must have none yet; otherwise it needs an empty zone."""
 
     dialect: Dialect
     service: Service
@@ -60,7 +60,7 @@ class TestedZone(ZoneWorld):
     __test__ = False
 
     def __init__(self, provider: ProviderSetup, account: str, *, deletes: bool, **settings: object) -> None:
-        """Use `open`."""
+        """Set up the test environment for a provider's zone. Tests call `open` instead."""
         self.provider = provider
         self.service = Interceptor(provider.service)
         super().__init__(
@@ -76,7 +76,7 @@ class TestedZone(ZoneWorld):
 
     @classmethod
     async def begin(cls, provider: ProviderSetup, *, deletes: bool = False, **settings: object) -> "TestedZone":
-        """Return the world before anything was done for its zone."""
+        """Return a tested zone that the controller has not reconciled yet."""
         return cls(provider, await provider.service.account(), deletes=deletes, **settings)
 
     @classmethod

@@ -22,7 +22,7 @@ class Moment:
     """Runs an action once, at the n-th moment from now. Each provider call has a moment before and one after it."""
 
     def __init__(self, world: TestedZone, number: int, act: Callable[[], Awaitable[None]]) -> None:
-        """Wait for the moment."""
+        """Install hooks before and after each provider call, so that `act` runs at the hook with this number."""
         self._world = world
         self._number = number
         self._act = act
@@ -42,7 +42,7 @@ class Moment:
 
     @property
     def next_call(self) -> str:
-        """The call that was made next."""
+        """The first provider call after the other user's action, or ""."""
         following = self._world.service.log[self._calls :]
         return next(iter(following), "") if self.call.startswith("after ") else self.call
 
@@ -169,5 +169,5 @@ class Intrusion:
         return stands
 
     def _is_lost(self) -> bool:
-        """Whether the provider itself lets us overwrite what was written right before the change."""
+        """Return True if the other user wrote right before our change, at a provider without conditional writes."""
         return self.next_call == "submit" and self.world.dialect.traits.guard is Guard.NONE

@@ -19,7 +19,7 @@ def to_wire(text: str) -> str:
 
 
 def meaning(type_: str, value: str) -> str:
-    """Return the meaning of a value in Route 53's form. Raises ValueError if it cannot be read."""
+    """Convert a Route 53 record value to a canonical form for comparisons. Raises ValueError if it cannot be read."""
     return rdata_meaning(type_, _decimal(value))
 
 

@@ -24,7 +24,7 @@ class Policy(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Routing:
-    """The `routing` of a member of a group.
+    """The routing policy and health check of a record set that has a set identifier.
 
     `value` is the weight, `Primary` or `Secondary`, the region, or `true`. For a location it is the continent, the
     country and the subdivision with `/` between them, such as `EU//` or `/US/CA`.

@@ -21,7 +21,7 @@ def elements(record_set: RecordSet) -> int:
 
 
 def characters(record_set: RecordSet) -> int:
-    """Return the number of characters in its values."""
+    """Return the number of characters in a record set's values."""
     return sum(map(len, record_set.values))
 
 

@@ -70,7 +70,7 @@ _READERS: Mapping[str, Callable[[str], Hashable]] = MappingProxyType(
 
 
 def read_values(type_: str, values: Sequence[str]) -> frozenset[Hashable] | None:
-    """Return the meanings of the values as a set. None if the type is not ours or a value cannot be read.
+    """Parse record values into a set for comparisons. None if the type is unsupported or a value cannot be read.
 
     A CNAME with a repeated value counts as unreadable, because it must have exactly one.
     """

@@ -19,7 +19,10 @@ def compile_logic(node: Logic, scope: Scope) -> Typed:
 
 
 def decided(terms: tuple[Eval, ...], *, by: bool) -> Eval:
-    """Return a function that gives `by` if any term does. Otherwise it fails if a term failed, or gives `not by`."""
+    """Return the function that evaluates a chain of `||` (`by` is True) or of `&&` (`by` is False).
+
+    It gives `by` if any term does. Otherwise it fails if a term failed, or gives `not by`.
+    """
 
     def run(frame: Frame) -> Value:
         problem: CelError | None = None
