@@ -50,7 +50,7 @@ class PatientConversions:
         self._outages: dict[_Service, _Outage] = {}
 
     async def post(self, call: ConversionCall) -> ConversionAnswer:
-        """Make the call, or return the last error at once while the service is in backoff.
+        """Call a conversion service, or return its last error at once while it is in backoff.
 
         Cached responses stay valid during an outage.
         """
@@ -78,7 +78,7 @@ class PatientConversions:
         self._client.forget(call)
 
     def _note(self, service: _Service, answer: ConversionAnswer) -> None:
-        """Extend the backoff. Calls that failed at the same time count as one failure."""
+        """Extend a conversion service's backoff. Calls that failed at the same time count as one failure."""
         old, now = self._outages.get(service), self._clock.monotonic()
         if old is not None and now < old.until:
             return

@@ -78,7 +78,7 @@ class Mappers:
         DelayWatches(self._caches, self._names, self._all).attach()
 
     def record_set(self, change: Change[RecordSet]) -> None:
-        """Mark a claim's owner name in its Zone, unless the only change is the status that core wrote."""
+        """Queue the DNS name of a changed RecordSet, unless the only change is the status that core wrote."""
         self._caches.late_finalizers.note(change, from_list=self._caches.record_sets.is_replacing)
         old, new = change.old, change.new
         if old is not None and new is not None and self._is_own_write(old, new):
@@ -104,7 +104,7 @@ class Mappers:
         return any(other is not None and other.spec.type == claim.spec.type for other in others)
 
     def _replaced(self, claim: RecordSet) -> None:
-        """Mark items in other units that have the same key as a new claim. Their own claim must have been deleted."""
+        """Queue other ZoneUnits' items that have a new RecordSet's key. Their own RecordSet must have been deleted."""
         key, rooms = str(claim.key), self._caches.rooms
         units = set(self._caches.units.by_index(BY_CLAIM, key))
         for piece in self._caches.slices.by_index(BY_CLAIM, key):
@@ -119,7 +119,7 @@ class Mappers:
         return _only_status_differs(old, new) and self._caches.own_statuses.is_ours(new.key, new.status)
 
     def zone(self, change: Change[Zone]) -> None:
-        """Mark the Zone itself, or all of its names if the change concerns its record sets."""
+        """Queue a changed Zone, with all its DNS names if the change affects its RecordSets."""
         old, new = change.old, change.new
         if old is not None and new is not None and _record_sets_see_the_same(old, new):
             self._names(change.key, ())
@@ -127,7 +127,7 @@ class Mappers:
             self._all(change.key)
 
     def unit(self, change: Change[ZoneUnit]) -> None:
-        """Mark the names whose item or result changed."""
+        """Queue the DNS names whose item or status entry changed in a ZoneUnit."""
         old, new = LedgerState(change.before), LedgerState(change.after)
         if change.before is None or change.after is None or old.zone() != new.zone():
             self._all(change.key)
@@ -135,7 +135,7 @@ class Mappers:
             self._ledger(change.key, LedgerRef(change.key), old, new)
 
     def slice(self, change: Change[ZoneUnitSlice]) -> None:
-        """Mark the names whose item or result changed; all names of a slice that has another owner now."""
+        """Queue the DNS names that changed in a ZoneUnitSlice, or all its names if its owner references changed."""
         old, new = change.old_partial, change.new
         known = new or change.old
         if known is None:
@@ -145,7 +145,7 @@ class Mappers:
         self._ledger(known.unit_key, ref, LedgerState(None if moved else change.before), LedgerState(change.after))
 
     def zone_class(self, change: Change[ZoneClass]) -> None:
-        """Mark all Zones of the class, unless only a finalizer or a label changed."""
+        """Queue all Zones of a changed ZoneClass, unless only a finalizer or a label changed."""
         old, new = change.old, change.new
         if old is not None and new is not None and _class_says(old) == _class_says(new):
             return
@@ -153,7 +153,7 @@ class Mappers:
             self._all(key)
 
     def provider(self, change: Change[Provider]) -> None:
-        """Mark the Zones that name the Provider."""
+        """Queue the Zones that use a Provider whose spec changed."""
         old, new = change.old, change.new
         if old is not None and new is not None and old.spec == new.spec:
             return
@@ -161,7 +161,7 @@ class Mappers:
             self._all(key)
 
     def namespace(self, change: Change[Namespace]) -> None:
-        """Mark the Zones of the namespace, and its claims in Zones of other namespaces."""
+        """Queue a changed namespace's Zones, and its RecordSets that are deleted or use another namespace's Zone."""
         old, new = change.old, change.new
         if old is not None and new is not None and _namespace_says(old) == _namespace_says(new):
             return
@@ -174,7 +174,7 @@ class Mappers:
                 self._names(claim.zone_key, (claim.spec.name,))
 
     def _ledger(self, unit: ObjectKey, ref: LedgerRef, old: LedgerState, new: LedgerState) -> None:
-        """Mark the names that differ. For a status entry without an item, use the name of its claim."""
+        """Queue the DNS names that changed in a ledger object. An entry without an item uses its RecordSet's name."""
         items, bare = changed_names(old, new, self._caches.own_items.get(ref))
         self._names(unit, items | {name for key in bare if (name := self._asked(key)) is not None})
 

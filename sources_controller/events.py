@@ -39,7 +39,10 @@ class SourceEvents:
         """The RecordSets whose last Event on an object says that they are not live."""
 
     def tell(self, source: SourceKey, origin: str, findings: Iterable[SourceFinding], action: str) -> None:
-        """Report the new findings of one origin. A finding that disappears can be reported again later."""
+        """Emit Events for a source object's new findings from one origin: its evaluation or one of its host names.
+
+        A finding that disappears can be reported again later.
+        """
         origins = self._told.setdefault(source, {})
         before, now = origins.get(origin, frozenset()), frozenset(findings)
         if now:

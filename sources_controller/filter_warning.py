@@ -20,7 +20,7 @@ class FilterWarning:
     """A background task that checks once, after all sources are evaluated and their names are planned."""
 
     def __init__(self, complete: Callable[[], bool], grace: Grace[HostKey, Held], clock: Clock) -> None:
-        """Store the dependencies. `complete` returns True once all sources are read."""
+        """Prepare the check for filtered-out names. `complete` returns True once all sources are read."""
         self._complete = complete
         self._grace = grace
         self._clock = clock

@@ -25,7 +25,10 @@ class GrantReconciler:
     """The ClusterRole that lets core write grants. It owns them, so Kubernetes deletes them when the role goes."""
 
     async def reconcile(self, key: ObjectKey) -> Result:
-        """Write at most once. If the cache was late, its next event queues the key again."""
+        """Create, update or delete a ZoneGrant with at most one write.
+
+        If the cache was stale, its next event queues the key again.
+        """
         spec, stored = self.wanted.get(key), self.stored.get(key)
         if spec is None:
             if stored is not None:
@@ -42,7 +45,10 @@ class GrantReconciler:
         return Result()
 
     async def _metadata(self, key: ObjectKey) -> JsonObject:
-        """Read the owner each time. With the uid of an earlier role, Kubernetes would delete each new grant at once."""
+        """Return a ZoneGrant's metadata, with a reference to the ClusterRole that owns it.
+
+        The role is read each time. With the uid of an earlier role, Kubernetes would delete each new grant at once.
+        """
         raw = await self.client.get(CLUSTER_ROLES, ObjectKey("", self.owner), metadata_only=True)
         uid = PartialObject.model_validate_json(raw).metadata.uid
         owner = OwnerReference(api_version=CLUSTER_ROLES.api_version, kind=CLUSTER_ROLES.kind, name=self.owner, uid=uid)

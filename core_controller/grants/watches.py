@@ -25,7 +25,7 @@ class WantedGrants:
         return _grant(self._offers.get(key.name), key.namespace, self._labels.get(key.namespace))
 
     def zone(self, change: Change[Zone]) -> None:
-        """Note a changed Zone."""
+        """Remember a changed Zone's rules for other namespaces, and queue the ZoneGrants that change."""
         name = grant_name(change.key)
         old, new = self._offers.pop(name, None), offer_of(change.new)
         if new is not None:
@@ -36,7 +36,7 @@ class WantedGrants:
                     self._enqueue(ObjectKey(namespace, name))
 
     def namespace(self, change: Change[Namespace]) -> None:
-        """Note a changed namespace."""
+        """Remember a changed namespace's labels, and queue the ZoneGrants that change."""
         namespace = change.key.name
         old = self._labels.pop(namespace, None)
         new = None if change.new is None or change.new.metadata.deleting else change.new.metadata.labels

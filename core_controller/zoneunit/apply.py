@@ -210,7 +210,7 @@ class CoreApplier:
         emit(self._recorder, action.events, self._caches.record_sets)
 
     async def _edit(self, unit: ObjectKey, action: EditLedger) -> None:
-        """Write an edit, and remember for which claims it failed, so that others do not wait for them."""
+        """Write a ledger edit. Remember the RecordSets for which it failed, so that others do not wait for them."""
         placed = [item.key for item in action.upserts if not item.is_leaving]
         self._permit()  # the next leader may have released a claim that this edit still places
         try:

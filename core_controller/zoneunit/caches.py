@@ -95,7 +95,7 @@ class PublishedNames:
         self._orders: dict[ObjectKey, NameOrder] = {}
 
     def of(self, zone: ObjectKey) -> NameOrder:
-        """Return the names of a Zone."""
+        """Return the DNS names that are published in a Zone."""
         return self._orders.get(zone) or NameOrder()
 
     def add(self, zone: ObjectKey, name: str) -> None:

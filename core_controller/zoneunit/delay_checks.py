@@ -26,7 +26,7 @@ class DelayChecks:
     """Compares the caches with live objects. A Zone without waiting deletions needs no request."""
 
     def __init__(self, client: Kubernetes, caches: CoreCaches, ledgers: Ledgers) -> None:
-        """Store the sources of live objects."""
+        """Store the caches, and the clients that read live objects from the API server."""
         self._client = client
         self._caches = caches
         self._ledgers = ledgers
@@ -44,7 +44,7 @@ class DelayChecks:
             return frozenset()
 
     async def confirm_releases(self, unit: ObjectKey, plan: UnitPlan) -> None:
-        """Raise ConflictError if a claim is released for a waiting item that the previous leader has given back."""
+        """Raise ConflictError if the plan releases a RecordSet whose delayed deletion the previous leader cancelled."""
         for ref, keys in plan.left_waiting.items():
             await self._ledgers.items(ref)
             if not keys <= self._caches.rooms.delayed(unit, ref).keys():

@@ -79,8 +79,9 @@ def _decides_due(found: Zone | ZoneUnit | None) -> tuple[object, ...]:
 
 
 def _awaiting_answers(ledger: ZoneUnit | ZoneUnitSlice) -> list[str]:
-    """Return the names of waiting and returned items, except those whose next answer changes their entry.
+    """Return the DNS names to check again when the provider controller has observed a ledger object.
 
+    These are the names of waiting and returned items, except those whose next answer changes their status entry.
     Otherwise each change of one item would cost a decision about all its neighbours.
     """
     items = [item for item in ledger.spec.record_sets if item.is_waiting or item.returned]
@@ -94,6 +95,6 @@ def _has_waiting_record(entry: RecordSetItemStatus) -> bool:
 
 
 def _observed(ledger: ZoneUnit | ZoneUnitSlice | None) -> int:
-    """Return the generation if the provider has reported on it, or 0."""
+    """Return a ledger object's generation if the provider controller has observed it, or 0."""
     generation = ledger.metadata.generation if ledger is not None else 0
     return generation if ledger is not None and ledger.status.observed_generation == generation else 0

@@ -23,7 +23,7 @@ class DelegationChecks:
     """Checks a plan's delegations against live objects, and updates the caches with those objects."""
 
     def __init__(self, client: Kubernetes, caches: CoreCaches, ledgers: Ledgers) -> None:
-        """Store the sources of live objects."""
+        """Store the caches, and the clients that read live objects from the API server."""
         self._client = client
         self._caches = caches
         self._ledgers = ledgers

@@ -33,7 +33,7 @@ class LedgerEntries:
         return tuple(placed for one in found for placed in one.of_name(name))
 
     def of_claim(self, claim: ObjectKey) -> tuple[PlacedItem, ...]:
-        """Return every place that has a claim's key, in spec or in status."""
+        """Return a RecordSet's item and status entry from each ledger object that has either."""
         places = (one.of_claim(claim) for one in self._indexed(BY_CLAIM, str(claim)))
         return tuple(placed for placed in places if placed is not None)
 
@@ -74,7 +74,7 @@ class _SplitObject:
     """One ledger object, split into entries."""
 
     def __init__(self, ref: LedgerRef, raw: bytes, *, foreign: bool) -> None:
-        """Split the object's bytes."""
+        """Parse a ledger object's JSON, and index its items and status entries."""
         document: JsonObject = orjson.loads(raw)
         self._ref, self._foreign = ref, foreign
         observed = number_at(object_at(document, "status"), "observedGeneration")
@@ -87,7 +87,7 @@ class _SplitObject:
         self._placed: dict[ObjectKey, PlacedItem] = {}
 
     def names(self) -> Iterable[str]:
-        """Return the owner names."""
+        """Return the DNS names of this ledger object's items."""
         return self._by_name.keys()
 
     def claims(self) -> set[ObjectKey]:

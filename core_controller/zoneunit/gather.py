@@ -207,7 +207,10 @@ class CoreGatherer:
         return tuple(sorted(key for key in placed_keys if key in asking or self._is_unreadable(key)))
 
     def _orphans(self, unit: ObjectKey, entries: LedgerEntries) -> tuple[PlacedItem, ...]:
-        """Return the items whose claim is gone or asks for another Zone. Kept and delayed ones have their own end."""
+        """Return the ledger items whose RecordSet is gone or refers to another Zone.
+
+        Kept and delayed items are left out, because other rules decide when they are removed.
+        """
         asking = set(self._claim_keys(unit))
         return tuple(
             placed
@@ -226,7 +229,7 @@ class CoreGatherer:
 
 
 def _following(facts: ClaimFacts, view: VisibleZone) -> Visibility:
-    """Return the visibility of a claim with `ns.fromZone`. Its child counts, not another Zone of that domain."""
+    """Return the DNS visibility of an `ns.fromZone` RecordSet, judged by its child Zone and no other of that domain."""
     servers = child_servers(facts)
     seen = visibility(PublishedClaim(facts.claim, servers or placed_servers(facts)), view)
     if servers:

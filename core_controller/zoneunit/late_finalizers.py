@@ -20,7 +20,10 @@ LONGEST_REQUEST = 60.0
 
 
 class LateFinalizers:
-    """Listens to the cache of RecordSets. It forgets everything with the process; the item then keeps its name."""
+    """Tracks RecordSets that were deleted just as core added their finalizer.
+
+    It listens to the cache and forgets everything at a restart. The ledger item then keeps its DNS name.
+    """
 
     def __init__(self, clock: Clock) -> None:
         """Start with no remembered RecordSets."""

@@ -36,7 +36,7 @@ class Neighbours:
         self._caches.zones.add_listener(self.zone)
 
     def record_set(self, change: Change[RecordSet]) -> None:
-        """Note a changed claim; a delegation concerns all names below it."""
+        """Update the published DNS names after a RecordSet changes. For a delegation, queue all names below it."""
         old, new = _published(change.old), _published(change.new)
         if old == new:
             return

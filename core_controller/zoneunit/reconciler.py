@@ -55,23 +55,23 @@ class DirtyNames:
         changed.is_rest = False
 
     def mark_rest(self, unit: ObjectKey, names: Iterable[str]) -> None:
-        """Give back the names that were just taken, but do not fit into the pass."""
+        """Keep the changed DNS names that do not fit into this reconcile for the next one."""
         self._units[unit] = ChangedNames(dict.fromkeys(names), is_rest=True)
 
     def mark_waiting(self, unit: ObjectKey, names: Iterable[str]) -> None:
-        """Keep names for the next event or timer. Marking them as changed could cause endless passes."""
+        """Keep DNS names for the ZoneUnit's next event or timer. Marking them as changed could cause endless passes."""
         self._waiting.setdefault(unit, {}).update(dict.fromkeys(names))
 
     def has_waiting(self, unit: ObjectKey) -> bool:
-        """Return True if some names need a timer."""
+        """Return True if a ZoneUnit has postponed DNS names, which need a timer."""
         return unit in self._waiting
 
     def mark_all(self, unit: ObjectKey) -> None:
-        """Mark everything of a unit."""
+        """Mark all DNS names of a ZoneUnit as changed."""
         self._units.setdefault(unit, ChangedNames()).everything = True
 
     def take(self, unit: ObjectKey) -> ChangedNames:
-        """Return and clear a unit's marks."""
+        """Return and clear the changed DNS names of a ZoneUnit."""
         changed = self._units.pop(unit, None) or ChangedNames()
         if not changed.is_rest:
             changed.names.update(self._waiting.pop(unit, {}))
@@ -90,7 +90,7 @@ class CoreReconciler:
         clock: Clock,
         client: Kubernetes,
     ) -> None:
-        """Store the components of a pass."""
+        """Store the components that read the caches and apply plans, and start without timers."""
         self._gatherer = gatherer
         self._applier = applier
         self._dirty = dirty
@@ -166,7 +166,7 @@ class CoreReconciler:
 
 
 def _names_of(snapshot: UnitSnapshot, claims: frozenset[ObjectKey]) -> tuple[str, ...]:
-    """Return the owner names of a pass that have a claim or an item of these keys."""
+    """Return the DNS names in a snapshot that belong to these RecordSets or their ledger items."""
     return tuple(group.name for group in snapshot.groups if claims & _keys_of(group))
 
 

@@ -29,7 +29,7 @@ class PartlyFailedError(DnsapiError):
     def __init__(
         self, cause: DnsapiError, concerned: frozenset[ObjectKey], *, told: bool = False, head: bool = False
     ) -> None:
-        """Store the error, the affected claims and the flags."""
+        """Store the first write error, the affected RecordSets, and which statuses may still be written."""
         super().__init__(str(cause))
         self.cause = cause
         self.concerned = concerned
@@ -41,7 +41,7 @@ class LedgerRefusedError(PartlyFailedError):
     """The API server refused each ledger write that failed: `refusals` says why, for the claims that wait."""
 
     def __init__(self, refusals: Refusals, cause: DnsapiError, concerned: frozenset[ObjectKey]) -> None:
-        """Store the failure and the refusals."""
+        """Store the first write error, and the API server's reasons for refusing the ledger writes."""
         super().__init__(cause, concerned)
         self.refusals = refusals
 
@@ -104,7 +104,7 @@ def _claims_of(action: Action) -> tuple[ObjectKey, ...]:
 
 
 def _refusals(unit: ObjectKey, failures: Sequence[Failure]) -> Refusals | None:
-    """Return messages for the claims that wait if the API server refused each of these writes, else None."""
+    """Return status messages for the blocked Zone and RecordSets. None unless every failure is a ledger refusal."""
     whole = ""
     claims: dict[ObjectKey, str] = {}
     for action, error in failures:

@@ -13,7 +13,7 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 
 
 async def with_removals(client: Kubernetes, snapshot: UnitSnapshot) -> UnitSnapshot:
-    """Return the snapshot with `removed`. A pass without a new deletion needs no request."""
+    """Add to a snapshot which objects are deleted only with their CRD. Without a new deletion, no request is made."""
     deleted = [(kind, each.metadata) for kind, each in _objects(snapshot) if each and each.metadata.deleting]
     if not deleted:
         return snapshot
@@ -35,6 +35,6 @@ def _objects(snapshot: UnitSnapshot) -> Iterator[tuple[ResourceType, KubernetesO
 
 
 def _is_requested(facts: ClaimFacts) -> bool:
-    """Return whether the ledger asks for the deletion already. That was decided while the CRD was there."""
+    """Return True if the ledger already requests a RecordSet's deletion. That was decided while the CRD existed."""
     leaving = [place.item.is_leaving for place in facts.placed if place.item is not None]
     return bool(leaving) and all(leaving)

@@ -201,7 +201,7 @@ class ClaimFacts:
 
     @property
     def delayed_places(self) -> tuple[PlacedItem, ...]:
-        """The places of an item with its key that needs no claim any more."""
+        """The ledger items with this RecordSet's key whose deletion is delayed. They outlive their RecordSet."""
         return tuple(place for place in self.placed if place.item is not None and place.item.is_delayed)
 
     @property
@@ -350,7 +350,7 @@ class UnitSnapshot:
         return self.zone.metadata.annotations.get(END_DELAY_ANNOTATION, "") if self.zone is not None else ""
 
     def waiting_in(self, namespace: str) -> int:
-        """Return the part of `waiting` that belongs to a namespace."""
+        """Return how many records of a namespace wait for their delayed deletion."""
         return sum(room.delays.namespaces.get(namespace, 0) for room in self.rooms)
 
     def is_removed(self, found: RecordSet | Zone | ZoneUnit | None) -> bool:

@@ -28,7 +28,7 @@ class Renewal:
     """The background task that updates old statuses. It runs only in the leader."""
 
     def __init__(self, caches: CoreCaches, gatherer: CoreGatherer, applier: CoreApplier, clock: Clock) -> None:
-        """Store the components of a pass."""
+        """Store the components that compute and write the statuses of RecordSets."""
         self._caches = caches
         self._gatherer = gatherer
         self._applier = applier
@@ -40,7 +40,7 @@ class Renewal:
         await asyncio.Event().wait()
 
     async def renew(self) -> int:
-        """Go through the claims once; return how many were written."""
+        """Try once to update each RecordSet status that an earlier release wrote. Return how many were tried."""
         count = 0
         for index, key in enumerate(self._caches.record_sets.keys()):
             if index % LOOKED_AT == 0:
@@ -62,7 +62,7 @@ class Renewal:
         return claim is not None and bool(claim.status.conditions) and not claim.metadata.deleting
 
     async def _renew(self, key: ObjectKey) -> None:
-        """Write one status; after a failure it waits for the next change of the claim, or the next start."""
+        """Update one RecordSet's status. A failure is not retried until the RecordSet changes or core restarts."""
         claim = self._caches.record_sets.fitting(key)
         if claim is None:
             return

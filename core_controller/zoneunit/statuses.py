@@ -82,7 +82,7 @@ class PendingStatuses:
         self._writes[write.key] = replace(write, status=_KEPT_AS_JSON), status
 
     def merged(self, write: WriteRecordSetStatus) -> WriteRecordSetStatus:
-        """Return a write with the events of its claim's pending write."""
+        """Return a status write that also has the Events of the same RecordSet's pending write."""
         older = self._writes.get(write.key)
         return write if older is None else _after(older[0], write)
 
@@ -93,7 +93,7 @@ class PendingStatuses:
 
 
 def _after(older: WriteRecordSetStatus, newer: WriteRecordSetStatus) -> WriteRecordSetStatus:
-    """Return the newer write with the events of the older one, if both are of the same object."""
+    """Return the newer status write with the Events of the older one, if both are for the same RecordSet."""
     if older.uid != newer.uid:
         return newer
     return replace(
@@ -176,7 +176,7 @@ class ClaimStatuses:
         return BULK_END if self._is_held(write) else None
 
     def _is_held(self, write: WriteRecordSetStatus) -> bool:
-        """Return whether a result waits for the end of its bulk; at the end, queue all others that waited."""
+        """Return True if a status waits for the end of a bulk change. At the end, queue the others that waited."""
         if write.zone is None:
             return False
         zone = ObjectKey(write.zone.namespace, write.zone.name)
@@ -234,7 +234,7 @@ class ClaimStatuses:
             self._slow.discard(namespace)
 
     def _wake(self, namespace: str) -> None:
-        """Queue the next parked claim of a slow namespace, or all of them if it is no longer slow."""
+        """Queue the next waiting status of a namespace with slow writes, or all of them if it is no longer slow."""
         parked = self._parked.pop(namespace, {})
         while parked:
             key = next(iter(parked))

@@ -24,7 +24,7 @@ class NameTimers:
             heapify(self._heap)
 
     def first(self) -> datetime | None:
-        """Return the earliest time, or None."""
+        """Return when the earliest timer expires, or None."""
         while self._heap and self._times.get(self._heap[0][1]) != self._heap[0][0]:
             heappop(self._heap)
         return self._heap[0][0] if self._heap else None

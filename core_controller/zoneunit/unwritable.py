@@ -74,7 +74,7 @@ class UnwritableClaims:
             self._failures.popitem(last=False)
 
     def clear(self, resource: ResourceType, keys: Iterable[ObjectKey]) -> None:
-        """Forget claims that could be written."""
+        """Forget the failed writes of these Zones or RecordSets after a successful one."""
         if self._failures:
             for key in keys:
                 self._failures.pop((resource.plural, key), None)

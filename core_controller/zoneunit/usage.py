@@ -44,7 +44,7 @@ class Rooms:
         return frozenset(ref for ref, room in rooms.items() if room.from_backup or room.owner_uid not in mine)
 
     def note_unit(self, change: Change[ZoneUnit]) -> None:
-        """Note a changed ZoneUnit."""
+        """Update the usage of a ZoneUnit that was created, changed or deleted."""
         ref = LedgerRef(change.key)
         self._set(change.key, ref, _room(ref, change))
 

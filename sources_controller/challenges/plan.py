@@ -45,7 +45,7 @@ TokenAction = CreateTokens | UpdateTokens | DeleteTokens
 def plan_tokens(
     challenges: Sequence[tuple[Challenge, PlacedRecord | Unsolvable]], existing: Sequence[RecordSet]
 ) -> Iterator[TokenAction]:
-    """Yield the writes. A RecordSet that is being deleted is created again after it has gone."""
+    """Yield the writes that ACME Challenges need. A RecordSet that is being deleted is recreated once it is gone."""
     places = {place.key: place for _, place in challenges if isinstance(place, PlacedRecord)}
     owners: dict[ObjectKey, list[Challenge]] = defaultdict(list)
     # A published key stays when the set is full, and while no Zone can be chosen for its Challenge.

@@ -22,7 +22,7 @@ BY_NAME = "name"
 
 @dataclass(frozen=True, slots=True)
 class ChallengeReconciler:
-    """Reads only caches and remembers nothing, so a restart at any time is safe."""
+    """Writes the RecordSets of ACME Challenges. It reads only caches and keeps no state, so any restart is safe."""
 
     client: Kubernetes
     recorder: EventRecorder

@@ -29,10 +29,10 @@ NOT_READ = SourceHold(
 
 
 class Claimants:
-    """Builds the part of a view that all kinds share."""
+    """Builds the evaluation input that all kinds of source objects share, such as annotations and annotated targets."""
 
     def __init__(self, references: References, rules: Rules, filters: tuple[LabelSelector, LabelSelector]) -> None:
-        """Store the settings."""
+        """Store the naming rules, and the label and annotation filters for source objects."""
         self.rules = rules
         self._references = references
         self._labels, self._annotations = filters
@@ -57,7 +57,7 @@ class Claimants:
         legacy_ingress: bool = False,
         reading: Reading = DEFAULT,
     ) -> Claimant:
-        """Return the shared part of a view. This resolves the object's references."""
+        """Return a source object's evaluation input that all kinds share. This resolves the object's references."""
         written = source.metadata.annotations
         annotations = Annotations(
             {name: spelled_out(name, text) for name, text in written.items()} if reading.is_compatible else written
@@ -114,7 +114,7 @@ class Adapter(Generic[T]):
         *,
         legacy_ingress: bool = False,
     ) -> None:
-        """Store the dependencies. No object is evaluated before the kinds in `needs` are completely listed.
+        """Set up one kind of source. No object is evaluated before the kinds in `needs` are completely listed.
 
         With `legacy_ingress`, the annotation `ingress` provides targets.
         """

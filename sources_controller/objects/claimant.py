@@ -102,15 +102,15 @@ class Claimant:
     differences: tuple[Difference, ...] = ()
 
     def differing(self, *differences: Difference) -> "Claimant":
-        """Return the object with differences from ExternalDNS, which all its endpoints carry."""
+        """Return this source object with more differences from ExternalDNS noted. All its endpoints carry them."""
         return replace(self, differences=self.differences + differences) if differences else self
 
     def legal(self, names: Iterable[str]) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
-        """Return the canonical names that the reading allows, and a finding for each other one."""
+        """Return the canonical host names that are valid under `spec.compatibility`, and a finding for each other."""
         return legal_hostnames(names, wide=self.reading.is_compatible)
 
     def targets(self, values: Iterable[str]) -> tuple[Targets, tuple[SourceFinding, ...]]:
-        """Return the targets that the reading allows, and a finding for each other one."""
+        """Return the targets that are valid under `spec.compatibility`, and a finding for each other one."""
         return sort_targets(values, wide=self.reading.is_compatible)
 
     @property
@@ -129,7 +129,7 @@ class Claimant:
         findings: tuple[SourceFinding, ...] = (),
         withheld: tuple[SourceEndpoint, ...] = (),
     ) -> SourceEvaluation:
-        """Return the evaluation; while some of its names are unknown, the object keeps all published ones."""
+        """Build a source object's evaluation. While some of its host names are unknown, it keeps all published ones."""
         if hold is None and (_names_are_lost(findings) or any(_is_illegal(one, self.reading) for one in endpoints)):
             note = "a name cannot be published; published records are kept"
             hold = SourceHold(INVALID_HOSTNAME, note, quiet=True, lost_names=True)
@@ -176,7 +176,7 @@ class Claimant:
         return hold.expires and hold in self.lapsed
 
     def settled(self, targets: Targets | SourceHold) -> Targets | SourceHold:
-        """Drop a hold whose grace time is over."""
+        """Return `targets` unchanged, or no targets if it is a SourceHold whose grace time is over."""
         return Targets() if isinstance(targets, SourceHold) and self.is_over(targets) else targets
 
     def publish(

@@ -25,7 +25,7 @@ class CloudflareWish:
 
     @classmethod
     def read(cls, get: Callable[[str], str | None]) -> Self:
-        """Read the settings that `get` returns by their names."""
+        """Read the Cloudflare settings: proxied, comment and tags. `get` looks up a setting by name."""
         tags = (tag.strip() for tag in (get(TAGS) or "").split(","))
         return cls(yes_or_no(get(PROXIED)), (get(COMMENT) or "").strip(), tuple(dict.fromkeys(filter(None, tags))))
 

@@ -18,7 +18,7 @@ class KindDiscovery:
         watches: list[Watch[Any]],
         changed: Callable[[KindTable], None],
     ) -> None:
-        """Store the dependencies. `changed` is called with each new table."""
+        """Listen for changes of CRDs. `changed` is called with each new table of served kinds."""
         self.table = KindTable()
         self._definitions = definitions
         self._watches = watches

@@ -147,7 +147,7 @@ class SourceEndpoint:
     """Set if the pipelines of the name read the object differently."""
 
     def is_for(self, reading: Reading) -> bool:
-        """Whether pipelines with this reading get the endpoint."""
+        """Whether the endpoint applies to pipelines with these `spec.compatibility` settings."""
         return self.reading is None or self.reading == reading
 
 
@@ -196,7 +196,7 @@ class SourceEvaluation:
     variants: tuple[tuple[Reading, "SourceEvaluation"], ...] = ()
 
     def under(self, reading: Reading) -> "SourceEvaluation":
-        """Return the result for the pipelines with this reading."""
+        """Return a source object's evaluation for pipelines with these `spec.compatibility` settings."""
         if not self.variants or not reading.is_compatible:
             return self
         variants = dict(self.variants)
@@ -204,7 +204,7 @@ class SourceEvaluation:
 
     @property
     def versions(self) -> tuple["SourceEvaluation", ...]:
-        """The default result and its variants."""
+        """A source object's default evaluation, and those for other `spec.compatibility` settings."""
         return (self, *(variant for _, variant in self.variants))
 
     @property
@@ -213,7 +213,7 @@ class SourceEvaluation:
         return {one.name for version in self.versions for one in (*version.endpoints, *version.withheld)}
 
     def omitting(self, names: Iterable[str], difference: Difference) -> Self:
-        """Return the result with these names in `omitted`."""
+        """Return the evaluation with these host names noted as ones that only ExternalDNS publishes."""
         more = tuple((name, difference) for name in sorted(set(names)))
         return replace(self, omitted=self.omitted + more) if more else self
 
@@ -288,7 +288,7 @@ class Targets:
         return bool(self.ipv4 or self.ipv6 or self.names)
 
     def __or__(self, other: "Targets") -> "Targets":
-        """Return the union of both."""
+        """Return the union of two sets of targets."""
         return Targets(_united(self.ipv4, other.ipv4), _united(self.ipv6, other.ipv6), _united(self.names, other.names))
 
 

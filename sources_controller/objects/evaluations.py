@@ -80,7 +80,7 @@ class Evaluations:
         return tuple(one for source in sources for one in _as_read(self._evaluations[source], host, readings))
 
     def lapsed(self, host: HostKey) -> set[SourceKey]:
-        """Return the objects that ask for a host name, and have a hold whose grace time is over."""
+        """Return the source objects that ask for a host name, and whose grace time for keeping records is over."""
         return {source for source in self._by_host.get(host, ()) if self._evaluations[source].has_lapsed}
 
     def is_held(self, key: SourceKey, host: HostKey, reading: Reading = DEFAULT) -> bool:
@@ -92,7 +92,7 @@ class Evaluations:
 
 
 def _as_read(evaluation: SourceEvaluation, host: HostKey, readings: Sequence[Reading]) -> list[SourceEndpoint]:
-    """Return an object's endpoints of a name. If the readings disagree, each gets its own."""
+    """Return a source object's endpoints for a host name, once for each `spec.compatibility` setting if they differ."""
     first, *others = found = [_asked(evaluation.under(reading), host) for reading in readings]
     if all(some == first for some in others):
         return first

@@ -51,7 +51,7 @@ class Grace(Generic[K, C]):
         return {cause: self._end(cause, started, now[0]) for cause, started in since.items()}
 
     def causes(self, key: K) -> list[C]:
-        """Return the present causes of a key."""
+        """Return the causes for which a key has a grace time, running or over."""
         return list(self._since.get(key, ()))
 
     def since(self, start: datetime) -> End:
@@ -71,7 +71,7 @@ class Grace(Generic[K, C]):
         return End(started[1] + length, length - timedelta(seconds=now - started[0]))
 
     def until(self, end: End) -> str:
-        """Return the end for people: `until 15:20 UTC (5m)`."""
+        """Format the end of a grace time for messages: `until 15:20 UTC (5m)`."""
         seconds = int(self._length.total_seconds())
         length = f"{seconds // _MINUTE}m" if seconds and seconds % _MINUTE == 0 else f"{seconds}s"
         return f"until {end.moment:%H:%M} UTC ({length})"

@@ -19,7 +19,7 @@ class Reading:
 
     @classmethod
     def of(cls, spec: Compatibility | None) -> Self:
-        """Read a pipeline's field."""
+        """Return the rules for reading sources that a pipeline's `spec.compatibility` selects."""
         if spec is None:
             return cls()
         ipv6, cordoned = bool(spec.expose_internal_ipv6), spec.exclude_unschedulable is False

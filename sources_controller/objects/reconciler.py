@@ -45,7 +45,10 @@ class SourceReconciler:
         grace: timedelta,
         naming: str = "",
     ) -> None:
-        """Store the dependencies. `enqueue` queues a host name after a delay. `naming` is as for the HostReconciler."""
+        """Set up the evaluation of source objects. `enqueue` queues a host name after a delay.
+
+        `naming` is the hash of the settings that decide about names.
+        """
         self._adapters = adapters
         self._evaluations = evaluations
         self._remarks = remarks
@@ -123,7 +126,10 @@ class SourceReconciler:
     def _findings(
         self, evaluation: SourceEvaluation, ends: Mapping[SourceHold, End], *, published: bool
     ) -> list[SourceFinding]:
-        """Return the findings to report. A hold that causes an Event is included, with its end if it keeps records."""
+        """Return the findings to report on a source object, including why its records are left unchanged.
+
+        A hold is included only if it causes an Event, with the end of its grace time if it keeps records.
+        """
         hold = evaluation.hold
         if hold is None or (hold.quiet and not (hold.expires and published)):
             return [*evaluation.findings]

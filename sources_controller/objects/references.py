@@ -39,7 +39,7 @@ class ReferencePlace:
 
 @dataclass(slots=True)
 class _PlaceReader:
-    """How the objects of one place are read."""
+    """The informer or the polled objects for target-from references to one kind in one namespace."""
 
     informer: Informer[PartialObject] | None = None
     views: dict[ObjectKey, View] = field(default_factory=dict)
@@ -58,7 +58,7 @@ class References:
         changed: Callable[[SourceKey], None],
         has_namespace: Callable[[str], bool],
     ) -> None:
-        """Start empty. `changed` is called with the objects whose references changed."""
+        """Start with no target-from references. `changed` is called with the objects whose references changed."""
         self._manager = manager
         self._tasks = tasks
         self._poll = poll

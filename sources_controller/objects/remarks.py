@@ -21,7 +21,7 @@ class Remarks:
     """The findings of evaluations; used from one event loop."""
 
     def __init__(self, events: SourceEvents, table: Callable[[], PipelineTable], annotations: LabelSelector) -> None:
-        """Start with none; `annotations` is the controller's own annotation filter."""
+        """Start with no findings about source objects. `annotations` is the controller's own annotation filter."""
         self._events = events
         self._table = table
         self._selected_by = frozenset(part.key for part in annotations.match_expressions)

@@ -54,7 +54,7 @@ class RoutingWish:
 
     @classmethod
     def read(cls, identifier: str, prefix: str, get: Callable[[str], str | None]) -> Self:
-        """Read the settings that `get` returns by their names."""
+        """Read the settings of a routing policy. `get` looks up a setting by its prefixed name."""
         given = ((name, get(prefix + name)) for name in (*SETTINGS, *_UNSUPPORTED))
         settings = tuple((name, text.strip()) for name, text in given if text is not None)
         return cls(identifier, tuple((name, text) for name, text in settings if text or name == _MULTIVALUE), prefix)

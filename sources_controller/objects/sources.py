@@ -27,7 +27,7 @@ class SourceWatches:
         all_hosts: Callable[[], None],
         has_compatible_pipeline: Callable[[str], bool] = lambda _: False,
     ) -> None:
-        """Store the dependencies. `make` creates a watch, `add` queues an object, and `all_hosts` queues every name."""
+        """Start with no watches. `make` creates one, `add` queues an object, and `all_hosts` queues every host name."""
         self.claimants = claimants
         self.namespaces = namespaces
         self.has_compatible_pipeline = has_compatible_pipeline

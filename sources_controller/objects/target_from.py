@@ -136,7 +136,7 @@ def declared_targets(
 
 
 def resolve(reference: Reference, view: View, namespace: str = "") -> Targets | SourceHold:
-    """Return the targets that the reference gives, or the hold of an unresolved one."""
+    """Return the targets of a target-from reference or, if it is unresolved, a reason to leave records unchanged."""
     shown = f"{reference.kind_name} {ObjectKey(reference.namespace or namespace, reference.name)}"
     match view:
         case Unseen():

@@ -11,7 +11,7 @@ _NOT_ASKED_FOR = WithheldCause(NEEDS_COMPATIBILITY, f"it needs {WITH_OPT_IN}", w
 
 
 def with_variants(evaluate: Callable[[Reading], SourceEvaluation]) -> SourceEvaluation:
-    """Return the default evaluation, with the others as its variants."""
+    """Evaluate a source object by the default rules, and for each `spec.compatibility` setting that may affect it."""
     found = evaluate(DEFAULT)
     is_refused = any(one and one.reason in (INVALID_HOSTNAME, INVALID_TARGET) for one in (found.hold, *found.findings))
     is_short = any(one.difference is Difference.SHORT_BOOLEANS for one in found.findings)

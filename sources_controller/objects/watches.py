@@ -96,7 +96,7 @@ class Watch(Generic[T]):
 
     @property
     def settled(self) -> bool:
-        """Whether the kind is seen, or not served at all."""
+        """Whether the cache has all objects of the kind, or the cluster does not serve the kind."""
         return self.resource is None or self.seen or self._tried_in_vain
 
     @property
@@ -142,7 +142,7 @@ class Watch(Generic[T]):
         self._listeners.append(listener)
 
     def on_seen(self, tell: Callable[[], None]) -> None:
-        """Register a listener for whenever the kind becomes seen, also after a late or repeated installation."""
+        """Register a listener for when the kind is completely listed, also after a late or repeated installation."""
         self._seen_listeners.append(tell)
 
     def follow(self, table: KindTable) -> None:
@@ -191,7 +191,7 @@ class Watch(Generic[T]):
 
 
 def all_settled(watches: Iterable[Watch[Any]]) -> bool:
-    """Whether every watch is seen or not served."""
+    """Whether each watched kind is either completely listed or not served by the cluster."""
     return all(watch.settled for watch in watches)
 
 

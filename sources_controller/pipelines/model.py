@@ -227,7 +227,7 @@ class PipelineTable:
         return _readings(self.candidates(namespace), (name,))
 
     def reading_of(self, key: ObjectKey | None) -> Reading:
-        """Return the reading of a pipeline that may be gone."""
+        """Return a pipeline's rules for reading sources, or the default rules if the pipeline is gone."""
         return self.pipelines[key].reading if key is not None and key in self.pipelines else DEFAULT
 
     def in_use(self, evaluation: SourceEvaluation) -> list[SourceEvaluation]:

@@ -19,7 +19,10 @@ from sources_controller.pipelines.visibility import managed_visibility
 
 
 def stands_for(zone: Zone, pipeline: Pipeline, wanted: WantedZones) -> FoundZone | None:
-    """Return the discovered zone of a Zone. The pipeline's own keep theirs when `spec.adoption` is edited."""
+    """Return the discovered provider zone that a Zone object represents, or None.
+
+    The pipeline's own Zones keep their provider zone when `spec.adoption` is edited.
+    """
     if zone.metadata.deleting or label_of(zone) != pipeline.label:
         return wanted.served_by(zone)
     noted, found = zone.metadata.annotations.get(DISCOVERED_ID_ANNOTATION), wanted.by_domain.get(zone.spec.domain_name)
@@ -47,7 +50,7 @@ def _may_be_newer(zone: Zone, found: FoundZone) -> bool:
 
 
 def replacements(unused: Iterable[Zone], found: Sequence[FoundZone]) -> Iterator[tuple[ObjectKey, str]]:
-    """Yield the Zones whose zone is gone, each with the id of the only zone that took its place."""
+    """Yield the Zones whose provider zone is gone, each with the id of its replacement if there is exactly one."""
     for zone in filter(is_gone, unused):
         place = zone.spec.domain_name, managed_visibility(zone)
         if len(ids := [one.id for one in found if (one.domain, one.visibility) == place]) == 1:

@@ -24,7 +24,7 @@ def is_odd(pipeline: Pipeline, zone: FoundZone) -> bool:
 def stopped_zones(
     pipeline: Pipeline, identity: Identity | None, odd: Sequence[FoundZone], wanted: Iterable[FoundZone]
 ) -> tuple[list[FoundZone], str | None]:
-    """Return the wanted zones that an older pipeline does not reach, and the message for its status."""
+    """Return the zones that a pre-0.4.0 pipeline skips after a zone with an unusable name, and a status message."""
     is_newer = identity is None or SKIPS_ZONES_ANNOTATION in identity.metadata.annotations
     if not odd or is_newer or pipeline.reading.is_compatible:
         return [], None

@@ -22,7 +22,10 @@ _BY_REASON = {
 
 
 def omitted_names(pipeline: Pipeline, objects: Iterable[Reported]) -> tuple[OmittedName, ...]:
-    """Return the causes for the objects that a pipeline reads. Differences come first, because the list is limited."""
+    """Return the host names for which a pipeline omits records or values, each with its source object and cause.
+
+    Differences from ExternalDNS come first, because the list is limited.
+    """
     found = {
         (not isinstance(cause, Difference), name, str(evaluation.source), str(cause))
         for evaluation, findings in objects

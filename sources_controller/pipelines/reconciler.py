@@ -59,7 +59,7 @@ class PipelineReconciler:
         idle: Callable[[Pipeline], str | None],
         reported: Callable[[], Iterable[Reported]],
     ) -> None:
-        """Store the dependencies. `changed` is called with the pipelines that changed.
+        """Set up the reconciler of pipelines. `changed` is called with the pipelines that changed.
 
         `home` is the controller's own namespace. `idle` returns which field of a pipeline's spec selects nothing.
         """
@@ -146,7 +146,7 @@ class PipelineReconciler:
     # Managed pipelines.
 
     def _needed(self, source: PipelineObject, pipeline: Pipeline) -> tuple[list[ManagedObject], ObjectKey | None]:
-        """Return the objects of a managed pipeline, and a Zone of another pipeline that has one of its zones."""
+        """Return the objects that a managed pipeline needs, and another pipeline's Zone for the same provider zone."""
         home, wanted = source.metadata.namespace or self._home, self._tables.wanted_zones(source)
         zones = [zone for zone in self._tables.zones() if zone.metadata.namespace == home]
         served = [(zone, found) for zone in zones if (found := stands_for(zone, pipeline, wanted)) is not None]

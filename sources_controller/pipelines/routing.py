@@ -181,7 +181,10 @@ def _listed(pipelines: list[Pipeline]) -> str:
 
 
 def _joined(routes: list[Routing]) -> Routing:
-    """Merge the routes. A pipeline that cannot take the name keeps its own records and does not block the others."""
+    """Merge an endpoint's routing results from several pipelines.
+
+    A pipeline that cannot take the name keeps its own records and does not block the others.
+    """
     placements = tuple(placement for one in routes for placement in one.placements)
     is_held = any(one.held for one in routes)
     return Routing(

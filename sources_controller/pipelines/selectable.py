@@ -31,7 +31,7 @@ class Selectable:
         complete: Callable[[], bool],
         clock: Clock,
     ) -> None:
-        """Store the dependencies.
+        """Prepare the check for pipeline selectors that match nothing.
 
         `look` queues a pipeline after a delay. `complete` is True once all sources are read.
         """

@@ -7,12 +7,15 @@ from sources_controller.pipelines.model import Pipeline
 
 
 def unselected(endpoint: SourceEndpoint, pipeline: Pipeline) -> SourceEndpoint:
-    """Return the endpoint as withheld by this pipeline."""
+    """Return an endpoint without its values, and with the reason why this pipeline does not select it."""
     return replace(endpoint, values=(), withheld=_cause(endpoint, pipeline))
 
 
 def _cause(endpoint: SourceEndpoint, pipeline: Pipeline) -> WithheldCause:
-    """Return the cause. Object and type filters exclude much on purpose, so their causes are not warnings."""
+    """Return why a pipeline does not select an endpoint.
+
+    Object and type filters exclude much on purpose, so their causes are not warnings.
+    """
     shown, selection = f"{pipeline.kind} {pipeline.key.name}", pipeline.selection
     if field := selection.objects.rejecting_field(endpoint.source, endpoint.options.metadata):
         note = f"{field} of {shown} does not select this object"

@@ -56,7 +56,7 @@ def _has_one_value(spec: JsonObject) -> bool:
 
 
 def _added_spec(existing: RecordSet, wanted: DesiredRecordSet) -> JsonObject | None:
-    """Return the spec with the values of both, or None if the API would refuse it."""
+    """Return a RecordSet's spec with its existing and wanted values, or None if the API would refuse it."""
     now = existing.spec.to_json()
     body = _united(existing.spec.type, now, wanted.spec)
     if body is None:
@@ -71,7 +71,7 @@ def _added_spec(existing: RecordSet, wanted: DesiredRecordSet) -> JsonObject | N
 
 
 def _united(type_: RecordType, now: JsonObject, wanted: JsonObject) -> JsonObject | None:
-    """Return a body with the values of both, the existing ones first. None if the type allows only one value."""
+    """Return record data with the existing values, then the wanted ones. None if the type allows only one value."""
     bodies = now.get(type_.body), wanted.get(type_.body)
     if type_ is RecordType.CNAME or not all(isinstance(body, dict) for body in bodies):
         return None

@@ -25,7 +25,7 @@ class Bulks:
     def __init__(
         self, queue: WorkQueue[HostKey], in_order: Callable[[Iterable[HostKey]], list[HostKey]], clock: Clock
     ) -> None:
-        """Start empty. `in_order` sorts a bulk. Nothing is queued before `run`."""
+        """Start with no changed host names. `in_order` sorts those of a bulk change. Nothing is queued before `run`."""
         self._queue = queue
         self._in_order = in_order
         self._clock = clock
@@ -35,7 +35,10 @@ class Bulks:
         self._events: defaultdict[str, TokenBucket] = defaultdict(lambda: TokenBucket(EVENTS_A_SECOND, AT_ONCE))
 
     def add(self, host: HostKey) -> None:
-        """Queue a name together with the others of this turn of the event loop, which evaluates all changed objects."""
+        """Collect a changed host name, to queue it with all others from the same iteration of the event loop.
+
+        One iteration evaluates all changed objects.
+        """
         self._changed[host] = None
         self._has_changes.set()
 

@@ -22,14 +22,14 @@ class DeletedMembers:
         self._members = dict[HostKey, list[tuple[RecordSet, datetime]]]()
 
     def note(self, snapshot: HostSnapshot, plan: HostPlan) -> None:
-        """Remember the members that a plan deletes."""
+        """Remember the routing group members that a plan deletes in protected Zones, and when their delay ends."""
         members = {one.key: one for one in snapshot.existing if one.spec.set_identifier and has_record(one)}
         for action in (one for one in plan.actions if isinstance(one, Delete)):
             if (old := members.get(action.key)) and (delay := action.pipeline.deletion_delay(old.zone_key)):
                 self._members.setdefault(snapshot.host, []).append((old, self._clock.now() + delay))
 
     def waiting(self, snapshot: HostSnapshot) -> list[tuple[RecordSet, End]]:
-        """Return the members of a name that still wait. Forget those that are due, or have a successor."""
+        """Return a host name's routing group members whose deletion is still delayed. Forget due or replaced ones."""
         now, standing = self._clock.now(), [one for one in snapshot.existing if not one.metadata.deleting]
         left = [
             (old, due)

@@ -23,7 +23,10 @@ def wait_for_heirs(old: ObjectKey) -> Wait:
 def waiting_heirs(
     old: RecordSet, endpoints: Sequence[SourceEndpoint], wanted: Desired, table: PipelineTable
 ) -> set[SourceKey]:
-    """Return the objects for which a RecordSet stays that would be deleted without a replacement."""
+    """Return the source objects that want to take over an abandoned RecordSet's name, but cannot publish it yet.
+
+    The RecordSet stays for them. Otherwise it would be deleted without a replacement.
+    """
     types = interchangeable(old.spec.type)
     asking = [one for one in endpoints if one.type in types]
     near = [one for one in wanted.record_sets if one.zone == old.zone_key and one.type in types]

@@ -68,7 +68,7 @@ def _heirs(
 
 
 def _needs_place(new: RecordSet, old: RecordSet) -> bool:
-    """Return True if two exclude each other, and the Zone admits the new one: core checks for conflicts last."""
+    """Return True if only a conflict with the old RecordSet blocks the new one. Core checks for conflicts last."""
     if new.metadata.deleting or new.zone_key != old.zone_key:
         return False
     has_its_type = new.spec.type is old.spec.type

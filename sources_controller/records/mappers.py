@@ -42,7 +42,7 @@ SEEN_DELAY = timedelta(seconds=1)
 
 
 class PublicationMappers:
-    """The mappers to the queues of names and of pipelines."""
+    """Queues the host names and pipelines that a changed object affects."""
 
     def __init__(  # noqa: PLR0913 — the parts of the controller, each by keyword
         self,
@@ -55,7 +55,7 @@ class PublicationMappers:
         pipelines: WorkQueue[ObjectKey],
         recorder: EventRecorder,
     ) -> None:
-        """Store the dependencies."""
+        """Store the caches, and the queues of host names and pipelines."""
         self._evaluations = evaluations
         self._record_sets = record_sets
         self._tables = tables
@@ -71,7 +71,7 @@ class PublicationMappers:
         return {host: settings_of(one) for one in found if one is not None and (host := host_of(one)) is not None}
 
     def add_with_rivals(self, host: HostKey, delay: timedelta = timedelta()) -> None:
-        """Queue a name, also in the namespaces whose RecordSets may yield it."""
+        """Queue a host name in its namespace, and in others whose kept RecordSets may have to give it up."""
         for one in self._with_rivals(host):
             self._hosts.add_after(one, delay)
 

@@ -43,7 +43,7 @@ def merge_members(
 
 
 def _member(merged: Merged, name: str, content: Content, same: list[SourceEndpoint]) -> Content:
-    """Return a record set with the identifier and the policy of its oldest object."""
+    """Return a record set with the set identifier and routing policy of its oldest source object."""
     own = sorted((one for one in same if one.source in content.contributors), key=age)
     first, *others = [one for one in own if _gives(one, content.type)] or own
     wish, policy = first.options.routing, first.options.routing.options()
@@ -64,7 +64,7 @@ def _gives(endpoint: SourceEndpoint, type_: RecordType) -> bool:
 
 
 def _settle(merged: Merged, name: str, groups: dict[str, list[SourceEndpoint]], live: dict[SetKey, bool]) -> None:
-    """Refuse the record sets that others exclude. `live` says for each RecordSet whether it may have a record.
+    """Refuse record sets that conflict with others of their name. `live` says which RecordSets may have a record.
 
     The addresses of one identifier start together, or IPv6 clients would get another policy than the others.
     """

@@ -40,7 +40,7 @@ class RecordIdentity:
     identifier: str = ""
 
     def names(self) -> list[str]:
-        """Return the usual name, then the spare ones. Each has a readable part followed by a hash."""
+        """Return a RecordSet's usual object name, then its fallback names. Each is a readable part and a hash."""
         identity = f"{self.owner}|{self.zone}|{self.provider}|{self.hostname}|{self.type}"
         labels = _NOT_IN_NAMES.sub("", self.hostname.replace("*", "any")).split(".")
         readable = ".".join(filter(None, (label.strip("-") for label in labels))) or "record"

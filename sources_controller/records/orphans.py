@@ -28,7 +28,10 @@ from sources_controller.records.recordsets import Desired
 
 
 def inheritances(snapshot: HostSnapshot, wanted: Desired, every: PipelineTable) -> Iterator[Action]:
-    """Yield the actions that come before all others. `every` also has the previews, which inherit nothing."""
+    """Yield the actions that give a deleted pipeline's RecordSets to another pipeline, and delete duplicates.
+
+    These actions come before all others. `every` also has the previews, which inherit nothing.
+    """
     standing = [one for one in snapshot.existing if not one.metadata.deleting]
     keys = {one.key for one in wanted.record_sets}
     for old in standing:
@@ -58,7 +61,7 @@ def _would_make(heir: Pipeline, old: RecordSet, snapshot: HostSnapshot) -> bool:
 
 
 def _is_spare(old: RecordSet, pipeline: Pipeline, standing: list[RecordSet]) -> bool:
-    """Return True for a RecordSet that a pipeline made before it inherited the one with the record."""
+    """Return True for a duplicate RecordSet that a pipeline created before it inherited the published one."""
     if old.zone_key in pipeline.duplicates:
         return not is_live(old) and is_as_made(old)
     inherited = (one for one in standing if FIRST_OWNER_ANNOTATION in one.metadata.annotations and has_record(one))

@@ -35,7 +35,7 @@ class Parents:
 
 
 def parents_of(name: str, child: ZonePlacement, existing: Sequence[RecordSet], waited: frozenset[Wait]) -> Parents:
-    """Return the Zones above a placement that get the name too. `waited` are the waits that are over."""
+    """Return the parent Zones that must also publish a child Zone's host name. `waited` are the waits that are over."""
     pipeline, found = child.pipeline, Parents()
     above = [one for one in _above(child) if one.visibility is child.zone.visibility is Visibility.PUBLIC]
     for parent in above:
@@ -54,7 +54,10 @@ def parents_of(name: str, child: ZonePlacement, existing: Sequence[RecordSet], w
 
 
 def is_taken_above(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
-    """Return True if others own a name in a Zone that still answers for it. They must get it in the child too."""
+    """Return True if others own a host name in a parent Zone that still answers for it.
+
+    These owners must get the name in the child Zone too.
+    """
     return _has_lost_in([zone for zone in _above(child) if not delegates(zone, child.zone)], child, existing)
 
 
@@ -74,7 +77,7 @@ def _has_lost_in(parents: Sequence[TargetZone], child: ZonePlacement, existing: 
 
 
 def needs_delegation(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
-    """Return True if the RecordSets of a placement get the annotation that lets their name into the parent."""
+    """Return True if a child Zone's RecordSets get the annotation that lets the parent Zone publish their name too."""
     if own := standing_in(child.pipeline.key, child.zone.key, existing):
         return any(NEEDS_DELEGATION_ANNOTATION in one.metadata.annotations for one in own)
     return child.pipeline.is_starting or bool(_above(child))

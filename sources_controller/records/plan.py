@@ -239,7 +239,7 @@ def _waiting(
 
 
 def _takes_out(existing: RecordSet, wanted: DesiredRecordSet, lasting: Collection[str]) -> bool:
-    """Whether a change would remove an object from a RecordSet that it must keep."""
+    """Return True if an update would drop a source object whose values the RecordSet must keep."""
     staying = {str(source) for source in wanted.contributors}
     return any(contributor in lasting and contributor not in staying for contributor in contributors_of(existing))
 
@@ -324,7 +324,10 @@ def _excludes(pinned: RecordSet, wanted: DesiredRecordSet) -> bool:
 
 
 def _lasting(record_set: RecordSet, wanted: Desired, pipeline: ObjectKey | None) -> set[str]:
-    """Return the objects that request a replacement, of this type or in this pipeline, and cannot get it."""
+    """Return the source objects that keep a RecordSet because they cannot get the replacement that they request.
+
+    The replacement is one of this record type, or one in this pipeline.
+    """
     kept = {str(source) for source, type_ in wanted.kept if type_ is record_set.spec.type}
     place = record_set.spec.type, record_set.zone_key
     kept |= {str(source) for source, type_, zone in wanted.frozen if (type_, zone) == place}

@@ -30,7 +30,7 @@ from sources_controller.records.recordsets import DesiredRecordSet, desired
 
 
 def plan_host(snapshot: HostSnapshot) -> HostPlan:
-    """Decide about one name."""
+    """Plan the changes to the RecordSets of one host name, both published ones and previews."""
     table, existing = snapshot.table, {one.key: one for one in snapshot.existing}
     previews = {key: one for key, one in existing.items() if is_preview(one.spec.adoption)}
     publishing = PipelineTable({key: one for key, one in table.pipelines.items() if not one.preview})

@@ -44,7 +44,7 @@ class Publication:
         metrics: SourcesMetrics,
         bulks: Bulks,
     ) -> None:
-        """Store the dependencies. Each written object is also put into the store."""
+        """Store the client that writes RecordSets, and the cache into which each written RecordSet is put."""
         self._client = client
         self._record_sets = record_sets
         self._events = events

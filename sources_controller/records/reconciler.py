@@ -59,7 +59,7 @@ class HostReconciler:
         deleted: DeletedMembers,
         naming: str = "",
     ) -> None:
-        """Store the dependencies. `complete` is True once all sources are evaluated, and `wait` waits for that.
+        """Set up the host name reconciler. `complete` is True once all sources are evaluated; `wait` waits for that.
 
         `naming` is the hash of the settings that decide about names. `frozen` gets the objects whose records stay.
         """

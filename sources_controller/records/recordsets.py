@@ -178,7 +178,7 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
 
 
 def _keep_in_former_pipelines(result: Desired, named: dict[SourceKey, frozenset[ObjectKey]]) -> None:
-    """Keep an object's other records while the pipelines that it names get nothing from it by their own rules."""
+    """Keep a source object's records in earlier pipelines while the rules of those that it now names give it none."""
     for source in named.keys() - {source for source, _ in result.given}:
         result.placed.setdefault(source, named[source])
 
@@ -186,7 +186,7 @@ def _keep_in_former_pipelines(result: Desired, named: dict[SourceKey, frozenset[
 def _with_parents(
     result: Desired, endpoint: SourceEndpoint, found: Routing, existing: Sequence[RecordSet], waited: frozenset[Wait]
 ) -> Iterator[ZonePlacement]:
-    """Yield the placements of an endpoint, each followed by the Zones above it that resolvers may still ask."""
+    """Yield the Zones that get an endpoint, each followed by its parent Zones that resolvers may still ask."""
     for placement in found.placements:
         waits = head_start(placement, existing)
         if waits <= waited and not is_taken_above(placement, existing):

@@ -15,7 +15,10 @@ from sources_controller.records.plan import Action, Delete, HostSnapshot
 def with_spent_grace(
     actions: Iterable[Action], snapshot: HostSnapshot, lapsed: Container[SourceKey], grace: timedelta
 ) -> Iterator[Action]:
-    """Yield the actions of a plan. `lapsed` are the objects with a hold whose grace time is over."""
+    """Yield a plan's actions, with `grace_spent` set on delayed deletions that already waited for the grace time.
+
+    `lapsed` are the objects with a hold whose grace time is over.
+    """
     waited = {str(source) for source, _ in snapshot.lapsed}
     waited |= {str(one.source) for one in snapshot.endpoints if one.withheld and one.source in lapsed}
     for action in actions:

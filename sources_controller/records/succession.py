@@ -137,7 +137,7 @@ class Succession:
         return [one for one in self.wanted if one.zone != old.zone_key and self._moved_to(one, old)]
 
     def _moved_to(self, one: DesiredRecordSet, old: RecordSet) -> bool:
-        """Return True if an object requested a RecordSet after the old one.
+        """Return True if a source object moved from the old RecordSet to this one, which it requested later.
 
         Otherwise the object had both RecordSets, and is only giving one of them up.
         """
@@ -161,7 +161,7 @@ def needs_place_of(spec: JsonObject, old: RecordSet) -> bool:
 
 
 def _policy(spec: JsonObject) -> tuple[str | None, object]:
-    """Return the option with a member's policy, and its value if no other member may have that."""
+    """Return the name of a RecordSet's routing policy option, and its value if that must be unique in the group."""
     found = spec.get("options")
     options = found if isinstance(found, dict) else {}
     policy = next((name for name in (*_SHARED_POLICIES, *_EXCLUSIVE_POLICIES) if name in options), None)

@@ -14,10 +14,10 @@ PERIOD = timedelta(seconds=1)
 
 
 class WaitingHosts:
-    """The names that wait; used from one event loop."""
+    """The host names whose deletions wait until all sources are read; used from one event loop."""
 
     def __init__(self, complete: Callable[[], bool], add: Callable[[HostKey], None], clock: Clock) -> None:
-        """Start empty. `complete` returns True once all sources are read, and `add` queues a name."""
+        """Start with no waiting host names. `complete` is True once all sources are read, and `add` queues a name."""
         self._complete = complete
         self._add = add
         self._clock = clock

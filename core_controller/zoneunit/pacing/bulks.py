@@ -54,7 +54,7 @@ class _Bulk:
         return self.size > AT_ONCE and now - self.told_at >= PROGRESS_INTERVAL.total_seconds()
 
     def is_over(self, now: float) -> bool:
-        """Return True if this state has no more effect and can be dropped."""
+        """Return True if this bulk change has been idle long enough to be forgotten."""
         return now - self.changed_at >= (ABANDONED.total_seconds() if self.open or self.held else IDLE)
 
 
@@ -96,7 +96,7 @@ class Bulks:
         return True
 
     def left(self, zone: ObjectKey, claim: ObjectKey) -> bool:
-        """Note that a claim has its result; return whether it was in a bulk until now."""
+        """Remove a finished RecordSet from its Zone's bulk change. Return True if it was part of one."""
         bulk = self._zones.get(zone)
         if bulk is None or claim not in bulk.open:
             return False
@@ -112,7 +112,7 @@ class Bulks:
         return f"{bulk.size - len(bulk.open)} of {bulk.size} record sets that changed together are done."
 
     def hold(self, zone: ObjectKey, claim: ObjectKey, now: float) -> timedelta:
-        """Return how long to delay a claim's result. Zero if its bulk has stopped growing."""
+        """Return how long to delay a RecordSet's final status. Zero if its bulk change has stopped growing."""
         bulk = self._zones[zone]
         if not self._grows(bulk, claim, now):
             return timedelta()
@@ -120,7 +120,7 @@ class Bulks:
         return BULK_END if next(iter(bulk.held)) == claim else LONGEST_RESULT_DELAY
 
     def look(self, zone: ObjectKey, claim: ObjectKey, now: float) -> tuple[ObjectKey, ...] | None:
-        """Return None if the result of a claim still waits, else the other claims to queue now."""
+        """Return None if a bulk change still delays a RecordSet's status, else the other RecordSets to queue now."""
         bulk = self._zones.get(zone)
         if bulk is None or claim not in bulk.held:
             return ()

@@ -36,14 +36,14 @@ class _Series:
 
 
 class Collector:
-    """Passes a few new names on at once. If there are many, it passes them on in turns, one unit at a time.
+    """Queues the DNS names of new RecordSets: a few at once, many in batches for one ZoneUnit at a time.
 
     It is a reconciler, keyed by Namespace. Its state is lost at a restart, which is safe: every unit starts with a full
     pass.
     """
 
     def __init__(self, mark: Mark, look: Callable[[ObjectKey], None], clock: Clock) -> None:
-        """Start empty. `look` schedules a call of `reconcile`."""
+        """Start with no collected DNS names. `look` schedules a call of `reconcile`."""
         self._mark = mark
         self._look = look
         self._clock = clock
@@ -63,7 +63,7 @@ class Collector:
         series.latest.append(now)
 
     async def reconcile(self, key: ObjectKey) -> Result:
-        """Pass on the names of the unit that has waited longest, or of all units if no more names come."""
+        """Queue the collected DNS names of the ZoneUnit that has waited longest, or of all if no more names arrive."""
         series = self._series.get(key.name)
         if series is None:
             return Result()

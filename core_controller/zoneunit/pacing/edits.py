@@ -44,7 +44,7 @@ class EditCollector:
     """Collects the edits of each namespace. A restart may lose them, because every ZoneUnit starts with a full pass."""
 
     def __init__(self, mark: Mark, look: Callable[[ObjectKey], None], clock: Clock) -> None:
-        """Start empty. `look` schedules a call of `reconcile`."""
+        """Start with no collected RecordSet edits. `look` schedules a call of `reconcile`."""
         self._mark = mark
         self._look = look
         self._clock = clock
@@ -63,13 +63,13 @@ class EditCollector:
             self.flush(namespace, unit)
 
     def flush(self, namespace: str, unit: ObjectKey) -> None:
-        """Pass on a namespace's edits of a unit now."""
+        """Queue a namespace's collected RecordSet edits for one ZoneUnit now."""
         series = self._series.get(namespace)
         if series is not None and unit in series.waiting:
             self._mark(unit, series.waiting.pop(unit).names)
 
     async def reconcile(self, key: ObjectKey) -> Result:
-        """Pass on the edits of each unit that got no more of them, or has waited long enough."""
+        """Queue the collected RecordSet edits of each ZoneUnit that got no new ones, or has waited long enough."""
         series = self._series.get(key.name)
         if series is None:
             return Result()

@@ -38,7 +38,7 @@ def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterat
 
 
 def _counts(owner: RecordSetItem, new: RecordSetItem) -> bool:
-    """Return True if an owner can block a new item.
+    """Return True if an existing ledger item can keep a new one from using its DNS name.
 
     A preview blocks only previews. A record that outlived its namespace blocks only if it is reserved.
     """

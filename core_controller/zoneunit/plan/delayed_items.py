@@ -33,8 +33,9 @@ from libdnsapi.dns._addresses import ADDRESS_TYPES
 
 
 def let_others_in(name: NameState, group: NameGroup) -> set[ObjectKey]:
-    """Free the due items for the oldest claims of other namespaces. Return the items that a claim still awaits.
+    """Offer records that are due for deletion to the oldest RecordSets of other namespaces that want to replace them.
 
+    Return the keys of the ledger items that a RecordSet still waits for.
     All items in a claim's way become free together. Otherwise the first would be deleted while the last still blocks.
     """
     rivals = {item.key: foreign_successors(name, group, item) for _, item in _delayed(group)}
@@ -65,7 +66,10 @@ def let_others_in(name: NameState, group: NameGroup) -> set[ObjectKey]:
 def decide_delayed(
     name: NameState, group: NameGroup, decided: Iterable[ClaimDecision], awaited: Container[ObjectKey]
 ) -> None:
-    """Edit the delayed items of a name, after its claims are decided. Another namespace waits for `awaited`."""
+    """Update a DNS name's ledger items whose deletion is delayed, after its RecordSets are decided.
+
+    `awaited` are the items that a RecordSet of another namespace waits for.
+    """
     decisions = {decision.facts.claim.key: decision for decision in decided}
     for place, item in _delayed(group):
         if place.foreign or name.placement.planned(place.ref, item.key) or is_copy(group, item):
@@ -110,7 +114,7 @@ def _blocks(item: RecordSetItem, new: ClaimFacts, rivals: Iterable[ClaimFacts]) 
 
 
 def _is_given_up(name: NameState, group: NameGroup, place: PlacedItem, item: RecordSetItem) -> bool:
-    """Return True if another namespace may replace the record. The guard must have judged the deletion before."""
+    """Return True if another namespace may replace a deleted record. The deletion guard must have checked it first."""
     if item.is_unconfirmed:
         return False  # its claim may have come back since the backup
     if item.is_leaving:
@@ -120,14 +124,17 @@ def _is_given_up(name: NameState, group: NameGroup, place: PlacedItem, item: Rec
 
 
 def _has_no_record(place: PlacedItem) -> bool:
-    """Return True if the provider has found nothing to keep. While a write may still arrive, it names another cause."""
+    """Return True if the provider has no record for a ledger item whose deletion is delayed.
+
+    While a write may still arrive, the provider reports another cause than the deletion delay.
+    """
     if place.is_marked or place.has_saved_result or place.cause != WaitCause.DELETION_DELAY:
         return False
     return not place.unobserved or (place.item is not None and place.item.is_leaving)
 
 
 def _successors(name: NameState, group: NameGroup, item: RecordSetItem, decisions: Decisions) -> list[ClaimFacts]:
-    """Return the claims that keep the record alive. Those of other namespaces count once they are admitted."""
+    """Return the RecordSets for which a deleted record stays published. Other namespaces' count once admitted."""
     foreign = ((new, decisions.get(new.claim.key)) for new in foreign_successors(name, group, item))
     admitted = [new for new, said in foreign if live_place(new) or (said is not None and _enters(said))]
     return admitted or own_successors(name, group, item)

@@ -19,14 +19,14 @@ _CONTENT = tuple(field for field in CONTENT_FIELDS if field != "adoption")
 
 
 def own_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> list[ClaimFacts]:
-    """Return the claims of the item's namespace that conflict with it, or else the members that replace it."""
+    """Return the RecordSets in a deleted record's namespace that conflict with it, else group members replacing it."""
     near = _asking(name, (new for new in group.claims if new.claim.key.namespace == old.key.namespace))
     conflicting = [new for new in near if _conflicts(name, new, old)]
     return conflicting or [new for new in near if _joins(name, group, new, old)]
 
 
 def foreign_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> list[ClaimFacts]:
-    """Return the claims of other namespaces that wait for the item's place.
+    """Return the RecordSets of other namespaces that wait to replace a record whose deletion is delayed.
 
     Invalid ones keep no record alive. Nor do those that the provider refuses, if the record must go now.
     """
@@ -38,7 +38,7 @@ def foreign_successors(name: NameState, group: NameGroup, old: RecordSetItem) ->
 
 
 def live_place(facts: ClaimFacts) -> PlacedItem | None:
-    """Return the place of a claim's stored item, if the provider may publish that."""
+    """Return a RecordSet's stored ledger item and its location, if the provider may publish the item."""
     place = newest_places(facts.own_places).get(facts.claim.key)
     return place if place is not None and _is_served(place.item) else None
 
@@ -46,7 +46,7 @@ def live_place(facts: ClaimFacts) -> PlacedItem | None:
 def ready_successor(
     name: NameState, place: PlacedItem, successors: Sequence[ClaimFacts], decisions: Decisions
 ) -> ObjectKey | None:
-    """Return the successor to name in the request, or None if the provider would not see all that it needs.
+    """Return the RecordSet to name as successor in a deletion request, or None if the provider could miss a successor.
 
     An item must be stored already, or enter with the same write. One refused member is enough to wait: without it,
     the others would get its traffic. Only one can be named, so members in several other objects must be reported.
@@ -67,7 +67,7 @@ def ready_successor(
 
 
 def _is_refused(new: ClaimFacts, old: RecordSetItem) -> bool:
-    """Return True if the provider cannot publish a claim although the old item is ready to go."""
+    """Return True if the provider cannot publish a new RecordSet although the old record's deletion is requested."""
     place = live_place(new)
     return old.is_leaving and place is not None and not place.may_have_record
 
@@ -90,8 +90,9 @@ def _conflicts(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
 
 
 def _joins(name: NameState, group: NameGroup, new: ClaimFacts, old: RecordSetItem) -> bool:
-    """Return True if a new group member is the old item with a new set identifier, or is refused and may need it gone.
+    """Return True if a new member of a routing group counts as the successor of a deleted member.
 
+    It does if it is the old item with a new set identifier, or if it is refused and may need the old item gone.
     Any other member is published beside the item. It may be a standby, and the rest of its group may follow.
     """
     spec = new.claim.spec

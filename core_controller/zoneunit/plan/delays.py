@@ -32,14 +32,14 @@ _NO_DELAY = dict.fromkeys(("deletion_due_at", "waiting_since", "skips_delay", "r
 
 
 def gets_delay(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
-    """Return True if this item would outlive its claim."""
+    """Return True if the Zone's protection would delay the deletion of this ledger item's record."""
     if snapshot.protection is None or item.is_leaving or item.acme_tokens:
         return False
     return not is_preview(item.adoption) and not is_acme_challenge(item.name, item.type.value)
 
 
 def decide_delay(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
-    """Decide about a claim whose key has an item that waits, or is going to. Return None for other claims."""
+    """Decide about a RecordSet whose ledger item has a deletion delay, or is about to get one. None for others."""
     item, claim, snapshot = place.item, facts.claim, name.snapshot
     if item is not None and item.is_delayed and not claim.metadata.deleting:
         return ClaimDecision(facts, AWAITS_PROVIDER)  # the item moves to another key first
@@ -60,7 +60,10 @@ def decide_delay(name: NameState, facts: ClaimFacts, place: PlacedItem) -> Claim
 
 
 def over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:
-    """Return why a new name must wait, or None. No quota counts the records of deleted claims."""
+    """Return why a new DNS name must wait if its namespace has too many delayed deletions, or None.
+
+    The limit exists because no quota counts the records of deleted RecordSets.
+    """
     snapshot, namespace = name.snapshot, item.key.namespace
     if not gets_delay(snapshot, item) or any(
         one.leaving and one.successor_namespace == namespace for one in name.owners
@@ -76,12 +79,12 @@ def over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:
 
 
 def after_its_claim(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
-    """Return the item of a claim that is known to be deleted, although core did not release it."""
+    """Return a ledger item with its deletion requested or delayed, for a RecordSet deleted without core's release."""
     return delayed(snapshot, item) if item.reserved or gets_delay(snapshot, item) else leaving(item)
 
 
 def delayed(snapshot: UnitSnapshot, item: RecordSetItem, delay: timedelta | None = None) -> RecordSetItem:
-    """Return the item with a delay that begins now. The default is the Zone's."""
+    """Return a ledger item with a deletion delay that begins now. The default is the Zone's delay."""
     if delay is None:
         delay = timedelta() if item.skips_delay else _zone_delay(snapshot)
     if snapshot.protection is None and item.deletion_due_at is not None and item.waiting_since is not None:

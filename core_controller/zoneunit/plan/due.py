@@ -43,14 +43,14 @@ def is_held(snapshot: UnitSnapshot) -> bool:
 
 
 def end_of_wait(snapshot: UnitSnapshot, due_at: datetime) -> str:
-    """Return until when a waiting record stays, for a message. During a hold, its time means nothing."""
+    """Return text that says until when a deleted record stays. While deletions are held, `due_at` does not apply."""
     if is_held(snapshot):
         return "until the Zone's owner confirms the held deletions"
     return f"until {due_at:%Y-%m-%dT%H:%M:%SZ}, or longer if the Zone holds its deletion"
 
 
 def namespaces_to_compare(snapshot: UnitSnapshot) -> frozenset[str]:
-    """Return the namespaces with items that are due, unless the cache lacks one of their RecordSets."""
+    """Return the namespaces with deletions that seem due. Their cached RecordSets must first be checked as complete."""
     items = (item for group in snapshot.groups for item in _waiting(group))
     return frozenset(item.key.namespace for item in items if _seems_due(snapshot, item))
 
@@ -65,7 +65,7 @@ def next_look(snapshot: UnitSnapshot, group: NameGroup) -> datetime | None:
 
 
 def waiting_deletions(snapshot: UnitSnapshot) -> WaitingDeletions | None:
-    """Return the summary for the Zone's status."""
+    """Return the number and times of delayed deletions for the Zone's status, or None if there are none."""
     parts = [room.delays.summary for room in snapshot.rooms if room.delays.summary is not None]
     if not parts:
         return None

@@ -147,7 +147,10 @@ def news(old: Sequence[Condition], new: Sequence[Condition]) -> list[Condition]:
 
 
 def _changes_type(claim: RecordSet, condition: Condition, owner: RecordSet | None) -> bool:
-    """Return whether a conflict may end soon: a change from A to CNAME, or from simple to weighted, needs both."""
+    """Return True if a RecordSet's conflict looks like a change of type, such as A to CNAME or simple to weighted.
+
+    Such a change needs both RecordSets for a moment, so the conflict may end soon.
+    """
     if condition.reason != Reason.RECORD_SET_CONFLICT or owner is None:
         return False
     kinds = {(spec.type, spec.set_identifier is None) for spec in (owner.spec, claim.spec)}

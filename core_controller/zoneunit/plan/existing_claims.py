@@ -38,7 +38,7 @@ from libdnsapi.dns._record_set_key import RecordSetKey
 
 
 def decide_holder(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> ClaimDecision:
-    """Decide about a claim whose item is at `place`, the newest of its places."""
+    """Decide about a RecordSet that is already in the ledger. `place` has the newest copy of its item."""
     item, claim = place.item, facts.claim
     if item is None:  # newest_places gives places with items only
         return ClaimDecision(facts, None)
@@ -106,7 +106,7 @@ def _lost_by_preview(name: NameState, item: RecordSetItem, wanted: RecordSetItem
 def _update(
     name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: RecordSetItem
 ) -> tuple[Verdict | None, ObjectKey | None]:
-    """Update the item; or return why it stays as it is, and who owns the name if that is the cause."""
+    """Update a RecordSet's ledger item, or return why that is refused and, in a conflict, who owns the DNS name."""
     verdict = rules_verdict(name.snapshot, facts)
     if verdict is not None:
         return verdict, None
@@ -152,7 +152,7 @@ def _decide_deleted(
 
 
 def _retain(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision:
-    """Remove the item of a record set that stays. Without its mark, the provider deletes nothing."""
+    """Remove a deleted RecordSet's ledger item but keep its record. Without an ownership mark, nothing is deleted."""
     due_in = answer_due_in(place, name.snapshot.now)
     if due_in is not None or not _is_at_rest(place):
         return ClaimDecision(facts, _fate_is_known(facts), place, due_in=due_in)
@@ -164,7 +164,10 @@ def _retain(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecis
 
 
 def _fate_is_known(facts: ClaimFacts) -> Verdict | None:
-    """Return Accepted=True if the condition still says that the deletion is not decided; None leaves it as it is."""
+    """Return Accepted=True for a deleted RecordSet whose status still calls the deletion undecided, else None.
+
+    None leaves the condition as it is.
+    """
     condition = find_condition(facts.claim.status.conditions, ConditionType.ACCEPTED)
     if condition is None or condition.is_true or condition.observed_generation != facts.claim.metadata.generation:
         return None  # what was said before the deletion is of an earlier generation

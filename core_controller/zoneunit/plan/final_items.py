@@ -16,7 +16,7 @@ _NO_NEIGHBOURS = Visibility()
 
 
 def final_items(decided: Iterable[tuple[NameGroup, ClaimDecision]], placement: ItemPlacement) -> Iterator[ObjectKey]:
-    """Yield the claims that are alone at their name, and whose item this pass writes just as they ask for it."""
+    """Yield the RecordSets that are alone at their DNS name, and that this pass writes to the ledger as requested."""
     for group, decision in decided:
         facts, place = decision.facts, decision.place
         item = placement.planned(place.ref, facts.claim.key) if place is not None else None

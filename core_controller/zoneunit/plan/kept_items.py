@@ -47,7 +47,7 @@ def _refuse_edit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> Cla
 
 
 def assumed_namespaces(groups: Iterable[NameGroup]) -> tuple[str, ...]:
-    """Return the namespaces that lose a record in this pass only because the cache says that they are not ending."""
+    """Return the namespaces that lose a record in this pass only because the cache shows them as not terminating."""
     deleted = (facts for group in groups for facts in group.claims if facts.claim.metadata.deleting)
     by_hand = (
         one for one in deleted if POLICY_ANNOTATION in one.claim.metadata.annotations and not one.namespace_deleting

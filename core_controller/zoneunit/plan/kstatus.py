@@ -49,7 +49,10 @@ def _status(claim: Zone | RecordSet, status: S, now: datetime, *, may_pass: bool
 
 
 def _is_only_reworded(old: ZoneStatus | RecordSetStatus, new: ZoneStatus | RecordSetStatus) -> bool:
-    """Return True if a status has neither condition and no new result. An upgrade alone must not fail a deployment."""
+    """Return True if a status had neither `Reconciling` nor `Stalled`, and its update brings no new result.
+
+    Such a status gets neither condition, because an upgrade alone must not fail a deployment.
+    """
     return (
         old.observed_generation == new.observed_generation
         and not any(one.type in KSTATUS_TYPES for one in old.conditions)

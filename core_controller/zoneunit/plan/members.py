@@ -13,7 +13,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 
 
 def refused_members(snapshot: UnitSnapshot, zone: ZoneVerdicts, group: NameGroup) -> tuple[RecordSet, ...]:
-    """Return the new or edited members of a name that the Zone admits, but not with this content."""
+    """Return a DNS name's new or edited routing group members that the Zone allows, but whose content core refuses."""
     changed = (facts for facts in group.claims if _is_changed_member(facts) and zone_admits(snapshot, zone, facts))
     return tuple(facts.claim for facts in changed if _is_refused(snapshot, zone, facts))
 

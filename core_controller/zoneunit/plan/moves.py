@@ -30,7 +30,7 @@ class Move:
 
 
 def find_moves(name: NameState, group: NameGroup) -> list[Move]:
-    """Return the moves at a name."""
+    """Return the pairs of deleted and new RecordSets that move a record of this DNS name to another namespace."""
     olds = (one for one in group.claims if _is_offered(name.snapshot, one))
     pairs = (Move(old, new) for old in olds for new in group.claims if _is_copy(new, old))
     return [move for move in pairs if zone_admits(name.snapshot, name.zone, move.copy)]
@@ -45,7 +45,7 @@ def owners_for(name: NameState, claim: ObjectKey, moves: Sequence[Move]) -> list
 
 
 def with_permission(snapshot: UnitSnapshot, item: RecordSetItem, moves: Sequence[Move]) -> RecordSetItem:
-    """Return a new item, with the permission to adopt if it is that of a copy in a protected Zone."""
+    """Return a new ledger item, permitted to adopt if it receives a record through `move-to` in a protected Zone."""
     is_protected = snapshot.zone is not None and snapshot.zone.spec.protection is not None
     is_copy = any(move.copy.claim.key == item.key for move in moves)
     return item.model_copy(update={"adoption_permitted": True}) if is_protected and is_copy else item
@@ -63,7 +63,10 @@ def still_permitted(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
 def wait_for_copy(
     facts: ClaimFacts, place: PlacedItem, moves: Sequence[Move], entering: Sequence[ClaimDecision]
 ) -> ClaimDecision | None:
-    """Return the decision that an old item stays, unless its copy is in the ledger or enters with the same write."""
+    """Return the decision that a RecordSet with `move-to` keeps its ledger item until the receiving one has its own.
+
+    There is no wait if the receiving RecordSet enters the ledger with the same write.
+    """
     copy = next((move.copy for move in moves if move.old is facts), None)
     if copy is None or copy.own_places:
         return None
@@ -86,7 +89,10 @@ def _is_offered(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
 
 
 def _is_proven(item: RecordSetItem) -> bool:
-    """Return False if a mark may be outdated: a stranger can replace a record during a delay, or after a backup."""
+    """Return False if a ledger item's proof of ownership may be outdated.
+
+    Somebody else can replace a record during a deletion delay, or after a backup.
+    """
     return not (item.is_leaving or item.is_delayed or item.returned or item.restored)
 
 

@@ -55,12 +55,12 @@ def decide_newcomer(name: NameState, facts: ClaimFacts, group: NameGroup, moves:
 
 
 def _wanted(snapshot: UnitSnapshot, facts: ClaimFacts) -> RecordSetItem:
-    """Return the item for a claim. A claim that gets its own waiting record back has nothing left to adopt."""
+    """Return the ledger item for a new RecordSet. One that gets its own deleted record back has nothing to adopt."""
     return as_permitted(snapshot, facts, desired_item(facts)) if returns_to(facts) else desired_item(facts)
 
 
 def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem, group: NameGroup) -> ClaimDecision:
-    """Add the finalizer in this pass and the item in the next: a claim in the ledger cannot vanish unnoticed.
+    """Admit a RecordSet: add its finalizer now and its ledger item in the next pass, so it cannot vanish unnoticed.
 
     A claim whose finalizer cannot be written does not block the name for others.
     """

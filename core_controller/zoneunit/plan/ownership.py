@@ -106,7 +106,7 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
 
 
 def _has_only_had_tokens(facts: ClaimFacts) -> bool:
-    """Return True for a claim that is made from Challenges. No label or edit ends an existing record's protection."""
+    """Return True if a RecordSet has only ever held ACME tokens. No label or edit ends another record's protection."""
     spec = facts.claim.spec
     if spec.txt is None or spec.adoption is not None or not is_token_set(facts.claim.metadata.labels, spec.txt.values):
         return False
@@ -114,7 +114,7 @@ def _has_only_had_tokens(facts: ClaimFacts) -> bool:
 
 
 def newest_places(items: Iterable[PlacedItem]) -> dict[ObjectKey, PlacedItem]:
-    """Return one place for each claim: an item that is being moved has two, and the newer generation counts."""
+    """Return each RecordSet's newest ledger item. An item that moves between ledger objects has two copies."""
     found: dict[ObjectKey, PlacedItem] = {}
     for placed in items:
         if placed.item is None:

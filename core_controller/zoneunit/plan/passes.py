@@ -97,7 +97,7 @@ def _left_waiting(decided: Decided) -> dict[LedgerRef, set[ObjectKey]]:
 
 
 def _restore_first(snapshot: UnitSnapshot, core: Verdict | None, actions: tuple[Action, ...]) -> UnitPlan:
-    """Return the plan that only marks restored items. The names are decided again after that."""
+    """Return a plan that only marks ledger items as restored from a backup. Their DNS names are decided afterwards."""
     marks = marking_edits(snapshot)
     edits = _merged((*object_edits(snapshot, core), *marks)) if marks else ()
     others = (action for action in actions if not trusts_ledger(action))
@@ -105,7 +105,7 @@ def _restore_first(snapshot: UnitSnapshot, core: Verdict | None, actions: tuple[
 
 
 def _followed_child(decision: ClaimDecision) -> Zone | None:
-    """Return the child Zone of a claim if this pass gives its item other name servers or withdraws it."""
+    """Return a RecordSet's child Zone if this pass changes or withdraws the delegation to it."""
     facts, item = decision.facts, decision.place.item if decision.place is not None else None
     if facts.child is None or item is None:
         return None
@@ -133,7 +133,7 @@ def _zone_verdicts(snapshot: UnitSnapshot, core: Verdict | None) -> ZoneVerdicts
 
 
 def _zone_actions(snapshot: UnitSnapshot, core: Verdict | None) -> tuple[Action, ...]:
-    """Return the Zone's finalizer or, once it has that, the creation of its ZoneUnit.
+    """Return the action that adds the Zone's finalizer or, once the Zone has it, creates the ZoneUnit.
 
     A Zone with a ledger gets the finalizer even if it is refused, as after a restore.
     """

@@ -70,8 +70,9 @@ def item_result(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) ->
 
 
 def _may_be_of_other_servers(claim: RecordSet, place: PlacedItem) -> bool:
-    """Return whether Programmed=True may be about earlier name servers of the child, which have the same generation.
+    """Return True if a delegation's Programmed=True may be about the child Zone's earlier name servers.
 
+    The RecordSet's generation stays the same when the child's name servers change, so the result is ambiguous.
     That ends when the provider has seen the ledger object, or the claim has said True for the current name servers.
     """
     if claim.child_key is None or not place.unobserved:
@@ -81,7 +82,7 @@ def _may_be_of_other_servers(claim: RecordSet, place: PlacedItem) -> bool:
 
 
 def followed_servers(claim: RecordSet, place: PlacedItem | None) -> tuple[str, ...] | None:
-    """Return `status.nameServers` of a claim: with `ns.fromZone`, those of its item."""
+    """Return a RecordSet's `status.nameServers`: those in its ledger item if it uses `ns.fromZone`, else None."""
     item = place.item if place is not None and claim.child_key is not None else None
     return item.ns.name_servers if item is not None and item.ns is not None else None
 
@@ -103,7 +104,7 @@ def zone_result(snapshot: UnitSnapshot, zone: Zone) -> ZoneUnit | None:
 
 
 def _is_older(conditions: Sequence[Condition], claim: RecordSet | Zone) -> bool:
-    """Return whether all conditions may be older than a claim that has no result yet.
+    """Return True if all these conditions may predate a Zone or RecordSet that has no result of its own yet.
 
     Both times are whole seconds, so a condition of the second in which the claim was created may be older.
     """

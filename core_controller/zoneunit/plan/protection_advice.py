@@ -47,7 +47,7 @@ def takeover_advice(
 
 
 def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) -> tuple[EmitEvent, ...]:
-    """Return the Event for a released claim whose record waits."""
+    """Return the Event that says until when a deleted RecordSet's record stays published."""
     claim, zone, item = facts.claim, snapshot.zone, place.item
     due_at = item.deletion_due_at if item and item.is_waiting and place.is_marked else None
     if zone is None or due_at is None or due_at <= snapshot.now:

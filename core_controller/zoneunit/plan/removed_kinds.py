@@ -14,7 +14,7 @@ from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState,
 
 
 def releases(snapshot: UnitSnapshot) -> Iterator[SetFinalizers]:
-    """Yield the removal of core's finalizer from the claims that count as missing."""
+    """Yield the removal of core's finalizer from Zones and RecordSets that are deleted only with their CRD."""
     if snapshot.is_removed(snapshot.zone):
         yield from zone_release(snapshot.zone, unplaced=False)
     for facts in (facts for group in snapshot.groups for facts in group.claims if _is_missing(snapshot, facts)):

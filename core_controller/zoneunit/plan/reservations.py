@@ -25,7 +25,10 @@ _RESERVED = {**dict.fromkeys(_DELETION), "kept": True, "reserved": True, "return
 
 
 def keep_delayed(name: NameState, group: NameGroup) -> NameGroup:
-    """Keep the delayed items that the owner asks for. Return the group without them, so that none becomes due."""
+    """Keep the records with a delayed deletion that the Zone's owner lists in `keep-records`.
+
+    Return the group without their ledger items, so that none becomes due.
+    """
     kept = set()
     for key, place in newest_places(group.items).items():
         item = place.item
@@ -88,13 +91,13 @@ def _is_reserved(item: RecordSetItem) -> bool:
 
 
 def _is_idle(name: NameState, group: NameGroup, item: RecordSetItem) -> bool:
-    """Return False while a delayed item gets another key, or has a successor. It cannot become due then."""
+    """Return False while a delayed deletion cannot become due: its ledger item gets another key, or has a successor."""
     if group.owners[item.key] is OwnerState.DELETED or is_copy(group, item) or moved_key(item) in group.owners:
         return False
     return item.successor_namespace == item.key.namespace and not own_successors(name, group, item)
 
 
 def _has_successor(name: NameState, group: NameGroup, item: RecordSetItem) -> bool:
-    """Return True if a claim with another key asks for the record. One with the same key simply gets the item."""
+    """Return True if a differently named RecordSet wants a reserved record. One of the same name just gets the item."""
     keys = {new.claim.key for new in own_successors(name, group, item)}
     return bool(keys) and item.key not in keys

@@ -27,7 +27,10 @@ def is_restoring(snapshot: UnitSnapshot) -> bool:
 
 
 def marking_edits(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:
-    """Return the edits that mark the items. Without the Zone there are none: the restore may still be running."""
+    """Return the edits that mark ledger items as restored from a backup.
+
+    Without the Zone there are none, unless the ZoneUnit is being deleted: the restore may still be running.
+    """
     unit, zone = snapshot.unit, snapshot.zone
     if unit is None or not (unit.metadata.deleting or (zone is not None and keeps(unit, zone))):
         return ()
@@ -36,13 +39,13 @@ def marking_edits(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:
 
 
 def trusts_ledger(action: Action) -> bool:
-    """Return True for an action that must wait until the items are marked."""
+    """Return True if an action must wait until the ledger items from a backup are marked as restored."""
     is_for_claim = isinstance(action, SetFinalizers) and action.resource is RECORD_SETS
     return is_for_claim or isinstance(action, EditLedger | DeleteLedger)
 
 
 def after_restore(claim: RecordSet, place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
-    """Return the item that a claim gets now. That is `wanted`, unless its item is restored."""
+    """Return the ledger item to write for a RecordSet: `wanted`, unless the stored item comes from a backup."""
     item = place.item
     if item is None or item.restored is None:
         return wanted

@@ -24,7 +24,10 @@ AWAITS_PROVIDER = undecided(
 
 
 def returns_to(facts: ClaimFacts) -> PlacedItem | None:
-    """Return the place of the delayed item that a live claim asks for, or None. It competes like a new claim."""
+    """Return the ledger item with a delayed deletion that a recreated RecordSet wants back, or None.
+
+    The RecordSet competes for the DNS name like a new one.
+    """
     claim = facts.claim
     place = newest_places(facts.placed).get(claim.key)
     if place is None or place.item is None or not place.item.is_delayed or claim.metadata.deleting:
@@ -43,7 +46,7 @@ def waits_in(group: NameGroup, facts: ClaimFacts) -> LedgerRef | None:
 
 
 def take_back(name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: RecordSetItem) -> ClaimDecision:
-    """Give a waiting item to an admitted claim, once it is certain that no deletion was sent."""
+    """Give a recreated RecordSet its old ledger item back, once it is certain that no deletion was sent."""
     item = place.item
     if item is None or not _is_reusable(place, item) or any(one.key == moved_key(item) for one in name.owners):
         return ClaimDecision(facts, AWAITS_PROVIDER)
@@ -54,7 +57,7 @@ def take_back(name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: Rec
 
 
 def until_proven(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
-    """Return `wanted`, still marked as returned unless the provider has found the record to be ours."""
+    """Return the wanted ledger item, keeping its `returned` flag until the provider confirms the record as ours."""
     if place.item is None or not place.item.returned:
         return wanted
     is_proven = place.is_programmed and not place.unobserved and place.item.is_allowed
@@ -62,13 +65,13 @@ def until_proven(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
 
 
 def moved_key(item: RecordSetItem) -> ObjectKey:
-    """Return the key to which a waiting item moves. Each deletion gets another one."""
+    """Return the new key for a deleted RecordSet's ledger item whose key is needed again. It is unique per deletion."""
     digest = sha256(f"{item.key} {item.name} {item.type} {item.set_identifier} {item.waiting_since}".encode())
     return ObjectKey(item.key.namespace, f"{item.key.name[:240]}{MOVED_SEPARATOR}{digest.hexdigest()[:12]}")
 
 
 def free_key(name: NameState, group: NameGroup, place: PlacedItem, item: RecordSetItem) -> bool:
-    """Plan the next step of a move. Return False if the item takes no part in one."""
+    """Plan the next step of moving a deleted RecordSet's ledger item to a new key. Return False if it does not move."""
     key = moved_key(item)
     copy = next((each for each in group.items if each.item is not None and each.item.key == key), None)
     is_needed = _is_key_needed(group, item) and item.skips_delay != WITHDRAWAL
@@ -89,7 +92,7 @@ def free_key(name: NameState, group: NameGroup, place: PlacedItem, item: RecordS
 
 
 def is_copy(group: NameGroup, item: RecordSetItem) -> bool:
-    """Return True while the original of a moved item exists."""
+    """Return True if a ledger item is a copy under a new key, and its original still exists."""
     return bool(item.moved_from) and any(each.item and moved_key(each.item) == item.key for each in group.items)
 
 
@@ -105,6 +108,6 @@ def _is_reusable(place: PlacedItem, item: RecordSetItem) -> bool:
 
 
 def _lacks_digest(place: PlacedItem) -> bool:
-    """Return True for a mark of an earlier release. The provider needs the old item to learn what was published."""
+    """Return True if a ledger item's ownership mark has no content digest, because an earlier release wrote it."""
     output = place.status.provider if place.status is not None else None
     return place.is_marked and output is not None and "digest" not in (output.state or ())

@@ -56,7 +56,10 @@ def answer_due_in(place: PlacedItem, now: datetime) -> timedelta | None:
 
 
 def first_edits(plan: UnitPlan) -> list[Action]:
-    """Return the revocations to write before all else. Another object's edit may end the wait for a successor."""
+    """Return the ledger edits that revoke deletions and must be written first.
+
+    An edit of another ledger object may end the wait for a successor.
+    """
     edits = [action for action in plan.actions if isinstance(action, EditLedger)]
     parts = [EditLedger(edit.ref, tuple(item for item in edit.upserts if item.is_revoked)) for edit in edits]
     return [part for part in parts if part.upserts] if len(edits) > 1 else []

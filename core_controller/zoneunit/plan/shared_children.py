@@ -11,7 +11,7 @@ from libdnsapi.api.names import ZONEUNIT_FINALIZER
 
 
 def is_shared(child: Zone, unit: ZoneUnit | None) -> bool | None:
-    """Return the provider's answer for a deleted Zone, or None while that is still to come."""
+    """Return whether other clusters still use a deleted child Zone's zone, or None until the provider reports it."""
     if unit is None or unit.status.zone is None:
         return False
     is_served = any(each != ZONEUNIT_FINALIZER for each in unit.metadata.finalizers) and not unit.metadata.deleting

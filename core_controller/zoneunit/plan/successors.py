@@ -30,7 +30,7 @@ Refused = Mapping[ObjectKey, ClaimDecision]
 def is_handing_over(
     name: NameState, facts: ClaimFacts, place: PlacedItem, entering: Sequence[ClaimDecision], group: NameGroup
 ) -> bool:
-    """Return whether a new claim is about to enter the ledger, so that a deleted one waits for a moment.
+    """Return True if a deleted RecordSet must wait briefly because a new one is about to enter the ledger.
 
     That is so while the new claim gets its finalizer, while its item goes into another ledger object, or while an
     earlier item of its key is still being deleted. `replacedBy` names only one successor, so members in several other
@@ -52,7 +52,7 @@ def is_handing_over(
 
 
 def refused_entry(entering: Iterable[ClaimDecision], decided: Iterable[ClaimDecision]) -> Refused:
-    """Return the refused claims that the provider does not wait for: they have no item that it may write."""
+    """Return the refused RecordSets that have no publishable ledger item, so the provider does not wait for them."""
     items = ((d, d.place.item) for d in decided if d.place and d.place.item)
     withheld = (d for d, item in items if is_preview(item.adoption) or not item.is_allowed)
     outside = (*(d for d in entering if d.place is None), *withheld)
@@ -93,12 +93,12 @@ def replaced_by(name: NameState, place: PlacedItem, item: RecordSetItem, group: 
 
 
 def _faulty_members(refused: Iterable[ClaimDecision]) -> set[ObjectKey]:
-    """Return the members that are refused for a reason of their own, not because another claim has their place."""
+    """Return the routing group members that are refused for any reason but a conflict with another RecordSet."""
     return {d.facts.claim.key for d in refused if d.facts.claim.spec.set_identifier and d.owner is None}
 
 
 def _has_unseen_members(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> bool:
-    """Return whether successors are members in several other ledger objects, and the provider has not seen all."""
+    """Return True if successors are group members in several other ledger objects, and the provider may miss some."""
     old = place.item
     if old is None or not _may_wait(name, facts, place, group):
         return False
@@ -122,7 +122,7 @@ def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem, group: Name
 
 
 def holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
-    """Return whether the provider keeps a deleted record only as long as this claim's item asks for its place."""
+    """Return True if a deleted record stays published only while this RecordSet's ledger item waits to replace it."""
     spec, namespace = facts.claim.spec, facts.claim.key.namespace
     kept = (each.item for each in group.items if each.item is not None and each.is_marked and not each.is_clean)
     leaving = (item for item in kept if item.is_leaving and item.successor_namespace == namespace)
@@ -150,7 +150,7 @@ def _is_candidate(new: RecordSet, old: RecordSetItem) -> bool:
 
 
 def _is_sibling(new: RecordSet, old: RecordSetItem) -> bool:
-    """Return whether both are different members of one group."""
+    """Return True if a RecordSet and a ledger item are different members of the same routing group."""
     spec = new.spec
     return spec.type is old.type and bool(old.set_identifier) and spec.set_identifier not in (None, old.set_identifier)
 

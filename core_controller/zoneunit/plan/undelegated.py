@@ -18,7 +18,10 @@ def current_reports(parent: Zone | None) -> tuple[ChildReport, ...]:
 
 
 def undelegated_advice(zone: Zone, status: ZoneStatus, above: Iterable[Zone]) -> Iterator[Advice]:
-    """Yield the warning. `above` begins with the nearest Zone. The message has only what public DNS shows."""
+    """Yield the warning `NotDelegated` if the parent zone does not delegate to this Zone's name servers.
+
+    `above` begins with the nearest Zone. The message has only what public DNS shows.
+    """
     domain, servers = zone.spec.domain_name, status.name_servers
     reports = [(one, report) for one in above for report in current_reports(one) if report.domain_name == domain]
     if not servers or zone.metadata.deleting or not reports or any(report.leads_to(servers) for _, report in reports):

@@ -183,7 +183,7 @@ def _is_in_use(snapshot: UnitSnapshot) -> bool:
 
 
 def _is_abandoned(snapshot: UnitSnapshot) -> bool:
-    """Return True if no provider ever wrote for this ledger, and none will end its waits because the class is gone."""
+    """Return True if no provider ever wrote to this ledger, and none will end its delays: the ZoneClass is gone."""
     unit = snapshot.unit
     if unit is None or snapshot.zone_class is not None or _provider_holds(unit.metadata.finalizers):
         return False
@@ -228,7 +228,7 @@ def _slice_release(room: ObjectUsage) -> tuple[Action, ...]:
 
 
 def _ownerless_slices(snapshot: UnitSnapshot) -> tuple[Action, ...]:
-    """Return the release of slices that are being deleted after their ZoneUnit."""
+    """Return the finalizer removals for ZoneUnitSlices that are being deleted after their ZoneUnit."""
     return tuple(action for room in snapshot.slices if room.deleting for action in _slice_release(room))
 
 

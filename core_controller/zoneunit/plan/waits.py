@@ -12,7 +12,7 @@ class _WaitVerdict(Verdict):
 
 
 def waiting(cause: WaitCause, about: object = "") -> Verdict:
-    """Return Programmed=False for one of core's own waits. `about` fills the gap in the message."""
+    """Return Programmed=False with the reason why core delays a change. `about` fills the message's placeholder."""
     return _WaitVerdict(
         type=ConditionType.PROGRAMMED,
         status=ConditionStatus.FALSE,
@@ -23,7 +23,7 @@ def waiting(cause: WaitCause, about: object = "") -> Verdict:
 
 
 def as_verdict(condition: Condition, waits_for: WaitsFor | None) -> Verdict:
-    """Return a condition of the provider as a verdict. `waits_for` is the field beside it."""
+    """Convert a provider's condition to a Verdict. For Programmed, attach the status field `waitsFor`."""
     status = ConditionStatus(condition.status)
     verdict = Verdict(type=condition.type, status=status, reason=condition.reason, message=condition.message)
     if waits_for is None or condition.type != ConditionType.PROGRAMMED:

@@ -29,7 +29,7 @@ class Handover:
     heirs: tuple[ClaimFacts, ...]
 
     def waiting(self, facts: ClaimFacts, refused: Container[ObjectKey]) -> ClaimDecision:
-        """Return the decision for the item's deleted claim. Only a refused successor needs a person."""
+        """Return the decision that a deleted RecordSet waits for its successors. Only a refused one needs a person."""
         keys = [heir.claim.key for heir in self.heirs]
         blocked = [key for key in keys if key in refused]
         wait = waiting(WaitCause.SUCCESSOR, blocked[0]) if blocked else waiting(WaitCause.HANDOVER, keys[0])
@@ -37,7 +37,7 @@ class Handover:
 
 
 def make_room(name: NameState, group: NameGroup) -> dict[ObjectKey, Handover]:
-    """Find the items that give way to a successor, and mark them as leaving among the name's owners."""
+    """Find the ledger items that must give their DNS name to a successor, and mark them as leaving in `name.owners`."""
     found = {}
     for key, place in newest_places(group.items).items():
         if place.item is not None and not place.item.is_leaving and (heirs := _heirs(name, place.item, group)):
@@ -50,7 +50,7 @@ def make_room(name: NameState, group: NameGroup) -> dict[ObjectKey, Handover]:
 
 
 def hand_over(name: NameState, handover: Handover, entering: Sequence[ClaimDecision]) -> None:
-    """Request the deletion once all successors are in the ledger, or enter it with the same write."""
+    """Request the old record's deletion once all its successors are in the ledger, or enter it with the same write."""
     beside = {one.facts.claim.key for one in entering if one.place is not None and one.place.ref == handover.place.ref}
     if all(heir.claim.key in beside or _is_placed(heir) for heir in handover.heirs):
         name.placement.update(handover.place, handover.item)

@@ -194,7 +194,7 @@ def _rules_hold(check: ZoneCheck) -> Verdict | None:
 
 
 def denied(problems: Sequence[Problem]) -> Verdict | None:
-    """Return the refusal that names the first problems, None where there are none."""
+    """Return a `DeniedByPolicy` verdict that lists the first five problems, or None if there are none."""
     if not problems:
         return None
     details = "; ".join(str(problem) if problem.path else problem.message for problem in problems[:5])

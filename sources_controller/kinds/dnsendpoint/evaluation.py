@@ -77,7 +77,7 @@ def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules)
 
 
 def _newer(entry: EndpointEntry) -> dict[str, str]:
-    """Return the properties with the newer prefix, under their older names."""
+    """Return a DNSEndpoint entry's Cloudflare properties that use the newer prefix, under their older names."""
     return {
         _RENAMED[one.name]: one.value for one in entry.provider_specific if one.name in _RENAMED and one.value.strip()
     }

@@ -86,7 +86,7 @@ def attached(route: GatewayRoute, kind: str, around: Surroundings) -> Attached:
 
 
 def _missing(ref: ParentRef, parent: Parent | None, route: GatewayRoute) -> tuple[SourceHold, ...]:
-    """Return a hold for the grace time if a parent, or the listener that the route names, does not exist."""
+    """Return a reason to keep a route's records for the grace time if its parent or named listener does not exist."""
     if parent is None:
         return (SourceHold("GatewayNotFound", f"{ref.kind} {parent_key(ref, route)} does not exist", expires=True),)
     if parent.cause is None and not any(_names(ref, listener) for listener in parent.listeners):
@@ -95,7 +95,7 @@ def _missing(ref: ParentRef, parent: Parent | None, route: GatewayRoute) -> tupl
 
 
 def _refused(route: GatewayRoute, others: list[ParentRef], around: Surroundings) -> tuple[SourceHold, ...]:
-    """Return a hold for the grace time for each parent that does not accept the route."""
+    """Return a reason to keep a route's records for the grace time, for each parent that does not accept the route."""
     known = {_identity(ref, route) for ref in others}
     refs = [ref for ref in route.spec.parent_refs if is_selected(ref, route, around)]
     return tuple(
@@ -112,7 +112,7 @@ def _shown(ref: ParentRef, route: GatewayRoute) -> str:
 
 
 def _outdated(ref: ParentRef, route: GatewayRoute) -> SourceHold:
-    """Return the hold for a parent that has not processed the route's current generation."""
+    """Return the reason to keep a route's records while a parent has not processed the route's current generation."""
     return SourceHold(
         "RouteStatusOutdated",
         f"{_shown(ref, route)} has not seen generation {route.metadata.generation} of the route yet; published records"

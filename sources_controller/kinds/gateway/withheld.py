@@ -41,7 +41,7 @@ def _without_targets(
 
 
 def _not_served(view: RouteView, name: str, served: Named, refused: Named, rules: Rules) -> Iterable[SourceEndpoint]:
-    """Yield a name for each Gateway that accepts the route and has no listener for the name."""
+    """Yield withheld endpoints for each Gateway that accepts the route but has no listener for this host name."""
     reported = {one.gateway.key for one in (*_of(name, served), *_of(name, refused))}
     for one, _ in served:
         if one.gateway.key not in reported:
@@ -51,7 +51,7 @@ def _not_served(view: RouteView, name: str, served: Named, refused: Named, rules
 
 
 def _by_holds(view: RouteView, name: str, found: Attached) -> tuple[SourceEndpoint, ...]:
-    """Return a name that no Gateway serves or refuses, with the cause of the route's hold."""
+    """Return withheld endpoints that say why a route's host name is unpublished if no Gateway serves or refuses it."""
     if found.holds:
         return view.claimant.held_back((name,), found.holds[0])
     if not found.withheld:

@@ -163,7 +163,7 @@ def _cause(view: VirtualServiceView, name: str) -> WithheldCause:
 
 
 def _lost(view: VirtualServiceView) -> SourceHold | None:
-    """Return a hold for the grace time if a Gateway that may have provided targets is gone."""
+    """Return a reason to keep records for the grace time if an Istio Gateway that may have provided targets is gone."""
     if view.claimant.declared is not None:
         return None
     notes = (f"Istio Gateway {key} does not exist" for key in view.missing)

@@ -128,7 +128,7 @@ def _native(view: ServiceView, rules: Rules) -> Targets | SourceHold:
 
 
 def _given(view: ServiceView, values: tuple[str, ...]) -> Targets | SourceHold:
-    """Return the targets from a spec. An invalid one holds the published records."""
+    """Return the targets from a Service's spec or, if one is invalid, a reason to leave its records unchanged."""
     targets, findings = view.claimant.targets(values)
     return SourceHold(findings[0].reason, findings[0].note) if findings else targets
 

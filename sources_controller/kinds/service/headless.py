@@ -42,7 +42,7 @@ def member_targets(view: ServiceView, names: tuple[str, ...]) -> dict[str, Targe
 
 
 def _with_pods(view: ServiceView) -> list[tuple[SliceEndpoint, Pod | None]] | None:
-    """Return the ready members with their pods, or None if those are needed and not read.
+    """Return a headless Service's ready members with their pods, or None if the pods are needed but not known.
 
     A member waits for its pod, because the pod's own address may not be meant for the public. If all pods are
     unknown, the cache may be stale, which must not delete the name.
@@ -62,7 +62,7 @@ def _declared(pod: Pod | None) -> Targets | SourceHold | None:
 
 
 def _mistyped_type(view: ServiceView) -> SourceHold | None:
-    """Return a hold if `endpoints-type` is mistyped: the pods' own addresses may not be meant for the public."""
+    """Return a reason to leave records unchanged if `endpoints-type` is mistyped: pod addresses may be private."""
     asked = view.claimant.annotations.get(ENDPOINTS_TYPE)
     if asked is None or asked.lower() in _ACCESS:
         return None

@@ -10,7 +10,7 @@ from sources_controller.pipelines.accounts.account import AccountType, FoundZone
 
 
 def _zones(_: PipelineSpec, identity: BridgeIdentity) -> list[FoundZone]:
-    """Return no zone until the instance has accepted the identity: only it knows which namespaces it serves."""
+    """Return a BridgeIdentity's zones once the bridge accepts it. Only the bridge knows which namespaces it serves."""
     accepted = find_condition(identity.status.conditions, ConditionType.ACCEPTED)
     if accepted is None or not accepted.is_true:
         return []
