@@ -172,7 +172,7 @@ class Network:
 
     @classmethod
     def of(cls, key: str) -> "Network":
-        """Read a `key`."""
+        """Parse a network from its `key`, which has the form `region/id`."""
         region, _, id_ = key.partition("/")
         return cls(id_, region)
 

@@ -26,7 +26,7 @@ class CallMetrics:
     def __init__(
         self, registry: CollectorRegistry, name: str, provider: str, outcomes: Mapping[str, str] | None = None
     ) -> None:
-        """Register both. `outcomes` has the provider's own names for kinds of failure."""
+        """Register the call counter and duration histogram. `outcomes` has the provider's own names for failures."""
         self._outcomes = outcomes or {}
         self.total = Counter(
             f"{name}s",

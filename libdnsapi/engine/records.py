@@ -53,7 +53,10 @@ def record_changes(change: NameChange, dialect: Dialect, *, updates_kept: bool =
 def _replace(
     old: Mapping[str, RecordSet], after: RecordSet | None, dialect: Dialect, *, updates_kept: bool
 ) -> Iterator[RecordChange]:
-    """Give each new value the record that already has it, or else an unused record."""
+    """Yield the record changes that turn `old` into `after`, reusing record ids.
+
+    Each new value goes to the record that already has it, or else to an unused record.
+    """
     spare = dict(old)
     others = []
     if after is not None:

@@ -19,7 +19,7 @@ _NOTE_BYTES = 1000
 
 
 class Ledger(NamedTuple):
-    """The ZoneUnit that a page is about. A Zone that is created again has another one."""
+    """The ZoneUnit that a history page belongs to. A recreated Zone has a new ZoneUnit."""
 
     uid: str
     domain: str
@@ -27,7 +27,7 @@ class Ledger(NamedTuple):
 
 
 class Write(NamedTuple):
-    """An entry whose contents are not converted yet, because that takes time."""
+    """A history entry whose record sets are not converted to spec fields yet, because that is slow."""
 
     fields: JsonObject
     old: RecordSet | None
@@ -54,7 +54,7 @@ class Note:
 
     @property
     def since(self) -> datetime:
-        """The earliest time that the note may be about."""
+        """The earliest time that this history update may cover."""
         match self.content:
             case HistoryGap(since=datetime() as since) | Found(stamp=HistoryStamp(since=since)):
                 return since
@@ -77,7 +77,7 @@ class Note:
 
 @dataclass(slots=True)
 class Journal:
-    """The notes of one zone, oldest first, and what this process knows about its ledger."""
+    """One zone's unsaved history updates, oldest first, and what this process knows about the zone's ledger."""
 
     notes: deque[Note] = field(default_factory=deque)
     size: int = 0
@@ -92,7 +92,7 @@ class Journal:
     """Generation and digest of the items that a plan has found changed at the provider, until they are written."""
 
     def add(self, note: Note) -> None:
-        """Add a note. Notes without entries are joined, so that they need no bound."""
+        """Queue a history update. Updates without entries are merged, so that they need no size limit."""
         last = self.notes[-1] if len(self.notes) > self.sending and self.notes[-1].ledger == note.ledger else None
         if last is not None and note.content is None and not isinstance(last.content, Found):
             self.notes[-1] = replace(last, last_batch=note.last_batch)
@@ -109,7 +109,7 @@ class Journal:
 
 
 def overflow(since: datetime, until: datetime, ledger: Ledger) -> Note:
-    """Return the note for writes that found no room."""
+    """Return a history gap for writes that were not recorded because the buffer was full."""
     return Note(until, ledger, HistoryGap(since=since, until=until, reason=GapReason.OVERFLOW))
 
 

@@ -1,4 +1,4 @@
-"""The bounds of a history, and its pace."""
+"""The size and age limits of a zone's history, and how often it is saved."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -36,5 +36,5 @@ class HistorySettings:
 
     @property
     def page_period(self) -> timedelta:
-        """How long a page is extended. An entry outlives `max_age` by this time at most."""
+        """How long a history page takes new entries. An entry outlives `max_age` by this time at most."""
         return self.max_age / _PERIODS

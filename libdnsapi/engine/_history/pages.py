@@ -1,4 +1,4 @@
-"""Decides what the next request stores of a journal, and which pages are deleted. Pure."""
+"""Decides which history entries the next request saves, and which history pages are deleted. Pure."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -47,14 +47,14 @@ class Addition:
 
 
 def begin(first: Note, newest: Page | None) -> Addition:
-    """Return an empty addition for the notes that begin with this one."""
+    """Return an empty Addition, which collects the history updates from `first` on for one request."""
     if newest is None:
         return Addition(first.ledger, first.time, first.time, None)
     return Addition(first.ledger, first.time, newest.until, newest.last_batch)
 
 
 def add(note: Note, added: Addition, newest: Page | None, dialect: Dialect, settings: HistorySettings) -> bool:
-    """Add the next note. Return False if it belongs on another page."""
+    """Add a history update to `added`. Return False if the update belongs on another history page."""
     if note.ledger != added.ledger or added.notes == MAX_ENTRIES:
         return False
     if isinstance(note.content, Found):
@@ -110,7 +110,7 @@ def _add_gap(gap: HistoryGap, added: Addition) -> None:
 
 
 def page_after(zone: str, added: Addition, newest: Page | None, sequence: int, settings: HistorySettings) -> Page:
-    """Return the page that has the addition: the newest one if it has room, otherwise page `sequence`."""
+    """Return the updated summary of the newest history page if `added` fits there, else of the new page `sequence`."""
     end = {"until": added.until, "last_batch": added.last_batch}
     if (
         newest is not None

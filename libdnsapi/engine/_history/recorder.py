@@ -33,7 +33,7 @@ class HistoryRecorder:
     """Records the zone controller's writes in the history. No method blocks, except `flush`."""
 
     def __init__(self, writer: HistoryWriter, stores: Stores, settings: HistorySettings) -> None:
-        """Store the parts."""
+        """Create a recorder that saves each zone's history through `writer`."""
         self._writer = writer
         self._stores = stores
         self._logs_values = settings.log_values
@@ -41,7 +41,10 @@ class HistoryRecorder:
         self.forget = writer.changed
 
     def planned(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
-        """Note drift, which the status may not show until it is repaired, and batches that are not in the journal."""
+        """Tell the history about drifted records, and about batches that this process has not recorded.
+
+        The status may not show drift until it is repaired.
+        """
         unit, items, stamp = snapshot.unit, snapshot.items, snapshot.state.history
         journal = self._writer.zone(unit.key).journal
         for item in (items[notice.key] for notice in plan.notices if notice.reason == DRIFTED):
@@ -57,7 +60,10 @@ class HistoryRecorder:
         self._writer.changed(unit.key)
 
     def stamped(self, snapshot: ZoneSnapshot, plan: Plan) -> Plan:
-        """Return the plan of a batch with the stamp that the ledger stores beside its intent."""
+        """Add the batch's timestamp to the planned state, so that lost history can be detected after a crash.
+
+        The ledger stores this stamp together with the intent.
+        """
         zone = self._writer.zone(snapshot.unit.key)
         journal, now = zone.journal, snapshot.now
         last_batch = now if journal.last_batch is None else max(now, journal.last_batch + _INSTANT)
@@ -68,7 +74,10 @@ class HistoryRecorder:
 
     @contextmanager
     def recording(self, snapshot: ZoneSnapshot, calls: Iterable[Call]) -> Iterator[None]:
-        """Record the calls that the block adds. After an exception, the next round finds the stamp and marks a gap."""
+        """Record in the zone's history the provider calls that the `with` block adds to `calls`.
+
+        After an exception, the next round finds the batch's stamp in the ledger and marks a gap in the history.
+        """
         journal = self._writer.zone(snapshot.unit.key).journal
         offered, journal.offered = journal.offered, None
         yield

@@ -1,4 +1,4 @@
-"""The requests for pages. Each write can be repeated: a second arrival is refused, and adds nothing twice."""
+"""The API requests for history pages. Writes are safe to retry: a duplicate is refused and adds nothing twice."""
 
 from collections import defaultdict
 from contextlib import suppress
@@ -37,12 +37,12 @@ class PageRequests:
     """Lists, writes and deletes the pages of one controller. Every method raises KubernetesError."""
 
     def __init__(self, kubernetes: Kubernetes, controller_name: str) -> None:
-        """Store the parts."""
+        """Create a client for the history pages that the controller `controller_name` writes."""
         self._kubernetes = kubernetes
         self._writer = _hash(controller_name)
 
     async def find(self, zone: ObjectKey | None = None) -> dict[ObjectKey, list[StoredPage]]:
-        """Return the pages of one Zone or of all, oldest first."""
+        """Return the history pages of one Zone or of all Zones, oldest first."""
         selector = f"{WRITER_LABEL}={self._writer}" + (f",{history_selector(zone.name)}" if zone else "")
         found: dict[ObjectKey, list[StoredPage]] = defaultdict(list)
         token = None
@@ -89,7 +89,7 @@ class PageRequests:
         return _stored(await self._kubernetes.create(ZONE_HISTORIES, zone.namespace, body))
 
     async def extend(self, zone: ObjectKey, stored: StoredPage, page: Page, added: Addition) -> StoredPage:
-        """Add to a page, if it still has the known version."""
+        """Append entries and gaps to a history page, if its resourceVersion is unchanged."""
         annotation = f"/metadata/annotations/{PAGE_ANNOTATION.replace('/', '~1')}"
         patch: list[JsonObject] = [
             {"op": "test", "path": "/metadata/resourceVersion", "value": stored.version},

@@ -52,7 +52,7 @@ class HistoryWriter:
         settings: HistorySettings,
         exists: Callable[[ObjectKey], bool],
     ) -> None:
-        """Queue the first list. `exists` says whether a Zone still has a ledger."""
+        """Queue the initial listing of all history pages. `exists` says whether a Zone still has a ledger."""
         self._requests = PageRequests(kubernetes, settings.controller_name)
         self._queue = queue
         self._clock = clock
@@ -70,11 +70,11 @@ class HistoryWriter:
 
     @property
     def buffered(self) -> int:
-        """The bytes of all journals."""
+        """The size of the unsaved history of all zones, in bytes."""
         return sum(self._zones[key].journal.size for key in self._unstored)
 
     def changed(self, key: ObjectKey) -> None:
-        """Have a journal stored soon, unless it waits for a retry."""
+        """Queue a Zone so that its history is saved soon, unless it already waits for a retry."""
         if key not in self._zones:
             return
         self._unstored.add(key)
@@ -82,7 +82,7 @@ class HistoryWriter:
             self._queue.add_after(key, DELAY)
 
     async def reconcile(self, key: ObjectKey) -> Result:
-        """Store one journal and prune its pages, or make the first list."""
+        """Save one Zone's history and prune its old pages. For the key ALL, list the existing history pages."""
         try:
             if key == ALL:
                 await self._list()

@@ -21,7 +21,7 @@ _NOTES_PER_TURN = 20
 
 
 class _Request(NamedTuple):
-    """A write, and the page as it is afterwards."""
+    """A request that writes a history page, with the page's summary after the write."""
 
     page: Page
     send: Callable[[], Awaitable[StoredPage]]
@@ -31,7 +31,7 @@ class StoredHistory:
     """The history of one zone. In memory are only the journal and a summary of each page."""
 
     def __init__(self, key: ObjectKey, requests: PageRequests, dialect: Dialect, settings: HistorySettings) -> None:
-        """Begin without pages."""
+        """Start with an empty journal and no known history pages."""
         self.journal = Journal()
         self.pages: list[StoredPage] = []
         self.failures = 0
@@ -59,7 +59,7 @@ class StoredHistory:
         return next((note.since for note in self.journal.notes if not note.is_covered_by(newest)), None)
 
     async def store(self, now: datetime) -> None:
-        """Store the notes that wait now, and delete the pages that are past a bound. Raises KubernetesError."""
+        """Save the queued history updates, and delete pages beyond the age or size limit. Raises KubernetesError."""
         async with self._lock:
             later = self.journal.notes[-1].time if self.journal.notes else now
             if self._is_stale:
@@ -72,7 +72,7 @@ class StoredHistory:
             await self._prune(now)
 
     def discard(self) -> None:
-        """Forget everything, because the namespace is gone or going."""
+        """Drop the zone's history from memory, because its namespace is deleted or terminating."""
         self.journal.drop(len(self.journal.notes))
         self.pages, self._request, self._is_stale = [], None, False
 

@@ -17,12 +17,12 @@ FIRST_READ = (Priority.VERIFY + Priority.DRIFT) / 2
 
 
 class DeferredError(Exception):
-    """A read was not sent, because it is not its turn. The caller is woken when it is."""
+    """A read was not sent, because it is queued for the rate limit. The caller is woken when the read may be sent."""
 
 
 @dataclass(slots=True, eq=False)
 class Place:
-    """A place in a queue. When its turn comes, a token is kept for it until `until`."""
+    """A request's place in the rate limiter's queue. When it reaches the front, a token is reserved until `until`."""
 
     line: float
     waiter: Waiter
@@ -32,7 +32,7 @@ class Place:
 
 @dataclass(slots=True)
 class Caller:
-    """One unit as the budgets see it. Without `wake`, all its calls wait."""
+    """One ZoneUnit's state in the rate limiters. Without `wake`, its calls wait instead of being deferred."""
 
     name: str = ""
     wake: Callable[[], None] | None = None
@@ -72,7 +72,7 @@ class Caller:
 
     @contextmanager
     def insisting(self) -> Iterator[None]:
-        """Make reads that are not deferred."""
+        """Make the reads in the `with` block wait for the rate limit instead of raising DeferredError."""
         outer, self.must_read = self.must_read, True
         try:
             yield
@@ -81,7 +81,7 @@ class Caller:
 
     @contextmanager
     def step(self, line: float, *, finishes: bool = False) -> Iterator[None]:
-        """Make calls that belong together. Unless they have the priority of users, this may raise DeferredError."""
+        """Enclose provider calls that belong together. If less urgent than USER, they may raise DeferredError."""
         outer = self.line
         self.line, self.finishes = max(line, outer), finishes
         self.may_defer = self.line > Priority.USER and self.wake is not None and not self.must_read

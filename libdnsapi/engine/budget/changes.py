@@ -168,7 +168,7 @@ class ChangeBudget:
         return self.tokens() - self._kept(wants)
 
     def _ahead(self, zone: str, wants: dict[str, _Want]) -> int:
-        """Return how much the zones with an earlier turn may take.
+        """Return how many changes the zones ahead of this one in the queue may send.
 
         Small changes take no turns, so it is 0 for them.
         """

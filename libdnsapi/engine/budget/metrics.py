@@ -64,5 +64,5 @@ class BudgetGauges:
         self.metrics.share.labels(self.budget).set(share)
 
     def waited(self, group: str, seconds: float) -> None:
-        """Add a wait."""
+        """Record in the metrics how long a call waited for the rate limit."""
         self.metrics.wait_seconds.labels(self.budget, group).observe(seconds)

@@ -63,7 +63,7 @@ class FairQueue:
         return len(self._zones)
 
     def turns_before(self, zone: str) -> int:
-        """Return the number of zones with an earlier turn than this one. All have one if it does not wait here."""
+        """Return the number of zones ahead of this one in the queue. If it is not queued, all are ahead of it."""
         return bisect_left(self._order, self._zones[zone][0]) if zone in self._zones else self.turns()
 
     def leave(self, zone: str) -> Iterable[Waiter]:

@@ -192,7 +192,7 @@ class RequestBudget:
         return self._all.wait(1 + earlier + self._lines[line].turns_before(zone))
 
     def _queue(self, line: float, zone: str, rank: int, *, returns: bool = False) -> Place:
-        """Add a request. `returns`: its caller does not wait, but comes back for the token."""
+        """Queue a request for the rate limit. With `returns`, the caller does not wait, but fetches its token later."""
         waiter = Waiter(zone, self._clock.monotonic(), asyncio.get_running_loop().create_future(), rank=rank)
         place = Place(line, waiter)
         if returns:

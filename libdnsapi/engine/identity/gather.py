@@ -19,7 +19,7 @@ PATIENCE = timedelta(seconds=30)
 
 @dataclass(frozen=True, slots=True)
 class IdentityGatherer:
-    """Reads caches. Makes no calls."""
+    """Builds an identity's snapshot from the caches, without any API call."""
 
     identities: Lister[Identity]
     adapter: IdentityAdapter[Any]

@@ -124,7 +124,7 @@ def _expiry(check: LiveCheck) -> str:
 
 
 def _was_not_told(check: LiveCheck, old: IdentityStatus) -> bool:
-    """Return True if the previous test ran before this warning was due."""
+    """Return True if the previous credentials test ran before the expiry warning was due."""
     before = old.last_credential_check_time
     return check.expires_at is not None and (before is None or check.expires_at - before > EXPIRY_NOTICE)
 

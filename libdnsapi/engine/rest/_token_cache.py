@@ -23,7 +23,7 @@ class CachedToken:
     """A `TokenSource` for one set of credentials. Use it from one event loop."""
 
     def __init__(self, provider: str, fetch: FetchToken, clock: Clock, timeout: timedelta) -> None:
-        """Fetch nothing yet. `provider` is the name in messages, `timeout` the longest wait for `fetch`."""
+        """Start with no access token. `provider` is the name in messages, `timeout` the longest wait for `fetch`."""
         self._provider = provider
         self._fetch = fetch
         self._clock = clock
@@ -33,7 +33,7 @@ class CachedToken:
         self._fetching: asyncio.Task[str | ServiceError] | None = None
 
     async def token(self) -> str:
-        """Return a token. Only a caller that finds no usable one waits. Raises ServiceError."""
+        """Return the cached access token, or wait for a new one if none is usable. Raises ServiceError."""
         now = self._clock.monotonic()
         if now < self._ends_at:
             if now >= self._replace_at:

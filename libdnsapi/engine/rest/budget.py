@@ -39,7 +39,7 @@ class TokenBudget(RequestBudget):
         rest: float = WINDOW,
         scope: str = "of this user",
     ) -> None:
-        """Start with a full budget. `rest` is the seconds of a stop if the answer names none.
+        """Start with a full budget. `rest` is the pause in seconds after a 429 that does not say how long to wait.
 
         `provider` and `scope` are for the message "<provider> refuses all requests <scope> until ...".
         """
@@ -60,7 +60,7 @@ class TokenBudget(RequestBudget):
         return self.stop or super().due(zone, line)
 
     async def acquire(self, priority: Priority, zone: str, *, line: Priority | None = None) -> None:
-        """Wait until a request may be sent; raises ServiceError THROTTLED behind a long stop."""
+        """Wait until a request may be sent. Raises ServiceError THROTTLED if the provider demands a long pause."""
         while True:
             await self.await_stop()
             await super().acquire(priority, zone, line=line)
@@ -68,14 +68,14 @@ class TokenBudget(RequestBudget):
                 return
 
     async def await_stop(self) -> None:
-        """Wait for the end of a short stop; raises ServiceError THROTTLED for a long one."""
+        """Wait until the pause after a 429 is over. Raises ServiceError THROTTLED if the pause is long."""
         while seconds := self.stop:
             if seconds > PATIENCE:
                 raise ServiceError(Failure.THROTTLED, self._refusal)
             await self._clock.sleep(timedelta(seconds=max(seconds, 0.001)))
 
     def heed(self, headers: Mapping[str, str], *, refused: bool) -> None:
-        """Learn from the headers of an answer; `refused`: it asked for fewer requests, as a 429 does."""
+        """Adjust the rate to a response's rate limit headers. `refused` means that it was throttled, as by a 429."""
         limit = _nearest_limit(headers.get("Ratelimit", ""))
         if refused:
             text = headers.get("Retry-After", "").strip()

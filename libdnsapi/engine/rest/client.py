@@ -48,7 +48,7 @@ class ApiRequest:
 
 @dataclass(frozen=True, slots=True)
 class RestClient:
-    """An API as one token sees it. Neither its repr nor any message shows the token."""
+    """A client for a provider's HTTP API with one token. Neither its repr nor any message shows the token."""
 
     provider: str
     """The name in messages."""

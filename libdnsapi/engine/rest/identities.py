@@ -32,7 +32,7 @@ class RestIdentities(IdentityAdapter[IdentityT_contra]):
     """How long nothing is sent after throttling, if the answer does not say."""
 
     def __init__(self, settings: RestSettings, context: AdapterContext) -> None:
-        """Open no connection yet."""
+        """Register the API metrics. The HTTP session is opened when it is first needed."""
         self._settings = settings
         self._context = context
         self._metrics = RestMetrics(context.registry, self.metrics_prefix, settings.title)
@@ -60,7 +60,7 @@ class RestIdentities(IdentityAdapter[IdentityT_contra]):
         return self._client(identity, tokens, self.budget(budget_key, str(identity.key)), url)
 
     def budget(self, key: str, label: str, limits: Limits | None = None, scope: str = "of this user") -> TokenBudget:
-        """Return the budget of this key, which is shown nowhere. The first call creates it.
+        """Return the request budget for `key`, and create it on first use. The key is never shown.
 
         `label` names it in metrics. `limits` replaces those of the settings. `TokenBudget` explains `scope`.
         """

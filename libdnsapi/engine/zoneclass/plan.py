@@ -85,7 +85,7 @@ def _adapter(snapshot: ClassSnapshot) -> Verdict | None:
 
 
 def _identity(snapshot: ClassSnapshot) -> Verdict | None:
-    """Object if the identity is missing or not accepted. Whether its credentials work does not matter here."""
+    """Return a condition if the ZoneClass's identity is missing or not accepted. Its credentials need not work."""
     identity, name = snapshot.identity, f"{snapshot.identity_kind} {snapshot.zone_class.spec.identity_ref.name}"
     if identity is None:
         return _unresolved(f"The {name} does not exist in this namespace")

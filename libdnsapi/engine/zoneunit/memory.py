@@ -77,7 +77,7 @@ class ZoneMemory(_Fields, _Memory):  # type: ignore[misc]
 
 
 class _AttemptView(MutableMapping[ObjectKey, object]):
-    """One field of all attempts, by item."""
+    """A mapping from each ledger item's key to one field of its `Attempt`."""
 
     def __init__(self, memory: _Memory, name: str) -> None:
         self._memory, self._name, self._empty = memory, name, getattr(Attempt(), name)
@@ -128,7 +128,7 @@ def _attempt_field(name: str) -> property:
 
 
 def _forwarded(part: str, name: str) -> object:
-    """Return the method or property that stands for a member of a part."""
+    """Return a method or property that forwards to the attribute `name` of one part of the engine's ZoneMemory."""
     if part == "attempts" and hasattr(Attempt, name):
         return _attempt_field(name)
     member = getattr(inspect.get_annotations(_Memory)[part], name)

@@ -13,7 +13,7 @@ from libdnsapi.engine.adapter import Dialect
 def follow_targets(
     calls: Sequence[Call], items: Mapping[ObjectKey, Item], memory: ZoneMemory, dialect: Dialect
 ) -> None:
-    """Read the aliases to deleted record sets again, and end the wait of refused aliases to new ones."""
+    """Schedule a read of aliases whose targets we deleted, and a retry of refused aliases whose targets we created."""
     changes = [(each, call) for call in calls for group in call.batch for each in set_changes(group)]
     deleted = {each.key.name for each, _ in changes if each.new is None}
     memory.content.names_in_doubt(item.name for item in aliases_to(deleted, items.values(), dialect))

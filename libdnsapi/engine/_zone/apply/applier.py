@@ -51,7 +51,7 @@ class Applier:
         *,
         history: HistoryRecorder | None = None,
     ) -> None:
-        """Store the dependencies."""
+        """Create an applier for zone plans. Without `history`, its writes are not recorded in the zone's history."""
         self._writer = writer
         self._live_checks = live_checks
         self._keeper = keeper
@@ -247,7 +247,7 @@ class Applier:
 
 
 def _over(snapshot: ZoneSnapshot, plan: Plan) -> tuple[PendingChange, ...]:
-    """Return the finished changes that leave the state.
+    """Return the finished changes that the plan removes from the ZoneUnit's stored state.
 
     Until the items' status is written, only they prove ownership.
     """

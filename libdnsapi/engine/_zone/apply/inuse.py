@@ -57,7 +57,7 @@ class UseKeeper:
         identities: IdentityKind[Any],
         controller_name: str,
     ) -> None:
-        """Store the dependencies. `controller_name` identifies our classes."""
+        """Manage the in-use finalizer on ZoneClasses and identities. `controller_name` identifies our classes."""
         self.identities = identities
         self.finalizer = names.in_use_finalizer
         self._unit_finalizer = names.unit_finalizer
@@ -124,7 +124,7 @@ class InUseReconciler:
     def __init__(
         self, keeper: UseKeeper, stores: Stores, recorder: Recorder, event: str, *, unserved: Unserved = serves_all
     ) -> None:
-        """Store the dependencies. `event` is the prefix for the reasons of our Events."""
+        """Create the reconciler for the in-use finalizer. `event` is the prefix for the reasons of our Events."""
         self._unserved = unserved
         self._event = event
         self._keeper = keeper

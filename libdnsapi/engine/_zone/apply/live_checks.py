@@ -30,7 +30,7 @@ class LiveChecks:
     """Checks plans against the live ledger, and updates the caches with the objects that it reads."""
 
     def __init__(self, kubernetes: Kubernetes, stores: Stores) -> None:
-        """Store the dependencies."""
+        """Read ledgers from the API server through `kubernetes`, and update the caches in `stores` with them."""
         self._ledgers = Ledgers(kubernetes, stores.units, stores.slices)
         self._stores = stores
 
@@ -85,7 +85,10 @@ class LiveChecks:
 
 
 def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey]) -> Mapping[ObjectKey, set[ObjectKey]]:
-    """Return the items to check, by ledger object: those to delete or to retain, and all in a first change."""
+    """Return the items to check against the live ledger before the plan runs, by ledger object.
+
+    These are the items to delete or to retain, and all changed items of a ledger object that was not checked yet.
+    """
     places = defaultdict[ObjectKey, set[ObjectKey]](set)
     for action in plan.actions:
         match action:

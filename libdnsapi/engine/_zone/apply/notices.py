@@ -18,7 +18,7 @@ class ClaimEvents:
     """Turns notices into Events. An object that is not in the cache gets none."""
 
     def __init__(self, recorder: Recorder, stores: Stores) -> None:
-        """Store the dependencies."""
+        """Emit Events through `recorder`, and look up their Zones and RecordSets in `stores`."""
         self._recorder = recorder
         self._stores = stores
 
@@ -56,12 +56,12 @@ class ProgressLimit:
     """Limits the progress notices of a bulk that is spread over many zones or batches."""
 
     def __init__(self) -> None:
-        """Start without a window."""
+        """Start with no progress Events counted."""
         self._since: datetime | None = None
         self._alike = Counter[tuple[str, str]]()
 
     def within(self, notices: Iterable[Notice], now: datetime) -> Iterator[Notice]:
-        """Count the notices, and yield those that may become Events."""
+        """Yield the planned Events, except progress Events beyond the limit for their namespace and reason."""
         if self._since is None or abs(now - self._since) >= PROGRESS_WINDOW:
             self._since, self._alike = now, Counter()
         for one in notices:

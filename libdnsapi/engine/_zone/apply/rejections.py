@@ -22,7 +22,7 @@ _DOUBTFUL = frozenset({Cause.STALE, Cause.MALFORMED, Cause.OTHER})
 
 
 def note_offence(offence: Offence, memory: ZoneMemory, now: datetime, settings: ZoneUnitSettings) -> None:
-    """Store why a group was removed from its batch: its data was old, or its content is wrong."""
+    """Remember why the provider refused a name's changes: our data was stale, or the content is wrong."""
     if offence.cause in _DOUBTFUL:
         memory.content.names_in_doubt([offence.group.name])
     at_fault = list(_at_fault(offence))

@@ -269,7 +269,7 @@ class Submission:
         return isolate(batch, error.refusals or (Refusal("", "", Cause.OTHER, error.message),), self.dialect)
 
     def _denial(self, batch: Batch, queue: deque[Batch]) -> Isolation:
-        """Halve a denied batch until one part is denied alone. Then continue with the part furthest away from it.
+        """Bisect a batch that the credentials do not permit. After finding a denied part, try the furthest part.
 
         Each submission therefore finds at least one denied record set, and a block of denied ones does not delay the
         others.
@@ -286,6 +286,9 @@ class Submission:
 
 
 def _begins_group(group: ChangeGroup) -> bool:
-    """Return True if a change creates the first members of a group. No guard notices a group that appeared since."""
+    """Return True if a change creates the first record sets with set identifiers at a name and type.
+
+    The provider's conditional writes do not notice if somebody else has created such a group since our last read.
+    """
     known = {record_set.key.type for record_set in (*group.before, *group.beside)}
     return any(record_set.key.set_identifier and record_set.key.type not in known for record_set in group.after)

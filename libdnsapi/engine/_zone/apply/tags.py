@@ -46,7 +46,7 @@ async def _write(action: ChangeTags, memory: ZoneMemory, service: Service) -> No
 
 
 def _parts(action: ChangeTags) -> list[ChangeTags]:
-    """Return the removals, which make room, then the owner, then each other tag.
+    """Split a tag change into calls: removals first, to make room, then the owner's tags, then each other tag.
 
     The owner's tags stay together, because some of them alone would name another Zone.
     """
@@ -57,7 +57,7 @@ def _parts(action: ChangeTags) -> list[ChangeTags]:
 
 
 async def _send(action: ChangeTags, memory: ZoneMemory, service: Service) -> ServiceError | None:
-    """Return the error if a tag may be its cause. Raises any other."""
+    """Send one tag change. Return the error if a single tag may have caused it, and raise any other error."""
     try:
         await service.change_tags(action.zone_id, dict(action.add), action.remove)
     except ServiceError as error:

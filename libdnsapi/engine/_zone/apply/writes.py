@@ -22,7 +22,7 @@ class LedgerWriter:
     """Writes the status and finalizers of ZoneUnits and slices."""
 
     def __init__(self, kubernetes: Kubernetes, stores: Stores, finalizer: str) -> None:
-        """Store the dependencies. `finalizer` is our finalizer on ledger objects."""
+        """Create a writer for ZoneUnits and slices. `finalizer` is our finalizer on these objects."""
         self._finalizer = finalizer
         self._ledgers = Ledgers(kubernetes, stores.units, stores.slices)
 

@@ -32,7 +32,7 @@ async def is_shared_now(zone_id: str, snapshot: ZoneSnapshot, memory: ZoneMemory
 async def change_network(
     change: ChangeNetwork, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
 ) -> UnitState:
-    """Make one call. Return the state afterwards; a failure is stored in `memory`."""
+    """Change one network of a private zone. Return the unit's new state; a failure is stored in `memory`."""
     network = change.network
     removes = change.action in (NetworkAction.DISASSOCIATE, NetworkAction.REVOKE)
     try:

@@ -11,7 +11,7 @@ BY_ANCESTOR = "ancestor"
 
 
 def domains_above(unit: ZoneUnit) -> Iterable[str]:
-    """Return the values of the index BY_ANCESTOR."""
+    """Return all parent domains of a ZoneUnit's domain, as values for the index BY_ANCESTOR."""
     return tuple(ancestors(unit.spec.zone.domain_name))
 
 

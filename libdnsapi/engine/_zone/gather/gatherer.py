@@ -36,7 +36,7 @@ EPOCH = datetime.fromtimestamp(0, UTC)
 
 
 class Gatherer:
-    """Builds snapshots."""
+    """Builds the snapshot of a ZoneUnit from the caches."""
 
     def __init__(
         self,
@@ -48,7 +48,7 @@ class Gatherer:
         *,
         unserved: Unserved = serves_all,
     ) -> None:
-        """Store the dependencies."""
+        """Create a gatherer that reads ZoneUnits, and the objects that they refer to, from `stores`."""
         self._unserved = unserved
         self._reader = reader
         self._identity_kind = identity_kind
@@ -153,7 +153,7 @@ class Gatherer:
         return {unit_state(other).zone_id: other.key for other in others if other is not None}
 
     def _rival(self, unit: ZoneUnit, state: UnitState, identity: Identity | None, *, private: bool) -> ObjectKey | None:
-        """Return the unit with priority for a new zone of this name and type: the one further along, or the older.
+        """Return another ZoneUnit with priority to create a zone of this name and type: further along, or older.
 
         Each unit stores a token before it creates a zone. If two units start at the same time, neither sees the other's
         zone in a list, but both see the tokens and agree on the older unit.

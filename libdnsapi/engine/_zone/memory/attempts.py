@@ -77,7 +77,7 @@ class Attempts:
         self.sent_at = now
 
     def call_began(self, batch: Sequence[ChangeGroup]) -> None:
-        """Note whether a call contains suspects, so that they take turns with the other changes."""
+        """Note whether a call has changes suspected of failing a batch, so that they alternate with other changes."""
         keys = (each.key for group in batch for each in group.affected)
         refused = {key: rejection for key in keys if (rejection := self.of(key).rejection)}
         self.bulk.suspects_first = not any(batch_limit(group, refused) for group in batch)
@@ -93,7 +93,7 @@ class Attempts:
     def bulk_failed(
         self, batch: Sequence[ChangeGroup], error: ServiceError, now: datetime, settings: ZoneUnitSettings
     ) -> None:
-        """Note that a call failed at a provider with `Traits.bulk`, and that no record set was named."""
+        """Note a failed batch whose error names no record set, at a provider with `Traits.bulk`."""
         for key, rejection in self.bulk.failed(batch, error, self.rejections(), now, settings).items():
             self.item_refused(key, rejection)
 
@@ -120,7 +120,7 @@ class Attempts:
         self.put(key, replace(self.of(key), rejection=rejection))
 
     def end_waits(self) -> None:
-        """Forget the rejections that only wait for their next try."""
+        """End the retry backoff of refused ledger items, so that they can be sent again now."""
         for key, rejection in self.rejections().items():
             if rejection.retry_at not in (None, AT_ONCE):
                 self.put(key, replace(self.of(key), rejection=None))

@@ -1,4 +1,4 @@
-"""Remembers the failed batches of a zone at a provider with `Traits.bulk`, and decides how long suspects wait."""
+"""Remembers a zone's failed batches at a provider with `Traits.bulk`, and decides when their changes are retried."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from libdnsapi.runtime.backoff import doubled
 
 @dataclass(slots=True)
 class BulkMemory:
-    """The state of the search for wrong record sets."""
+    """The state of the search for the record sets that make a zone's batches fail."""
 
     failures: int = 0
     """The batches with several changes that have failed since the last success."""

@@ -34,7 +34,7 @@ class Comparison:
         self.version, self.outdated = version, False
 
     def list_began(self, listing: RecordListing) -> None:
-        """Keep a complete list while its pages are read."""
+        """Remember a listing of the whole zone while its pages are being read."""
         self.listing = listing
 
     def list_failed(self) -> None:
@@ -50,7 +50,7 @@ class Comparison:
             self.refresh_at = min(self.list_at, snapshot.now + settings.version_interval * stretch)
 
     def list_ended(self, listing: RecordListing, now: datetime | None) -> None:
-        """Note that a list is complete."""
+        """Note that the listing of the whole zone is complete."""
         self.compared_at, self.listing, self.request = now, None, listing.request
         self.version, self.list_at = listing.version, None if listing.whole else self.list_at
 
@@ -59,7 +59,7 @@ class Comparison:
         self.refresh_at = self.list_at = None
 
     def batch_sent(self, names: Iterable[str]) -> None:
-        """Note that our calls outdate the version, and these names in the list in progress."""
+        """Mark the zone's known version as stale after our write, and also these names in a listing in progress."""
         self.overtaken(names)
         self.outdated = True
 

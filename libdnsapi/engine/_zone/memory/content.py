@@ -57,7 +57,7 @@ class ZoneContent:
 
     @property
     def marker_names(self) -> frozenset[str]:
-        """The names whose markers a removal would still remove."""
+        """The DNS names whose ExternalDNS markers are still to be removed."""
         return frozenset() if self.markers is None else self.markers.open_names
 
     def tags_read(self, tags: dict[str, str]) -> None:
@@ -83,7 +83,7 @@ class ZoneContent:
             self.just_read.update(found)
 
     def read_stopped(self, unread: Iterable[str]) -> None:
-        """Note the names that a read did not reach."""
+        """Remember the DNS names that an interrupted read of the zone did not reach."""
         self.interrupted = frozenset(unread)
 
     def note_budget(self, *, deferred: bool) -> None:
@@ -91,7 +91,7 @@ class ZoneContent:
         self.deferred = deferred
 
     def reading_rests(self) -> None:
-        """Note a pause in reading: no name counts as just read, because the next plan may come much later."""
+        """Stop treating names as freshly read, because reads are paused and the next plan may come much later."""
         self.just_read = set()
 
     def batch_listed(self, batch: Sequence[ChangeGroup]) -> None:

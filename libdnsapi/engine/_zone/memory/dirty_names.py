@@ -14,7 +14,7 @@ class Attention:
     """Remembers the last decision about a zone's record sets: its input, and the names that were not settled."""
 
     def __init__(self) -> None:
-        """Start without a decision."""
+        """Start with no earlier plan, so that all names of the zone count as changed."""
         self._objects: Objects | None = None
         self._open: frozenset[str] = frozenset()
         self._fresh: set[str] | None = None
@@ -42,7 +42,7 @@ class Attention:
         return self._open.union(*(_differing(known.get(key), objects.get(key)) for key in changed))
 
     def note_decided(self, objects: Objects, open_names: frozenset[str] | None) -> None:
-        """Store a decision. `open_names` are the names that are not settled.
+        """Remember the ledger objects that the last plan used. `open_names` are the names that still need work.
 
         None: there was no decision about records.
         """

@@ -36,12 +36,12 @@ class LedgerCache:
     """The items whose names were read again because their deletion delay had ended."""
 
     def newly_ended(self, ended: dict[ObjectKey, object]) -> list[ObjectKey]:
-        """Store the items whose delay has ended, and return those that are new or different."""
+        """Store the ledger items whose deletion delay has ended. Return those that are new or have a new cause."""
         known, self.ended_delays = self.ended_delays, ended
         return [key for key, cause in ended.items() if known.get(key) != cause]
 
     def change_arrived(self) -> None:
-        """Note an event that the next plan must look at."""
+        """Note a ledger change, or another event that queued the ZoneUnit, which no plan has seen yet."""
         self.unplanned = True
 
     def object_read(self, version: int, facts: LedgerObject, now: datetime) -> None:
@@ -61,7 +61,7 @@ class LedgerCache:
         self.checked.update(places)
 
     def state_of(self, version: str, parse: Callable[[], UnitState]) -> UnitState:
-        """Return the unit's state at this resource version, with an answer that is not stored yet."""
+        """Return the ZoneUnit's state at this resource version, including the provider's answer if that is unsaved."""
         if self.state is None or self.state[0] != version:
             self.state = version, parse()
         return self.with_answer(self.state[1])
@@ -74,7 +74,7 @@ class LedgerCache:
         return stored
 
     def answer_deferred(self, stored: UnitState, after: UnitState) -> None:
-        """Keep the provider's answer to an intent for the next write."""
+        """Keep the provider's answer to a batch in memory until the next status write saves it."""
         self.unsaved = stored, after
 
     def batch_imminent(self, since: datetime) -> None:

@@ -66,7 +66,7 @@ class ZoneLookup:
         self.is_managed = managed
 
     def zone_needs_no_look(self) -> None:
-        """Note that waiting would not change the decision about the zone."""
+        """Cancel the next check of the provider's zone, because waiting would not change the decision about it."""
         self.look_again_at, self.looks = None, 0
 
     def zone_unusable(self, now: datetime, settings: ZoneUnitSettings) -> None:

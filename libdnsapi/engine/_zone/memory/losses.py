@@ -34,13 +34,13 @@ class Losses:
                 self.add(name, old - new)
 
     def note_list(self, known: Records | None, found: Records) -> None:
-        """Compare a complete list with the last one."""
+        """Note the record types that appeared or disappeared between two listings of the whole zone."""
         self.types = dict(islice(self.types.items(), max(len(self.types) - KEPT, 0), None))
         if known is not None:
             self.note_read(known, {**dict.fromkeys(known, ()), **found})
 
     def add(self, name: str, types: Iterable[str]) -> None:
-        """Note that a name had these types."""
+        """Remember that a DNS name used to have these record types."""
         self.types[name] = self.types.pop(name, frozenset()).union(types)
 
     def take_changed(self) -> set[str]:

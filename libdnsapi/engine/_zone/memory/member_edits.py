@@ -1,4 +1,4 @@
-"""Remembers at which names members have just changed, so that a shift can wait for the rest of the same apply."""
+"""Remembers recent edits of record sets with set identifiers, so that edits applied together are sent together."""
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
@@ -8,7 +8,7 @@ from libdnsapi.engine._zone.model.items import LedgerObject
 
 
 class MemberEdits:
-    """The time of each name's first change. Later ones do not move it, so that constant edits still get sent."""
+    """When each name's routing group was first edited. Later edits keep that time, so constant edits still get sent."""
 
     def __init__(self) -> None:
         """Start with no edited members."""
@@ -23,10 +23,10 @@ class MemberEdits:
                 self._since.setdefault(item.name, now)
 
     def sent(self, names: Iterable[str]) -> None:
-        """Note that the next change of these names begins a new wait."""
+        """Forget the edit times of these names, so that the next edit of a routing group begins a new wait."""
         for name in names:
             self._since.pop(name, None)
 
     def recent(self, now: datetime) -> Mapping[str, datetime]:
-        """Return the names whose wait is not over, each with its beginning."""
+        """Return the names that still wait for more edits of their routing group, each with its first edit's time."""
         return {name: at for name, at in self._since.items() if timedelta() <= now - at < COLLECTING_SHIFT}

@@ -58,7 +58,7 @@ class NetworkMemory:
     def authorizations_read(
         self, authorized: frozenset[Network] | None, now: datetime, settings: ZoneUnitSettings
     ) -> None:
-        """Store the result of a read. While an association is awaited, plan the next look."""
+        """Store a private zone's authorized networks. While an association is awaited, schedule the next read."""
         self.reading.clear()
         self.authorized = authorized
         if authorized is None:
@@ -72,7 +72,7 @@ class NetworkMemory:
         self.changing.pop(network, None)
 
     def granted(self, network: Network) -> None:
-        """Note a new authorization."""
+        """Note that this network is now authorized for association with the private zone."""
         self.authorized = (self.authorized or frozenset()) | {network}
 
     def failed(self, network: Network, error: ServiceError, now: datetime, settings: ZoneUnitSettings) -> None:

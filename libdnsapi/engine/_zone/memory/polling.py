@@ -38,7 +38,7 @@ class Polling:
         self.late_since = (self.late_since or now) if is_late else None
 
     def give_way(self, now: datetime) -> datetime:
-        """Note that a poll waits for an edit, and return since when."""
+        """Postpone the poll of pending changes in favour of an edit. Return when it was first postponed."""
         self.gives_way_since = self.gives_way_since or now
         return self.gives_way_since
 
@@ -47,7 +47,7 @@ class Polling:
         self.gives_way_since = None
 
     def began(self, *, pending: bool) -> None:
-        """Note that the time to ask about pending changes has come, and whether there are any."""
+        """Clear the poll timer when a poll begins. With no pending change, forget how long earlier ones took."""
         self.ask_at = None
         if not pending:
             self.took = None

@@ -29,7 +29,7 @@ class Rereads:
         self.checked = frozenset()
 
     def take_due(self, now: datetime) -> set[str]:
-        """Return the names whose time has come, and forget them."""
+        """Return the DNS names that are due for another read, and remove them from the schedule."""
         self.checked |= {name for name, at in self._absent.items() if at <= now}
         due = {name for name, at in self._lagging.items() if at <= now} | (self.checked & self._absent.keys())
         due.update(name for name, at in self._occupied.items() if at <= now)

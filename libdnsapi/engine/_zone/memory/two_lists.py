@@ -23,7 +23,7 @@ RECENT = COLLECTING
 
 @dataclass(slots=True)
 class TwoLists:
-    """The reads of one zone."""
+    """Lists one zone repeatedly where needed, because the provider may omit records without an error."""
 
     dialect: Dialect
     clock: Clock
@@ -67,7 +67,7 @@ class TwoLists:
         names: Collection[str] | None,
         is_enough: Callable[[Records], bool],
     ) -> Records:
-        """List the zone once if `is_enough` accepts the result, otherwise until a list loses no record."""
+        """List the zone once if `is_enough` accepts the result, else until a list has all records of the one before."""
         latest = await self._list(service, zone_id, priority)
         if is_enough(latest):
             return latest

@@ -31,7 +31,7 @@ from libdnsapi.runtime.backoff import Random
 
 @dataclass(slots=True)
 class ZoneMemory:
-    """The seven parts of a unit's memory, and the events that concern more than one of them.
+    """The in-memory state of one ZoneUnit, in seven parts, with the updates that concern several parts.
 
     The steps of a pass use the parts directly. Only a part's own methods change its fields.
     """
@@ -65,7 +65,7 @@ class ZoneMemory:
     # A round
 
     def turn_to(self, zone_id: str) -> None:
-        """Replace the parts that belong to the provider's zone if the unit now uses another one."""
+        """Reset the cached state of the provider's zone if the ZoneUnit now uses a zone with another id."""
         if zone_id == self.zone_id:
             return
         lists = self.content.lists
@@ -84,7 +84,7 @@ class ZoneMemory:
             self.attempts.end_waits()
 
     def note_identity(self, generation: int) -> None:
-        """Compare the zone after an edit of an identity that names its zones: it may show them differently now."""
+        """Schedule a drift check after an edit of an identity that names its zones: it may show other records now."""
         if self.lookup.identity_generation not in (None, generation):
             self.comparison.make_due()
         self.lookup.note_identity(generation)

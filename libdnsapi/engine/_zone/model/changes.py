@@ -92,7 +92,7 @@ class ChangeGroup:
 
     @property
     def markers(self) -> tuple[Marker, ...]:
-        """The markers that the changes depend on."""
+        """The ExternalDNS markers that the changes depend on."""
         return tuple(marker for each in self.affected for marker in each.markers)
 
     @property

@@ -46,12 +46,12 @@ class HandOver:
 
 @dataclass(frozen=True, slots=True)
 class Complete:
-    """The item leaves, and has nothing left at the provider."""
+    """The decision that a ledger item's deletion is complete: it has nothing left at the provider."""
 
 
 @dataclass(frozen=True, slots=True)
 class Wait:
-    """Nothing is sent until the cause is gone. `about` fills the gap in the cause's message."""
+    """The decision to send nothing until `cause` is gone. `about` fills the placeholder in the cause's message."""
 
     cause: WaitCause
     about: str = ""

@@ -24,7 +24,7 @@ def in_full(record_set: RecordSet, dialect: Dialect) -> str:
 
 
 def difference(one: RecordSet, other: RecordSet, dialect: Dialect) -> tuple[str, str]:
-    """Return both record sets. Long ones are shortened to the part where they begin to differ."""
+    """Describe two record sets for a message. Long ones are shortened to the part where they begin to differ."""
     first, second = _content(one, dialect), _content(other, dialect)
     is_long = first != second and max(len(first), len(second)) > SIDE
     alike = sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(first, second, strict=False)))
@@ -33,7 +33,7 @@ def difference(one: RecordSet, other: RecordSet, dialect: Dialect) -> tuple[str,
 
 
 def same_answers(desired: RecordSet, observed: RecordSet, dialect: Dialect) -> bool:
-    """Return True if both differ at most in their TTL and in notes for people."""
+    """Return True if two record sets differ at most in their TTL and in notes such as comments."""
     if isinstance(dialect, Annotating):
         desired, observed = dialect.without_notes(desired), dialect.without_notes(observed)
     return dialect.matches(desired, replace(observed, ttl=desired.ttl))
@@ -63,6 +63,6 @@ def refused(dialect: Dialect) -> str:
 
 
 def why_not_shown(observed: RecordSet | None, dialect: Dialect) -> str:
-    """Return the likely causes if a provider has accepted a change, and shows `observed` all the same."""
+    """Return the likely reasons why the provider still shows `observed` after it has accepted a change."""
     why = _IGNORED if dialect.traits.best_effort else _ALTERED
     return f"{dialect.words.unlisted} {why}" if observed is None and dialect.words.unlisted else why

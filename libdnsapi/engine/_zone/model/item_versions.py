@@ -24,7 +24,7 @@ class _Parts(TypedDict, total=False):
 
 
 def item_versions(model: ZoneUnit | ZoneUnitSlice, raw: bytes, domain: str) -> bytes:
-    """Return a hash of each item with its entry, joined in their order. `raw` is the JSON of `model`."""
+    """Return one hash for each ledger item with its status entry, joined in order. `raw` is the JSON of `model`."""
     parts = msgspec.json.decode(raw, type=_Parts)
     keys = (entry.key for entry in model.status.record_sets)
     entries = dict(zip(keys, parts.get("status", {}).get("recordSets", ()), strict=True))

@@ -52,7 +52,10 @@ class ConditionValue(NamedTuple):
 
 
 class _ConditionWithCause(ConditionValue):
-    """Keeps the cause outside of the tuple, whose four fields are released. `_replace` drops it."""
+    """A condition with the cause of its wait. `_replace` drops the cause.
+
+    The cause is not a field of the tuple, because the tuple's four fields are part of the released interface.
+    """
 
     cause: WaitCause | None = None
 
@@ -183,7 +186,7 @@ class Item:
 
     @property
     def was_unattended(self) -> bool:
-        """True if the record set is or was without a RecordSet.
+        """True if the item's RecordSet was deleted in a protected Zone, until a recreated one is programmed.
 
         Different content at the provider then counts as somebody else's record, not as drift.
         """
@@ -191,7 +194,7 @@ class Item:
 
     @property
     def is_unconfirmed(self) -> bool:
-        """True if only a backup asks for this item, or for its deletion."""
+        """True if this item, or its deletion request, was restored from a backup and is not confirmed yet."""
         return self.restored is not None and not self.restored.confirmed
 
     @property

@@ -25,7 +25,7 @@ def is_marker(key: ObjectKey) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Marker:
-    """A TXT record set where a marker can be, and the owners that it names. Without owners, there is no marker."""
+    """A TXT record set that may be an ExternalDNS marker, and the owners that it names. Without owners, it is none."""
 
     key: RecordKey
     owners: frozenset[str]
@@ -49,5 +49,5 @@ class MarkerSurvey:
 
     @cached_property
     def open_names(self) -> frozenset[str]:
-        """The names in `open_keys`."""
+        """The DNS names whose ExternalDNS markers are still to be removed."""
         return frozenset(self.open_keys)

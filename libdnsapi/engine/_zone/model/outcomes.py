@@ -78,7 +78,7 @@ def failed(item: Item, error: ServiceError) -> ConditionValue:
 
 
 def wait_condition(item: Item, cause: WaitCause, about: str = "") -> ConditionValue:
-    """Return Programmed=False while the item waits. `about` fills the gap in the message."""
+    """Return Programmed=False while the item waits. `about` fills the placeholder in the cause's message."""
     text = WAITS[cause]
     return unprogrammed(item, text.reason, text.message.format(about)).because(cause)
 
@@ -113,7 +113,7 @@ def unseen(item: Item, error: ServiceError) -> ConditionValue:
 
 
 def while_unaccepted(item: Item) -> ConditionValue | None:
-    """Return Programmed for an item that is not accepted. It stays as it is, unless it is True and has been edited."""
+    """Return an unaccepted item's Programmed condition: unchanged, unless it is True and the item was edited since."""
     said = item.facts.programmed
     if said is None or said.status != _TRUE or said.generation == item.generation:
         return said

@@ -66,7 +66,7 @@ def without(record_set: RecordSet, places: Collection[int]) -> RecordSet:
 
 
 def picked(record_set: RecordSet, places: Sequence[int]) -> RecordSet:
-    """Return the record set with only the records at these positions. It keeps only the handles of records."""
+    """Return the record set with only the records at these positions. Handles are kept only if they are record ids."""
     has_ids = len(record_set.handles) == len(record_set.values)
     handles = tuple(record_set.handles[place] for place in places if has_ids)
     return replace(record_set, values=tuple(record_set.values[place] for place in places), handles=handles)

@@ -49,7 +49,7 @@ class Answer(Enum):
 
     @classmethod
     def of(cls, change_id: str) -> "Answer":
-        """Return the answer that a stored id stands for."""
+        """Return the kind of provider answer that a stored change id stands for."""
         return cls(change_id) if change_id in WITHOUT_ID else cls.WITH_ID
 
     @property
@@ -186,7 +186,7 @@ ZONE_CHANGE = "zone"
 
 
 def named(change_id: str) -> str:
-    """Return the name of a change at the beginning of a message."""
+    """Return "Change <id>" for the beginning of a message, or "The change" if there is no id."""
     return "The change" if change_id in WITHOUT_ID else f"Change {change_id}"
 
 

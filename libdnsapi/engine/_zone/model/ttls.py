@@ -13,7 +13,7 @@ from libdnsapi.engine.adapter import Dialect, RecordSet
 
 
 def adjusted(item: Item, observed: RecordSet, dialect: Dialect) -> AdjustedTtl | None:
-    """Return both TTLs if the provider adjusts TTLs, and nothing else differs from what the item asks for."""
+    """Return the requested and the stored TTL, if the provider adjusts TTLs and nothing else differs."""
     desired = item.desired
     if desired is None or desired.ttl == observed.ttl or not dialect.traits.adjusts_ttl:
         return None

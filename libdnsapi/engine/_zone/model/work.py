@@ -76,7 +76,7 @@ def is_protected(snapshot: ZoneSnapshot) -> bool:
 
 
 def managed_count(snapshot: ZoneSnapshot) -> int:
-    """Return the number of record sets that are ours, without token sets. In a protected Zone, no challenge counts."""
+    """Count our record sets, except those made from Challenges. In a protected Zone, no ACME challenge counts."""
     if snapshot.unit.spec.zone.protection is not None:
         return sum(len(each.published) for each in snapshot.objects.values())
     unmarked = {key for key, item in snapshot.restless.items() if item.facts.mark is None}
@@ -91,7 +91,7 @@ def is_deleted(item: Item, work: ZoneWork) -> bool:
 
 
 def override_live(snapshot: ZoneSnapshot, work: ZoneWork, said: dict[ObjectKey, RecordOutcome]) -> None:
-    """Give the items that stay the status of their zone, which is not accepted.
+    """Report that the zone is not accepted in the status of each ledger item that is not being deleted.
 
     Their ownership marks are kept. The records are still compared, so that result counts, too.
     """

@@ -28,7 +28,7 @@ class _Unit:
 
 
 class DanglingRecords:
-    """Adds the deleted targets to each observation."""
+    """Finds records that point to a deleted name, and adds those targets to each zone's observation."""
 
     def __init__(self, stores: Stores, enqueue: Callable[[ObjectKey], None]) -> None:
         """Start empty. `enqueue` is called with each other unit whose targets have changed."""
@@ -38,7 +38,7 @@ class DanglingRecords:
         self._referrers = Referrers()
 
     def observe(self, snapshot: ZoneSnapshot, observation: Observation, memory: ZoneMemory) -> Observation:
-        """Return the observation with the deleted targets. The names whose result has changed get a decision."""
+        """Add the deleted targets of the zone's records to the observation. Names where they changed are replanned."""
         records = observation.records if memory.lookup.is_managed else None
         unit = self._note(replace(_zone(snapshot), records=records, lost=memory.content.losses.types))
         self._mark(unit.zone.key, memory.content.losses.take_changed())
@@ -98,7 +98,10 @@ class DanglingRecords:
         return old != new
 
     def _deleted(self, item: Item, own: TargetZone, before: tuple[str, ...] | None) -> tuple[str, ...] | None:
-        """Return an item's deleted targets. None: an earlier process has warned, and a zone is not read yet."""
+        """Return the deleted DNS names that a ledger item's record set points to.
+
+        Return None if an earlier process has warned about them, and a target's zone is not read yet.
+        """
         found = []
         for target in item.targets:
             state = target_state(target, item.key.namespace, own, list(self._above(target.name)))

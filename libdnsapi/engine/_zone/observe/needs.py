@@ -1,4 +1,4 @@
-"""Finds the reads that a waiting change needs. They have its priority; all others can wait. Pure."""
+"""Finds the provider reads that an unsent change needs. These get the change's priority; other reads can wait. Pure."""
 
 from collections.abc import Container, Iterator
 
@@ -33,7 +33,7 @@ def touches_records(snapshot: ZoneSnapshot, records: Records) -> bool:
 
 
 def priority_of(names: Container[str], snapshot: ZoneSnapshot, records: Records) -> Priority:
-    """Return the priority of a call without which these names get no decision."""
+    """Return the priority of a call about these DNS names: USER if an unsent change needs one of them, else VERIFY."""
     needed = (
         name for item in _unsent(snapshot) for name in (item.name, *needed_markers(item, records, snapshot.dialect))
     )

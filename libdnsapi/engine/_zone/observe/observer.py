@@ -34,7 +34,7 @@ class Observer:
     """Updates the memory of a zone with as few calls as possible."""
 
     def __init__(self, random: Random, is_outdated: Callable[[ZoneSnapshot, ZoneMemory], bool]) -> None:
-        """Store the dependencies. `random` spreads drift checks and polls over time.
+        """Create an observer of the provider's zones. `random` spreads drift checks and polls over time.
 
         `is_outdated` returns True if the ledger has changed since a snapshot.
         """
@@ -63,7 +63,7 @@ class Observer:
         return memory.observation(snapshot.now)
 
     async def _read_surely(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
-        """Read. If the zone turns out to be missing, check the zone itself and read again."""
+        """Make the provider reads that are due. If they report a missing zone, check the zone itself and read again."""
         try:
             await self._read(snapshot, memory, service)
         except ServiceError as error:
@@ -103,7 +103,7 @@ class Observer:
                 memory.content.note_budget(deferred=memory.content.deferred and not memory.content.doubtful)
 
     async def _catch_up(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
-        """Verify more changes than the round will add. Otherwise a stream of changes would take the whole budget."""
+        """Reduce the backlog of unverified changes, so that a stream of new ones cannot take the whole rate limit."""
         with current_caller().insisting():
             await see_changes(snapshot, memory, service, Look(lambda: True, calls=BACKLOG).goes_on, self._random)
             if memory.content.doubtful and memory.content.records is not None:
@@ -136,12 +136,12 @@ class Look:
     """One observation of a zone's content, which may take several calls."""
 
     def __init__(self, is_outdated: Callable[[], bool], *, calls: int = 1) -> None:
-        """Start without a call."""
+        """Allow `calls` provider calls, and more for as long as `is_outdated` returns False."""
         self._is_outdated = is_outdated
         self._calls_left = calls
 
     def goes_on(self) -> bool:
-        """Return True if another call is allowed.
+        """Return True if this read of the zone may make another provider call.
 
         The first `calls` are always allowed. Later ones are allowed only while no change of the ledger waits.
         """
@@ -189,14 +189,14 @@ async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service,
 
 
 async def _is_unchanged(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> bool:
-    """Return True if only the zone's version is due, and it is the same as at the last list."""
+    """Return True if no full listing is due, and the zone's version is the same as at the last listing."""
     if memory.comparison.listing is not None or _needs_all(snapshot, memory):
         return False
     return await service.version(memory.zone_id) == memory.comparison.version
 
 
 def _needs_all(snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
-    """Return True if the whole zone must be read. A version only says when to look sooner."""
+    """Return True if the whole zone must be listed. The zone's version can only bring a listing forward."""
     is_time = memory.comparison.list_at is None or snapshot.now >= memory.comparison.list_at
     return is_time or not memory.comparison.version or memory.comparison.request != snapshot.reconcile_request
 
@@ -275,7 +275,7 @@ async def _see_doubtful(
 async def _look_up(
     snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look, priority: Priority
 ) -> Records:
-    """Read doubtful names. In a protected Zone, an interrupted read goes on before newer names get their turn.
+    """Read the names whose cached records may be stale. In a protected Zone, finish an interrupted read first.
 
     A service may read in the order of the zone. While RecordSets keep coming back, it would never reach the last
     names, and each of their pages would later cost a write of every slice.

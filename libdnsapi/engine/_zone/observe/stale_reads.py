@@ -1,4 +1,4 @@
-"""Finds new items that old data would refuse or adopt, so that their names are read again first. Pure.
+"""Finds new ledger items that would conflict with or adopt cached records, so that these are read again first. Pure.
 
 Users often create or correct a record at the provider right before they adopt it, or remove one right before they
 publish the name. Reading a name takes one call, but the next drift check may be ten minutes away.
@@ -20,7 +20,7 @@ Owned = Container[tuple[str, RecordSetKey]]
 
 
 def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
-    """Return the names of new items that the known records would refuse, or that would adopt them.
+    """Return the DNS names of new ledger items that would conflict with the cached records, or adopt them.
 
     The names of the markers that decide about an adoption are included.
     """
@@ -81,7 +81,10 @@ def _may_adopt(item: Item, content: bytes, records: Records, dialect: Dialect) -
 
 
 def _is_new(item: Item) -> bool:
-    """Return True until an item has a result. Another instance's refusal of its zone is not a result."""
+    """Return True if a ledger item owns no record set yet, and has no Programmed condition for its generation.
+
+    False for an item that is being deleted. Another instance's refusal of the item's zone does not count as a result.
+    """
     said = item.facts.programmed
     return not item.leaving and item.facts.mark is None and (said is None or said.generation != item.generation)
 

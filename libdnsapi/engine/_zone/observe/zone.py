@@ -10,7 +10,10 @@ from libdnsapi.engine.errors import Failure, ServiceError
 
 
 async def see_sharing(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
-    """Read the tags for a new generation of the Zone. It may be the deletion, and core then relies on the status."""
+    """Read the zone's tags again when the Zone has a new generation, to learn whether the zone is shared.
+
+    The new generation may be the Zone's deletion, and core then relies on the status.
+    """
     said = zone_condition(snapshot, ConditionType.ACCEPTED)
     is_new = said is not None and said.generation != snapshot.zone_generation
     if is_new and snapshot.dialect.traits.tags_zones and memory.content.tags is not None:

@@ -40,7 +40,7 @@ _BY_HAND = (
 
 
 def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
-    """Return True if the unit must stay for its Zone, or a record for its RecordSet. It then works as usual.
+    """Return True if a deleted ZoneUnit must keep working, because its Zone or one of its records must still stay.
 
     In a protected Zone, RecordSets still come back, and the cache may lack them. Core marks the items that have none.
     """
@@ -126,7 +126,7 @@ def _left_behind(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
 
 
 def _awaits_deletions(snapshot: ZoneSnapshot) -> bool:
-    """Return True if a deleted RecordSet's record would come back with a missing zone."""
+    """Return True if a deleted RecordSet's record would still exist if the missing zone came back."""
     return any(snapshot.items[key].leaving for key in _left_behind(snapshot))
 
 

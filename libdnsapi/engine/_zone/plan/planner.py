@@ -124,7 +124,10 @@ def _towards_zone(
 
 
 def _forget(snapshot: ZoneSnapshot, work: ZoneWork, write: ForgetZone) -> None:
-    """Forget the missing zone. A zone that we adopt next has records, and no old mark may cover them."""
+    """Remove a missing zone from the ZoneUnit's state.
+
+    A zone that we adopt next already has records, and no old ownership mark may cover them.
+    """
     forgotten = {"zone_id": "", "zone_token": write.reference, "recreated_from": write.token, "tag_keys": ()}
     changes = {"pending_record_set_changes": (), "pending_zone_change": None, "replaced_records": ()}
     work.state = work.state.model_copy(update={**forgotten, **changes, **_NO_NETWORKS})
@@ -228,7 +231,7 @@ def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> Condition
 
 
 def _is_there(change: PendingZoneChange, snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> bool:
-    """Return True if a zone that was found again must have reached all name servers.
+    """Return True if a zone whose creation got no answer must have reached all name servers by now.
 
     The id of its creation is lost, so the provider cannot be asked. A later change in the zone that is complete proves
     it. Otherwise the maximum propagation time must have passed.

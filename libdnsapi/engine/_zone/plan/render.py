@@ -187,7 +187,7 @@ def _with_fact(
     *,
     always: bool = False,
 ) -> tuple[Condition, ...]:
-    """Return the conditions with this result.
+    """Return the conditions, with the condition of this type set to `value`.
 
     A condition that stays True keeps its message, unless `always` is set.
     """

@@ -105,7 +105,7 @@ def _open_names(
 
 
 def _adopting(items: Iterable[Item], plan: RecordPlan, context: ZoneContext) -> list[Item]:
-    """Return the items that this plan gives a record set because of its markers."""
+    """Return the ledger items that adopt a record set in this plan on the basis of its ExternalDNS markers."""
     marked = {key for key, result in plan.outcomes.items() if result.mark is not None}
     return [item for item in items if item.marker and item.key in marked and not owns(context.state_of(item))]
 
@@ -117,7 +117,7 @@ def _needs_changes(states: Iterable[RecordState], plan: RecordPlan) -> set[Objec
 
 
 def _read_again(states: Iterable[RecordState], plan: RecordPlan, markers: frozenset[str], now: datetime) -> ReadAgain:
-    """Return the names that may have shown old or wrong data. The pause grows with the age of a change."""
+    """Return the names to read again because their data may be stale or wrong. The pause grows with a change's age."""
     awaited = (each for each in states if each.evidence.open or each.may_be_lost)
     lagging = {each.item.name: each.evidence.unseen for each in awaited if each.evidence.unseen}
     age = min((now - write.change.submitted_at for write in lagging.values()), default=timedelta())
@@ -176,7 +176,7 @@ def _attempts(snapshot: ZoneSnapshot, observation: Observation) -> dict[ObjectKe
 
 
 def _rejections(snapshot: ZoneSnapshot, observation: Observation) -> dict[ObjectKey, Rejection]:
-    """Return the refusals that still count."""
+    """Return the provider's refusals, except those where a suspected record set was edited or deleted since."""
 
     def is_still_wanted(key: ObjectKey, digest: str) -> bool:
         item = snapshot.items.get(key)

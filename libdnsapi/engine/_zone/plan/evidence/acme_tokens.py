@@ -17,7 +17,10 @@ MOST_VALUES = 8
 
 
 def own_tokens(state: RecordState, observed: RecordSet) -> RecordSet | None:
-    """Return the tokens that the item wants or has written, or None. Earlier ones often have only a joint digest."""
+    """Return the observed ACME tokens that the ledger item wants or has written, or None.
+
+    Tokens of earlier writes are often known only by one digest of them all.
+    """
     mark, desired, dialect = state.item.facts.mark, state.item.desired, state.dialect
     written = state.evidence.all_contents | ({mark.digest} if mark and state.has_mark else set())
     if not written or desired is None:

@@ -1,4 +1,4 @@
-"""Lets a read stand in for the lost answer to a change that must still reach all name servers. Pure.
+"""Confirms a change by a read if the provider's answer was lost and the change must still propagate. Pure.
 
 Such a change has no id to ask about. From the read that shows its result, it is stored as accepted, and is pending for
 the time `propagation`. Keeping its intent instead would claim a record that somebody creates again after our deletion.
@@ -18,7 +18,7 @@ from libdnsapi.engine.adapter import Guard
 def confirm_by_reads(
     snapshot: ZoneSnapshot, observation: Observation, items: Iterable[Item]
 ) -> tuple[PendingChange, ...]:
-    """Return the stored changes. An item's last write counts as accepted if it has no answer, and reads show it."""
+    """Return the stored changes, with each item's last write marked as accepted if it is unanswered but visible."""
     changes = snapshot.state.pending_record_set_changes
     lost = [each for each in changes if each.ref in observation.settled and _may_propagate(each, snapshot)]
     if not lost:

@@ -37,7 +37,7 @@ class OwnMarkers:
     snapshot: ZoneSnapshot
 
     def __contains__(self, key: object) -> bool:
-        """Return True if a marker with this key proves nothing.
+        """Return True if a RecordSet may have written the ExternalDNS marker with this key, so it proves no owner.
 
         This is true for all keys while some items are not visible.
         """
@@ -97,7 +97,10 @@ def outdated_markers(snapshot: ZoneSnapshot, known: Records, read: Records) -> s
 
 
 def unread_markers(adopting: Iterable[Item], observation: Observation, dialect: Dialect) -> frozenset[str]:
-    """Return the names to read before these items take over their record sets as they are. They may have waited."""
+    """Return the marker and record names to read again before these items adopt ExternalDNS's records unchanged.
+
+    The items may have waited since the last read.
+    """
     unread: set[str] = set()
     for item in adopting:
         names = needed_markers(item, observation.records or {}, dialect)
@@ -135,5 +138,8 @@ def _with_own_markers(state: UnitState, coming: set[bytes], going: set[bytes]) -
 
 
 def _hash(key: RecordKey) -> bytes:
-    """Return a marker's entry in the state. Without a set identifier it is that of its name, as in earlier releases."""
+    """Return the hash by which the ZoneUnit's state identifies an ExternalDNS marker.
+
+    Without a set identifier, it is the hash of the marker's name, as in earlier releases.
+    """
     return name_hash(f"{key.name}\n{key.set_identifier}" if key.set_identifier else key.name)

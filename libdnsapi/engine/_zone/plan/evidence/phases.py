@@ -103,7 +103,7 @@ class Progress:
         return replace(write, phase=Phase.LAGGING) if is_awaited else write
 
     def _is_ignored(self, change: PendingChange) -> bool:
-        """Return True if an accepted change that reads do not show is not waited for any longer.
+        """Return True if we stop waiting for a change that the provider has accepted but does not show.
 
         A deleted item waits for its creation as long as reads can lag. Nobody would remove a record that appears later.
         """
@@ -118,7 +118,10 @@ class Progress:
         return self.item.key in (self.observation.repeats or ())
 
     def _seems_altered(self) -> bool:
-        """Return True if the provider showed other content after the last write too. Lagging reads look the same."""
+        """Return True if the provider seems to alter our writes: it showed other content after the last one too.
+
+        Lagging reads look the same.
+        """
         is_there = self.item.facts.mark is not None and self.observed is not None
         return is_there and self._is_repeat() and not self.snapshot.dialect.traits.best_effort
 

@@ -11,7 +11,7 @@ from libdnsapi.engine._zone.plan.evidence.record import RecordState
 
 
 def needs_its_changes(state: RecordState) -> bool:
-    """Return True if no status can replace the item's finished changes as a proof."""
+    """Return True if the item's finished changes must stay stored, because its status cannot prove ownership alone."""
     if state.evidence.unseen:
         return True
     has_parts = state.item.acme_tokens or (state.observed is not None and bool(state.observed.handles))

@@ -84,7 +84,7 @@ class RecordState:
 
     @property
     def absence_is_doubtful(self) -> bool:
-        """True if a record set is missing which we may not have deleted, and one read does not prove that.
+        """True if our record set is missing without a confirmed deletion, and one read cannot prove that it is gone.
 
         A provider without a guard may answer with an empty list instead of an error.
         """
@@ -95,7 +95,7 @@ class RecordState:
 
     @property
     def lost(self) -> RecordSet | None:
-        """The old content, if the read shows nothing in its place."""
+        """The record set that our change was replacing, if the provider now shows nothing in its place."""
         old = self.replaced.content(self.item.desired) if self.replaced else None
         if old is None or in_place_of(self.item, self.seen) or blocked_by(old, self.seen, self.dialect):
             return None

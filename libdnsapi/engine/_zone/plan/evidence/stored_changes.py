@@ -45,14 +45,17 @@ def drop_settled(
 
 
 def _can_stand_for(later: PendingChange, earlier: PendingChange, snapshot: ZoneSnapshot) -> bool:
-    """Return True if the provider's answer to the earlier change proves nothing that the later one lacks."""
+    """Return True if the answer to the earlier change proves no more ownership than the answer to the later one."""
     traits = snapshot.dialect.traits
     unconfirmed = {Answer.NONE, Answer.REFUSED_AFTER_A_PART} if traits.bulk else {Answer.NONE}
     return traits.best_effort or {earlier.answer, later.answer} <= unconfirmed
 
 
 def _is_repeated(item: bytes, change: PendingChange, others: Iterable[PendingChange]) -> bool:
-    """Return True if another change proves the same. This keeps retries during an outage from filling the state."""
+    """Return True if another stored change has the same content and fingerprints for this ledger item.
+
+    Dropping such duplicates keeps retries during an outage from filling the state.
+    """
     same = (change.contents[item], change.fingerprints_of(item))
     return any((other.contents.get(item), other.fingerprints_of(item)) == same for other in others)
 
@@ -69,7 +72,7 @@ def _in_sync(change: PendingChange, keys: Iterable[ObjectKey], snapshot: ZoneSna
 
 
 def _out_of_sight(change: PendingChange, known: Mapping[bytes, ObjectKey], snapshot: ZoneSnapshot) -> set[bytes]:
-    """Return the items of a change that are not visible but may still exist, and may still need it as a proof.
+    """Return a change's items that the cached ledger lacks, but that may still need the change to prove ownership.
 
     An entry without its item shows that the item is gone. Otherwise a missing item counts as removed by force after a
     long time. The rest of the change must go: a deletion in it would count for a new item of the same key.
@@ -84,7 +87,7 @@ def _out_of_sight(change: PendingChange, known: Mapping[bytes, ObjectKey], snaps
 
 
 def without_replaced(earlier: Iterable[PendingChange], accepted: Iterable[PendingChange]) -> list[PendingChange]:
-    """Return the earlier changes without the items of accepted ones, and without changes that are then empty.
+    """Return the earlier changes without the items that an accepted change has superseded. Drop empty changes.
 
     Otherwise an earlier change that ends later would be mistaken for the current content.
     """

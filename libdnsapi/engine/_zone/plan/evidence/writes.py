@@ -51,7 +51,7 @@ class Evidence:
 
     @property
     def is_finished(self) -> bool:
-        """True if there are writes, and none is open."""
+        """True if the ledger item has stored writes, and none of them is still in progress."""
         return (self.has_deletion or bool(self.contents)) and self.open is None
 
     def after(self, write: Write) -> "Evidence":
@@ -95,7 +95,7 @@ def read_evidence(snapshot: ZoneSnapshot, observation: Observation, items: Itera
 
 
 def _is_of_another(item: Item, written: str) -> bool:
-    """Return True if a RecordSet that was never edited has not asked for this content.
+    """Return True if a stored write must come from an earlier RecordSet: this one is unedited and has other content.
 
     Releases up to 0.3.0 let a change outlive its item's entry. A new RecordSet of that name may have another DNS name.
     """

@@ -39,7 +39,7 @@ class MarkerRemoval(ChangeGroup):
 
     @property
     def removal(self) -> bool:
-        """Always True: `after` has nothing new."""
+        """Always True, because removing ExternalDNS markers creates no new values."""
         return True
 
     @property
@@ -69,7 +69,7 @@ def has_marker(record_set: RecordSet, owner: str) -> bool:
 
 
 def removal_of(markers: RecordSet, seen: Seen, owner: str, dialect: Dialect) -> MarkerRemoval | None:
-    """Return the change that leaves all other values, or None if there is no safe one."""
+    """Return the change that removes only this owner's markers from a TXT record set, or None if that is unsafe."""
     name = markers.key.name
     staying = [place for place, value in enumerate(markers.values) if owner_of(value) != owner]
     if not staying:

@@ -32,7 +32,7 @@ _ENCRYPTED = re.compile(r'"?[A-Za-z0-9+/]{120,}={0,2}"?')
 
 
 def survey(request: MarkerRequest, snapshot: ZoneSnapshot, records: Records) -> MarkerSurvey:
-    """Scan the whole zone for markers. `removal` later adds the results for the open names."""
+    """Scan the whole zone for ExternalDNS markers. The module `removal` later adds the results for removable ones."""
     owner = request.settings.txt_owner_id
     texts = [each for seen in records.values() for each in seen if each.key.type == TXT]
     fits = _fitting(request.settings, snapshot, records)
@@ -91,7 +91,7 @@ def _lasting_reasons(
 
 
 def _fitting(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> Callable[[str], bool]:
-    """Return a test whether a deployment with these settings has written the marker at a name.
+    """Return a function that tells whether ExternalDNS with these settings has written the marker at a name.
 
     Without a prefix or suffix, any name could be that of a marker without a type. So such a marker counts only beside a
     record, or beside the marker with a type that later versions added.

@@ -53,7 +53,7 @@ class _Decisions:
 def work_on_markers(
     snapshot: ZoneSnapshot, observation: Observation, context: ZoneContext, plan: RecordPlan, work: ZoneWork
 ) -> None:
-    """Put the survey into `work`, and add the removals that may be sent now to `plan`."""
+    """Put the report on ExternalDNS markers into `work`, and add the removals that may be sent now to `plan`."""
     request = marker_request(snapshot.unit.metadata.annotations)
     if request is None or context.partial or (context.adoption.restored and work.state.restore is None):
         return  # in an incomplete ledger, an item that is not visible may own or need any marker

@@ -47,7 +47,10 @@ def nothing_to_adopt(state: RecordState) -> Refuse | None:
 
 
 def _is_same(item: Item, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> bool:
-    """Return True if a record set can be taken over as it is. An adjusted TTL may be one that no item can ask for."""
+    """Return True if an existing record set can be adopted without a write.
+
+    A TTL that the provider adjusted can count as equal, because it may be one that no item can ask for.
+    """
     is_adjusted = (item.keeps_ttl or not item.overwrites) and adjusted(item, observed, context.dialect) is not None
     return is_adjusted or context.dialect.matches(desired, observed)
 
@@ -113,7 +116,7 @@ def _is_meant(item: Item, observed: RecordSet) -> bool:
 
 
 def _unproven(state: RecordState, observed: RecordSet, context: ZoneContext) -> Wait | Refuse | None:
-    """Return why the markers do not prove that the record set is of the owner that the item takes over from."""
+    """Delay or refuse a takeover unless ExternalDNS's markers prove that the record set has the expected owner."""
     settings, dialect = state.item.marker, context.dialect
     if settings is None:
         return None

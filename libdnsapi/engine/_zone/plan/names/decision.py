@@ -39,7 +39,7 @@ class Heir(Enum):
 
 
 def decide_staying(state: RecordState, leaving: Sequence[RecordState], context: ZoneContext) -> Decision:
-    """Decide about an item that may be written. `leaving` are the items that leave its name."""
+    """Decide what to do for a ledger item that may be written. `leaving` are the items being deleted at its name."""
     desired = state.item.desired
     if desired is None:
         return unwritable(state.item, state.dialect)

@@ -11,7 +11,7 @@ from libdnsapi.engine._zone.plan.evidence.record import RecordState
 
 
 def waiting_outcome(state: RecordState, twins: Iterable[RecordState] = ()) -> RecordOutcome:
-    """Return the result for a waiting item. `twins` are the other items of its record set.
+    """Return the status of a ledger item whose deletion is delayed. `twins` are the other items of its record set.
 
     Core removes an item that has this cause and no mark, so one whose record may still appear gets another cause.
     """

@@ -53,7 +53,7 @@ class NameDraft:
         return same_set(item, self.seen)
 
     def take(self, state: RecordState, decision: Decision) -> None:
-        """Turn the decision about an item into its result and its changes."""
+        """Turn the decision about a ledger item into its new status and its record changes."""
         item = state.item
         match decision:
             case Keep(observed):
@@ -142,7 +142,10 @@ class NameDraft:
         return ChangeGroup(self.name, before, after, affected, beside, bool(excluded), unbound, shifts=shifts)
 
     def _shifts(self, dialect: Dialect) -> frozenset[str]:
-        """Return the record types in which a member is deleted or rerouted, or a new standby could be left alone."""
+        """Return the record types whose changes move traffic within a routing group.
+
+        That is the case if a member is deleted or rerouted, or if a new standby could be left alone.
+        """
         if not any(each.key.set_identifier for each in self.record_sets):
             return frozenset()
         new = [each for each in self.creates.values() if each.key.set_identifier]

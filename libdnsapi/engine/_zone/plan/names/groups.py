@@ -68,7 +68,7 @@ def _misfit_message(
 
 
 def refuse_joining(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
-    """Cancel our first members of somebody else's group, unless the zone is shared. They would take its traffic."""
+    """Refuse to join somebody else's routing group, unless the zone is shared. Our records would take its traffic."""
     new = [each for each in states if each.item.set_identifier and each.key in draft.creates]
     for type_ in () if context.is_shared else {each.item.type for each in new}:
         theirs = next((each for each in draft.of_type(type_) if each.key.set_identifier), None)
@@ -84,7 +84,7 @@ def refuse_joining(states: Sequence[RecordState], draft: NameDraft, context: Zon
 
 
 def _is_member(state: RecordState, draft: NameDraft) -> bool:
-    """Return True if the item owns a member, restores one that somebody has deleted, or takes one over now."""
+    """Return True if the item owns a routing group's member, restores one that somebody deleted, or adopts one now."""
     item, observed, result = state.item, state.observed, draft.outcomes.get(state.key)
     if observed is None and item.key not in draft.creates:
         return False

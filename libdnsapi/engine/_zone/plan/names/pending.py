@@ -1,4 +1,4 @@
-"""Decides what must wait for an open write at its name. Pure.
+"""Decides which ledger items must wait for an open (unfinished) write at their DNS name. Pure.
 
 Completion always waits: while a write of a record set is open, no item of that record set is programmed or deleted.
 The next change also waits, unless the open one is `LISTED`.
@@ -21,7 +21,7 @@ from libdnsapi.engine._zone.plan.names.draft import NameDraft
 
 
 def busy(states: Sequence[RecordState], context: ZoneContext) -> Sequence[RecordState]:
-    """Return the items of a name that get no decision now, because a write of their type is open.
+    """Return the ledger items at a DNS name that must wait, because a write of their record type is in progress.
 
     All items wait if the name must be read again, or if its types exclude each other, as a CNAME does.
     """
@@ -52,7 +52,7 @@ def decide_busy(states: Sequence[RecordState], draft: NameDraft, context: ZoneCo
 
 
 def hold_completion(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
-    """Withdraw the results that are true only after the open writes are over. Call this after all decisions."""
+    """Report no item as programmed or deleted while its record set is being written. Call this after all decisions."""
     pending = {each.item.set_key for each in states if each.evidence.open}
     for state in (each for each in states if each.item.set_key in pending and each.key not in draft.affected):
         result, write = draft.outcomes.get(state.key), state.evidence.open

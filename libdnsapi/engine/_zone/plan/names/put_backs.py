@@ -26,7 +26,7 @@ After as many tries, an abandoned takeover or a revoked deletion gives up, so th
 
 
 def put_back(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
-    """Plan the put-backs of a name. Its other changes wait for them."""
+    """Plan to restore a name's old record sets after a failed replacement. The name's other changes wait for that."""
     if context.partial or not (due := list(_due(states, draft, context))):
         return
     for state in [each for each in states if each.key in draft.affected]:
@@ -72,7 +72,10 @@ def _waits_until(old: ReplacedRecord, now: datetime) -> datetime | None:
 def _create(
     state: RecordState, old: ReplacedRecord, content: RecordSet, wanting: Sequence[RecordState], draft: NameDraft
 ) -> None:
-    """Plan one put-back. The intent names no content for somebody else's record set, so it proves no ownership."""
+    """Plan to restore one old record set after a failed replacement.
+
+    For somebody else's record set, the intent names no content, so that it proves no ownership.
+    """
     failed = tuple((each.key, each.wanted) for each in wanting if _has_failed(each, old))
     digest = "" if old.theirs else state.dialect.digest(content)
     draft.create(state.item, content)

@@ -23,7 +23,7 @@ from libdnsapi.ledger._zone_size import short_hash
 
 
 def may_overwrite(item: Item) -> bool:
-    """Return True if a restored item asks for a takeover, other than one that was over at the backup."""
+    """Return True if a restored item asks to overwrite a record set, and had not done so before the backup."""
     return item.overwrites and not (item.facts.mark and item.restored and item.restored.overwrote)
 
 
@@ -38,7 +38,7 @@ def conflict(state: RecordState, observed: RecordSet) -> Refuse:
 
 
 def unconfirmed(state: RecordState) -> Wait | Refuse:
-    """Decide about an item that only the backup asks for. It waits if its confirmation may cause a write."""
+    """Refuse an unconfirmed item from a backup, or make it wait if confirming it may cause a write."""
     observed, dialect = state.observed, state.dialect
     if observed is not None and not owns(state) and not may_overwrite(state.item):
         return conflict(state, observed)
@@ -49,14 +49,14 @@ def unconfirmed(state: RecordState) -> Wait | Refuse:
 
 
 def in_review(item: Item, group: ChangeGroup, dialect: Dialect) -> RecordOutcome:
-    """Return a result that says what the item's change would replace."""
+    """Return the status of an item that waits for the review of a restore. It shows the record to be replaced."""
     before = next((each for each in group.before if each.key.set_key == item.set_key), None)
     there = shown(before, dialect) if before else "no such record"
     return outcomes.waiting(item, WaitCause.RESTORE, f"{dialect.words.subject} has {there}")
 
 
 def without_saved_consent(snapshot: ZoneSnapshot, state: UnitState) -> UnitState:
-    """Forget the confirmations in the backup, once for each restore. A hold goes on with a new token."""
+    """Forget the owner's confirmations that came from a backup, once per restore. Held deletions get a new token."""
     newest = max((item.restored.at for item in snapshot.restless.values() if item.restored), default=None)
     if newest is None or (state.restored_at is not None and newest <= state.restored_at):
         return state

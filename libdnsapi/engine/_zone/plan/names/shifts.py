@@ -14,7 +14,7 @@ from libdnsapi.engine._zone.plan.names.draft import NameDraft
 
 
 def wait_for_members(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
-    """Cancel the shift of each group that has a member which cannot be written."""
+    """Cancel the changes that move traffic within a routing group, if one of its record sets cannot be written."""
     groups: dict[tuple[str, str], list[RecordState]] = {}
     for state in states:
         if state.item.set_identifier and state.key.namespace not in context.terminating and not context.zone_deleting:

@@ -16,7 +16,7 @@ from libdnsapi.engine._zone.plan.names.shifts import wait_for_members
 
 
 def wait_for_successors(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
-    """Cancel each deletion whose successor is not created in the same change, and each incomplete shift."""
+    """Cancel each deletion whose replacement is not created in the same change, and each incomplete traffic shift."""
     created, changed = len(draft.creates), len(draft.affected)
     staying, leaving = [each for each in states if not each.leaves], [each for each in states if each.leaves]
     for old in leaving:
@@ -34,7 +34,7 @@ def wait_for_successors(states: Sequence[RecordState], draft: NameDraft, context
 
 
 def _would_go_early(old: Item, staying: Sequence[RecordState], draft: NameDraft) -> bool:
-    """Return True if a waiting record was released only for a successor, and that is neither there nor created."""
+    """Return True if a deletion delay ended only for a replacement record that neither exists nor is being created."""
     if old.due_at is None or not old.yields_to:
         return False
     return not any(new.key == old.successor and (new.has_mark or new.key in draft.creates) for new in staying)
@@ -51,7 +51,7 @@ def _is_refused_with(old: RecordState, new: RecordState, draft: NameDraft) -> bo
 
 
 def succeeds(new: Item, old: Item, draft: NameDraft, context: ZoneContext) -> bool:
-    """Return True if `new` needs the place of `old`, or is a member of its group that does not exist yet."""
+    """Return True if item `new` replaces `old`: their record sets conflict, or `new` is joining the same group."""
     namespace = old.yields_to or old.key.namespace
     if new.key.namespace != namespace or (context.zone_deleting and old.due_at is None):
         return False

@@ -108,7 +108,10 @@ def _room(snapshot: ZoneSnapshot, work: ZoneWork) -> int:
 
 
 def allowance(ask: Callable[[str, int], Allowance], waiting: Waiting) -> Allowance:
-    """Return how many of the waiting changes may be sent now. If none may, ask again for the small ones only."""
+    """Return how many of a zone's waiting changes the rate limit allows now.
+
+    If it allows none, ask again for only the changes of namespaces that have few waiting record sets.
+    """
     allowed = ask(waiting.zone_id, waiting.changes)
     return allowed if allowed.changes or not waiting.few else ask(waiting.zone_id, waiting.few)
 

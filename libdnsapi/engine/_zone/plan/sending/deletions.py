@@ -103,7 +103,7 @@ def judge(
 
 
 def _holding(guard: DeletionGuard, items: Iterable[str], case: GuardCase) -> DeletionGuard:
-    """Return the guard that holds these items. Each change of the items makes a new token."""
+    """Return the deletion guard with these items held. A different set of items gets a new confirmation token."""
     held = tuple(sorted(items))
     token = guard.token if held == guard.held else _next_token(guard, held, case)
     guard = guard.model_copy(update={"held": held})
@@ -142,7 +142,7 @@ def unconfirmed(groups: Iterable[ChangeGroup], guard: DeletionGuard) -> int:
 
 
 def counted(guard: DeletionGuard, now: datetime, count: int, managed: int) -> DeletionGuard:
-    """Return the guard after this number of deletions was sent. It keeps one entry per minute.
+    """Return the deletion guard with `count` more sent deletions. It keeps one entry per minute.
 
     `managed` is the number of managed record sets. It is stored when a new window begins.
     """

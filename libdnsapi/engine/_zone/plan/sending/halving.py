@@ -55,7 +55,7 @@ def failed_alone(group: ChangeGroup, error: ServiceError, retry_at: datetime, fa
 def failed_together(
     parts: Sequence[ChangeGroup], error: ServiceError, known: Rejections, now: datetime, wait: timedelta
 ) -> Rejections:
-    """Return the new rejections after a call with several changes has failed. All suspects wait for `wait`."""
+    """Mark a failed batch's changes for a retry in batches of half the size. All suspected changes wait for `wait`."""
     cause, half = WaitCause.SMALLER_BATCH, (len(parts) + 1) // 2
     message = WAITS[cause].message.format(failure_message(error))[:MESSAGE_LIMIT]
     suspect = Rejection("", WAITS[cause].reason, message, now + wait, 0, batch_limit=half, cause=cause)

@@ -128,7 +128,7 @@ def _without_successors(removals: Iterable[ChangeGroup], plan: RecordPlan, snaps
 
 
 def _parts(removal: ChangeGroup, case: deletions.GuardCase) -> tuple[ChangeGroup, ...]:
-    """Split the deletions of a name if some of them may pass a hold."""
+    """Split a name's deletions by record set, if some of them may be exempt from the mass deletion guard."""
     keys = (short_hash(each.key) for each in removal.affected)
     may_pass = any(key in case.urgent or key in case.uncounted for key in keys)
     return removal.steps if may_pass and removal.removal else (removal,)
@@ -145,7 +145,7 @@ def _without(group: ChangeGroup, removal: ChangeGroup) -> ChangeGroup:
 
 
 def report_waiting(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork, cause: WaitCause) -> None:
-    """Give the items of these changes the status for a cause."""
+    """Set the status of the ledger items in these changes to say that they wait for `cause`."""
     for item in items_of(groups, snapshot):
         work.items[item.key] = outcomes.waiting(item, cause)
 

@@ -23,7 +23,7 @@ Slot = tuple[str, tuple[RecordSetKey, ...]]
 
 @dataclass(frozen=True, slots=True)
 class Offence:
-    """One refused group, and the provider's reason. `culprits` are the record sets that it names, if it does."""
+    """The refused changes of one name, with the provider's reason. `culprits` are the record sets it names, if any."""
 
     group: ChangeGroup
     cause: Cause
@@ -41,7 +41,7 @@ class Isolation:
 
 
 def isolate(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Isolation:
-    """Return the groups that the refusals name. If they name none, return the halves of the batch.
+    """Separate the changes that the provider's errors name from the rest of a batch. If they name none, halve it.
 
     Independent record sets of one name are separate parts, so a wrong record does not delay the others at its name.
     """
@@ -66,9 +66,9 @@ def isolate(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Isol
 
 
 def _meant(refusal: Refusal, there: Batch) -> Batch:
-    """Return the parts of a name that a refusal is about.
+    """Return the changes at one DNS name that the provider's refusal is about.
 
-    None if it may be any member: splitting the batch finds out.
+    Empty if it may be any member of a routing group: splitting the batch finds out.
     """
     of_type = [part for part in there if refusal.type in part.types]
     if named := [part for part in of_type if _named(refusal) in part.set_keys]:
@@ -91,7 +91,7 @@ def _distinct(refusals: Iterable[Refusal]) -> list[Refusal]:
 
 
 def give_up(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Isolation:
-    """Return what to do when the search would need too many calls.
+    """Return what to do with a refused batch when finding the wrong record set would need too many calls.
 
     All groups wait, except those that a full zone can still accept.
     """
@@ -119,7 +119,7 @@ def is_denied(error: ServiceError) -> bool:
 
 
 def denied(isolation: Isolation, error: ServiceError) -> Isolation:
-    """Return the isolation with the reason that the credentials do not allow these changes."""
+    """Return `isolation` with its refused changes marked as not permitted by the credentials."""
     reason, message = consequence(error).reason, failure_message(error)
 
     def told(each: Offence) -> Offence:

@@ -61,7 +61,7 @@ def collected_tokens(
 
 
 def collected_shifts(groups: Sequence[ChangeGroup], observation: Observation, now: datetime) -> dict[str, datetime]:
-    """Return the names whose shift waits because the edits of other members may follow, each with the end of that."""
+    """Return the names whose traffic shift waits for more edits of the routing group, each with the wait's end."""
     edited_at = observation.members_edited_at
     partial = (group.name for group in groups if any(each.key.type in group.shifts for each in group.beside))
     ends = ((name, edited_at[name] + COLLECTING_SHIFT) for name in partial if name in edited_at)
@@ -107,7 +107,7 @@ def status_can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
 
 
 def generation_can_wait(ledger_object: LedgerObject, in_bulk: frozenset[ObjectKey]) -> bool:
-    """Return True if a slice's observed generation can be written later, with the results of its bulk."""
+    """Return True if a slice's observed generation can be written later, with the results of a bulk change."""
     if in_bulk.isdisjoint(ledger_object.restless):
         return False
     is_new = not ledger_object.observed_generation

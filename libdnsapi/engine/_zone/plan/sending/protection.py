@@ -54,7 +54,7 @@ def _ends(item: Item, snapshot: ZoneSnapshot) -> bool:
 
 
 def _urgent(unstoppable: Collection[Item], records: Seen) -> Iterator[Item]:
-    """Yield the deletions that may pass a hold that only the Zone's protection causes.
+    """Yield the ledger items that may still be deleted while only the Zone's protection holds deletions back.
 
     These are withdrawn delegations, and Immediate members whose group has a member that stays or can be held.
     """

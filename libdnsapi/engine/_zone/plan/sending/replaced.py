@@ -30,7 +30,7 @@ def with_old_contents(batch: Sequence[ChangeGroup], state: UnitState, snapshot: 
 
 
 def store_replaced(state: UnitState, batch: Iterable[ChangeGroup]) -> UnitState:
-    """Return the state with the old contents of a batch. An item has one at most."""
+    """Return the state with the record sets that a batch replaces, for a rollback. An item has one at most."""
     records = (*state.replaced_records, *(each for group in batch for each in group.replaced))
     return state.model_copy(update={"replaced_records": tuple({each.key: each for each in records}.values())})
 
@@ -51,7 +51,7 @@ def _is_of(item: Item | None, old: ReplacedRecord) -> bool:
 
 
 def drop_replaced(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) -> None:
-    """Forget the old contents of names that certainly have an answer, and of items that are gone."""
+    """Forget record sets saved for a rollback, once their name certainly has records or their item is gone."""
 
     def is_needed(key: ObjectKey) -> bool:
         state = context.state_of(snapshot.items[key])

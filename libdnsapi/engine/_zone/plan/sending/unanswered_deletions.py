@@ -12,7 +12,7 @@ from libdnsapi.ledger._zone_size import record_hash, short_hash
 
 
 def before_call(guard: DeletionGuard, batch: Iterable[ChangeGroup], now: datetime) -> DeletionGuard:
-    """Return the guard with the deletions of this batch that the Zone's owner has not confirmed."""
+    """Return the deletion guard with a batch's deletions listed as unanswered, except those the owner confirmed."""
     gone = _counted(guard, batch)
     return _with(guard, (*guard.unanswered, UnansweredRemovals(at=now, record_sets=tuple(sorted(gone)))))
 
@@ -31,7 +31,7 @@ def after_call(
 
 
 def maybe_deleted(guard: DeletionGuard, wanted: Iterable[ChangeGroup]) -> int:
-    """Return the number of unanswered deletions, without those that are wanted again."""
+    """Count the deletions that the provider did not answer, except those that `wanted` will send again."""
     stored = {each for entry in guard.unanswered for each in entry.record_sets}
     return len(stored - _counted(guard, wanted)) if stored else 0
 

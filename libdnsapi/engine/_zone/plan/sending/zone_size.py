@@ -60,7 +60,10 @@ def _published(snapshot: ZoneSnapshot) -> set[str]:
 def _creations(
     batch: list[ChangeGroup], snapshot: ZoneSnapshot, young: dict[str, datetime]
 ) -> Iterator[tuple[str, datetime]]:
-    """Yield the young record sets that a batch creates. A successor is as old as its oldest predecessor."""
+    """Yield hash and creation time of each record set in a batch that counts as recently created.
+
+    A successor is as old as its oldest predecessor.
+    """
     items = at_names({group.name for group in batch}, snapshot.objects, snapshot.items)
     for group in (group for group in batch if not group.puts_back):
         existing = {each.key.set_key for each in group.before}

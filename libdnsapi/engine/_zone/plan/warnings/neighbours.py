@@ -27,7 +27,7 @@ Records = Mapping[str, tuple[RecordSet, ...]]
 def note_neighbours(
     snapshot: ZoneSnapshot, observation: Observation, items: Iterable[Item], results: dict[ObjectKey, RecordOutcome]
 ) -> None:
-    """Add warnings, also the dialect's own, and conflicts to these items' results. Call this after all decisions."""
+    """Add warnings, including the dialect's, and conflicts to these items' statuses. Call this after all decisions."""
     records, deleted = observation.records or {}, observation.deleted_targets
     advice = snapshot.dialect.advice if isinstance(snapshot.dialect, Advising) else lambda _: ()
     for item in items:
@@ -51,7 +51,7 @@ def note_neighbours(
 
 
 def _may_differ(item: Item, warnings: tuple[StatusWarning, ...]) -> bool:
-    """Return False if the item has no warnings and gets none. A second copy of it may have some."""
+    """Return True if an item has or gets warnings, or has a copy in another ledger object that may have some."""
     return bool(warnings or item.facts.warnings) or len(item.places) > 1
 
 

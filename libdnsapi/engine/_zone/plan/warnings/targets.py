@@ -44,7 +44,7 @@ class TargetZone:
 
 
 def target_state(target: Target, namespace: str, own: TargetZone, above: Sequence[TargetZone]) -> TargetState:
-    """Return the state of a target for a RecordSet of this namespace in the zone `own`. The nearest zone is first.
+    """Return whether the target of a RecordSet in `namespace` and zone `own` exists. `above` is nearest zone first.
 
     Anybody can ask DNS about a public name. Nothing is told of another private zone, except to its own namespace.
     """

@@ -45,7 +45,7 @@ AcceptanceCheck = Callable[[ZoneSnapshot], Acceptance | None]
 
 
 def accept(snapshot: ZoneSnapshot) -> Acceptance:
-    """Return the first objection, or full service if there is none."""
+    """Decide whether the zone is accepted. Return the result of the first check that fails, or full acceptance."""
     for check in _CHECKS:
         objection = check(snapshot)
         if objection is not None:
@@ -106,7 +106,7 @@ def _identity_resolves(snapshot: ZoneSnapshot) -> Acceptance | None:
 
 
 def _account_is_the_same(snapshot: ZoneSnapshot) -> Acceptance | None:
-    """Object if the identity belongs to another account than the zone.
+    """Refuse the zone if its identity now belongs to another account than the zone does.
 
     In that account the zone would seem to be missing, and the records would be given up.
     """
@@ -185,7 +185,7 @@ def _class_allows(snapshot: ZoneSnapshot) -> Acceptance | None:
 
 
 def _private_class_is_limited(snapshot: ZoneSnapshot) -> Acceptance | None:
-    """Object if other namespaces could override any domain in the networks of a private class."""
+    """Refuse the zone if its private ZoneClass lets other namespaces override any domain in the class's networks."""
     zone_class = snapshot.zone_class
     if zone_class is None or not snapshot.wants_private:
         return None

@@ -21,7 +21,7 @@ from libdnsapi.engine.adapter import Network, NetworkAction, ProviderZone, ZoneP
 def work_on_networks(
     snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, zone: ProviderZone
 ) -> ConditionValue | None:
-    """Plan the next call. Return why the zone is not programmed, if its networks are the reason."""
+    """Plan the next change of a private zone's networks. Return Programmed=False if they differ from the class."""
     policy, sight = snapshot.parameters, observation.networks
     if not isinstance(policy, ZonePolicy) or not (policy.networks or policy.authorized) or previewed(snapshot):
         return None
@@ -72,7 +72,7 @@ def difference(policy: ZonePolicy, zone: ProviderZone, authorized: frozenset[Net
 
 
 def with_intent(state: UnitState, action: NetworkAction, network: Network) -> UnitState:
-    """Return the state to store before a call. An association that follows our authorization is ours too."""
+    """Return the state to store before a network call. A network that we associate or authorize counts as ours."""
     if action is NetworkAction.AUTHORIZE:
         state = state.model_copy(update={"authorizations": tuple(sorted({*state.authorizations, network.key}))})
     if action in (NetworkAction.ASSOCIATE, NetworkAction.AUTHORIZE):
@@ -81,13 +81,13 @@ def with_intent(state: UnitState, action: NetworkAction, network: Network) -> Un
 
 
 def _without_absent(state: UnitState, policy: ZonePolicy, zone: ProviderZone) -> UnitState:
-    """Forget unlisted networks that are not associated and can no longer be."""
+    """Forget the networks that the ZoneClass does not list, if they are neither associated nor authorized."""
     alive = _keys((*policy.networks, *policy.authorized, *zone.networks)).union(state.authorizations)
     return state.model_copy(update={"networks": tuple(key for key in state.networks if key in alive)})
 
 
 def _give_up_unlisted(snapshot: ZoneSnapshot, work: ZoneWork, policy: ZonePolicy, zone: ProviderZone) -> None:
-    """Leave unlisted networks to the other clusters, which may need them."""
+    """Stop managing a shared zone's networks that the ZoneClass no longer lists. Other clusters may need them."""
     state, words, listed = work.state, snapshot.dialect.words, _keys((*policy.networks, *policy.authorized))
     standing = _keys(zone.networks).union(state.authorizations)
     if left := [Network.of(key) for key in state.networks if key in standing and key not in listed]:

@@ -53,7 +53,7 @@ class TakeZone:
 
 @dataclass(frozen=True, slots=True)
 class StoreReference:
-    """Store the token, the type and the account before the zone is created."""
+    """Store the zone's idempotency token, type and account before the zone is created."""
 
     reference: str
 
@@ -121,7 +121,7 @@ def _target(snapshot: ZoneSnapshot, sight: ZoneSight) -> str:
 
 
 def _other_adoption(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> Step:
-    """Refuse another zone as long as the unit's own may exist."""
+    """Refuse to adopt another zone as long as the ZoneUnit's own zone may exist."""
     recorded, zone = snapshot.state.zone_id, snapshot.dialect.words.zone
     if sight.zone is None and not sight.lost:
         return GetZone(recorded)
@@ -217,7 +217,7 @@ def _first_network(snapshot: ZoneSnapshot) -> Network | None:
 
 
 def _referenced(snapshot: ZoneSnapshot, sight: ZoneSight, reference: str) -> Step:
-    """Find the zone with the stored token, or create it."""
+    """Find the zone that was created with the stored idempotency token, or create it."""
     if sight.same_name is None:
         return ListZones()
     ours = next((zone for zone in sight.same_name if _is_ours(zone, snapshot)), None)
@@ -249,7 +249,7 @@ def _unused(snapshot: ZoneSnapshot, reference: str) -> StoreReference | CreateZo
 
 
 def _used_up(snapshot: ZoneSnapshot, burned_at: datetime) -> Refused | StoreReference:
-    """Wait until the zone of a used token is listed. If none appears, take the next token."""
+    """Wait until the provider lists the zone of a used idempotency token. If none appears, take the next token."""
     if snapshot.now - burned_at >= snapshot.settings.unconfirmed_wait:
         return StoreReference(next_reference(snapshot))
     words = snapshot.dialect.words
@@ -305,7 +305,7 @@ def _creation_refused(snapshot: ZoneSnapshot, sight: ZoneSight) -> Refused | Non
 
 
 def next_reference(snapshot: ZoneSnapshot) -> str:
-    """Return the next token. A provider accepts each token only once, even after the zone was deleted."""
+    """Return the next token for creating a zone. A provider accepts each only once, even after the zone's deletion."""
     attempt = snapshot.state.zone_token.rpartition("-")[2]
     number = int(attempt) + 1 if snapshot.state.zone_token and attempt.isdigit() else 1
     return f"{snapshot.unit.metadata.uid}-{number}"

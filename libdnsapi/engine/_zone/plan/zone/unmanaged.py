@@ -18,7 +18,7 @@ _UNCOMPARED = "Nothing is compared with the provider until the Zone is accepted.
 
 
 def without_service(snapshot: ZoneSnapshot, acceptance: Acceptance) -> dict[ObjectKey, RecordOutcome]:
-    """Return the results while the provider cannot be asked or the zone is not accepted."""
+    """Return each ledger item's status while the provider cannot be asked or the zone is not accepted."""
     accepted, programmed = acceptance.accepted, acceptance.programmed
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
@@ -62,7 +62,7 @@ def _waiting(item: Item, zone: Verdict) -> ConditionValue:
 
 
 def disowned(snapshot: ZoneSnapshot) -> dict[ObjectKey, RecordOutcome]:
-    """Return the results when another zone replaces the unit's own: nothing in it is ours, or ours to delete."""
+    """Return each ledger item's status after a switch to another zone, where nothing is ours, or ours to delete."""
     return {
         key: outcomes.completed(item) if item.leaving else without_mark(outcome(item, outcomes.reconciling(item)))
         for key, item in snapshot.items.items()
@@ -70,7 +70,7 @@ def disowned(snapshot: ZoneSnapshot) -> dict[ObjectKey, RecordOutcome]:
 
 
 def without_zone(snapshot: ZoneSnapshot, refusal: Verdict, *, nothing_there: bool) -> dict[ObjectKey, RecordOutcome]:
-    """Return the results while there is no usable zone.
+    """Return each ledger item's status while there is no usable zone.
 
     With `nothing_there`, none of our record sets can exist, so deletions are complete. A zone that cannot be
     found does not prove that: it may come back with its records.
@@ -90,7 +90,7 @@ def without_zone(snapshot: ZoneSnapshot, refusal: Verdict, *, nothing_there: boo
 
 
 def deferred(snapshot: ZoneSnapshot, message: str) -> dict[ObjectKey, RecordOutcome]:
-    """Return the results while the zone does not exist and a pause forbids its creation."""
+    """Return each ledger item's status while the zone does not exist and a pause forbids its creation."""
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
         fact = unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message).because(WaitCause.RESUME)
@@ -100,7 +100,7 @@ def deferred(snapshot: ZoneSnapshot, message: str) -> dict[ObjectKey, RecordOutc
 
 
 def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, RecordOutcome]:
-    """Return the results before the first complete list. A status about the current content does not change."""
+    """Return each ledger item's status before the zone was first listed. A status about the current content stays."""
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
         condition = item.facts.programmed
