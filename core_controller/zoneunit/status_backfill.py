@@ -50,7 +50,7 @@ class Renewal:
                 await self._renew(key)
                 count += 1
         if count:
-            log.info("all statuses now have the full DNS name", claims=count)
+            log.info("tried once to add the full DNS name to each old status", claims=count)
         return count
 
     def _is_outdated(self, key: ObjectKey) -> bool:
