@@ -27,6 +27,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
+from libdnsapi.runtime.logging import configure
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.webhook.objects import creation, envelope, record_set
@@ -182,6 +183,7 @@ def main() -> None:
     parser.add_argument("--serve", type=Path, help=argparse.SUPPRESS)
     parser.add_argument("--claims", type=int, default=0, help=argparse.SUPPRESS)
     options = parser.parse_args()
+    configure("error")  # Otherwise each review prints a log line among the figures.
     served = serve(options.serve, options.claims) if options.serve else None
     asyncio.run(served or measure(options.seconds, options.runs))
 
