@@ -32,7 +32,7 @@ def choose_zones(pipeline: Pipeline, name: str) -> ZoneChoice:
 
 
 def _finding(pipeline: Pipeline, name: str, zones: tuple[TargetZone, ...]) -> SourceFinding:
-    """Say why none of these Zones gets a name. Zones are often created together, so a missing status gets some time."""
+    """Say why no Zone was chosen for a host name. A new Zone gets some time to report whether it is private."""
     unknown = next((zone for zone in zones if zone.visibility is None), None)
     waits = f"Zone {unknown.key} does not say yet whether it is public or private; see its status" if unknown else ""
     if len(zones) == 1:

@@ -1,4 +1,4 @@
-"""Handles requested names that somebody else's change withholds. Their records stay for the grace time. Pure."""
+"""Keeps a record for the grace time if its object still asks for it, but a change elsewhere prevents that. Pure."""
 
 from collections.abc import Iterable
 

@@ -36,7 +36,7 @@ def are_values(document: Document) -> bool:
 
 
 def detected(values: Document) -> str:
-    """Return the chart that values are for. It is "" if that is unclear and changes their meaning."""
+    """Return which ExternalDNS chart these Helm values are for, or "" if a wrong guess would change their meaning."""
     official, other = CHARTS[OFFICIAL].keys, CHARTS[BITNAMI].keys
     if isinstance(values.get("provider"), dict):
         return OFFICIAL

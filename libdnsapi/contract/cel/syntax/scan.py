@@ -37,7 +37,7 @@ def scan(text: str) -> Scanned:
 
 
 class _Scanner:
-    """Reads the text once, from beginning to end."""
+    """Scans the text of a CEL expression in one pass."""
 
     def __init__(self, text: str) -> None:
         self._text = text
