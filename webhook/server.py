@@ -167,6 +167,9 @@ class HttpsServer:
         try:
             await asyncio.shield(serving)
         except asyncio.CancelledError:
+            # The API server would keep using its connections until we close them, and a request in that moment fails.
+            # With this header it moves to another pod first. uvicorn reads its headers again every second.
+            self._server.config.encoded_headers.append((b"connection", b"close"))
             await asyncio.wait({serving}, timeout=self._drain.total_seconds())
             self.stop()
             await serving

@@ -294,6 +294,23 @@ async def test_a_pod_that_goes_serves_on_until_the_service_knows(cluster: FakeKu
             server.stop()  # instead of waiting for the rest of the minute
 
 
+async def test_a_pod_that_goes_tells_callers_to_connect_again(cluster: FakeKubernetes, tmp_path: Path) -> None:
+    with patch.object(HttpsServer, "run", autospec=True, side_effect=HttpsServer.run) as run:
+        async with running(cluster, tmp_path, drain="PT1M") as webhook:
+            (server,), body = run.call_args.args, envelope(creation(zone()))
+
+            async def closes() -> bool:
+                async with webhook.session.post(webhook.url(f"{VALIDATE}zone"), json=body) as answer:
+                    assert answer.status == 200
+                    return answer.headers.get("connection") == "close"
+
+            assert not await closes()
+            webhook.stop()
+            await until(closes)
+            assert await closes()
+            server.stop()
+
+
 async def test_a_pod_that_goes_ends_after_the_drain(cluster: FakeKubernetes, tmp_path: Path) -> None:
     async with running(cluster, tmp_path, drain="PT0.1S") as webhook:  # its end checks the exit status
         webhook.stop()
