@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from libdnsapi.api._deletion_delay import WITHDRAWAL, object_name
+from libdnsapi.api._lifecycle import Delay, delay_in
 from libdnsapi.api._waits import WaitCause, delayed_for
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._waits_for import WaitsFor
@@ -36,8 +37,8 @@ def deletions_in(ledger: ZoneUnit | ZoneUnitSlice) -> dict[str, tuple[Deletion, 
     found = defaultdict[str, list[Deletion]](list)
     for item in items:
         entry = entries.get(item.key)
-        if item.deletion_due_at is not None and not (entry is not None and entry.deletion_completed):
-            found[item.key.namespace].append(_deletion(item, entry, item.deletion_due_at))
+        if (delay := delay_in(item)) and not (entry is not None and entry.deletion_completed):
+            found[item.key.namespace].append(_deletion(item, entry, delay))
     return {namespace: tuple(some) for namespace, some in found.items()}
 
 
@@ -65,8 +66,8 @@ def _is_a_teams_deletion(item: RecordSetItem) -> bool:
     return item.skips_delay != WITHDRAWAL and not item.reserved
 
 
-def _deletion(item: RecordSetItem, entry: RecordSetItemStatus | None, due_at: datetime) -> Deletion:
-    since = item.waiting_since or due_at
+def _deletion(item: RecordSetItem, entry: RecordSetItemStatus | None, delay: Delay) -> Deletion:
+    since, due_at = delay
     cause = delayed_for(unconfirmed=item.is_unconfirmed, requested=item.is_leaving, replaced=bool(item.replaced_by))
     said = entry.waits_for if entry is not None and cause is None else None
     if said is not None and said.cause == WaitCause.DELETION_DELAY:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 import orjson
 
 from core_controller.zoneunit.snapshot import DelayedItems, ObjectUsage
+from libdnsapi.api._lifecycle import delay_in
 from libdnsapi.api.dns._protection import WaitingDeletions
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -92,17 +93,17 @@ def _room(ref: LedgerRef, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> O
 
 
 def _delays(ledger: ZoneUnit | ZoneUnitSlice) -> DelayedItems:
-    delayed = [(item, item.deletion_due_at) for item in ledger.spec.record_sets if item.deletion_due_at is not None]
+    delayed = [(item, delay) for item in ledger.spec.record_sets if (delay := delay_in(item))]
     names = {item.key: item.name for item, _ in delayed}
     gone = {entry.key for entry in ledger.status.record_sets if entry.deletion_completed}
-    left = [(item, due_at) for item, due_at in delayed if item.key not in gone]
+    left = [(item, delay) for item, delay in delayed if item.key not in gone]
     if not left:
         return DelayedItems(names)
     records = {(item.key.namespace, item.name, item.type, item.set_identifier) for item, _ in left}  # a move has two
     summary = WaitingDeletions(
         count=len(records),
-        next_due_at=min(due_at for _, due_at in left),
-        newest_since=max(item.waiting_since or due_at for item, due_at in left),
+        next_due_at=min(delay.due_at for _, delay in left),
+        newest_since=max(delay.since for _, delay in left),
     )
     return DelayedItems(names, Counter(record[0] for record in records), summary)
 

@@ -9,12 +9,12 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.keeping import selection
 from kubectl_dns.objects import claims, unclaimed, waiting, zone_facts
-from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.ledgers import Ledger
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api._deletion_delay import ALL_NAMES, end_wait
+from libdnsapi.api._lifecycle import ItemState, delay_in, state_of
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION
 from libdnsapi.api.reasons import WarningReason
 
@@ -79,7 +79,8 @@ def _delayed(zone: Document, ledger: Ledger | None, name: str) -> Deletions:
 
 def _requested(ledger: Ledger) -> Iterator[Document]:
     """Yield the deletions that a ledger asks for. After a restore, they can lack a deleted RecordSet."""
-    return (ledger.as_claim(item) for item, _ in ledger.pairs() if item.get("deletionRequested") and DUE_AT not in item)
+    deleting = (item for item, _ in ledger.pairs() if state_of(item) is ItemState.DELETING)
+    return (ledger.as_claim(item) for item in deleting if not delay_in(item))
 
 
 def _relative(text: str, zone: Document) -> str:

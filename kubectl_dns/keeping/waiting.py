@@ -11,6 +11,7 @@ from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores import ledgers
 from libdnsapi.api._deletion_delay import IMMEDIATE, MOVED_SEPARATOR, WITHDRAWAL
+from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of, successor_of
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns import _rdata
 
@@ -41,7 +42,9 @@ def find(cluster: Cluster, zone: Document) -> Waiting:
         return Waiting(unseen=said.get("count", 0), since=said.get("newestSince", ""))
     items = _waiting(ledger)
     since = max((item["waitingSince"] for item in items), key=datetime.fromisoformat, default="")
-    immediate = [claims.key_of(_as_record_set(ledger, item)) for item in items if item.get("skipsDelay") == IMMEDIATE]
+    immediate = [
+        claims.key_of(_as_record_set(ledger, item)) for item in items if fields_of(item).skips_delay == IMMEDIATE
+    ]
     return Waiting([_as_record_set(ledger, item) for item in items], since=since, immediate=immediate)
 
 
@@ -64,7 +67,7 @@ def lost(cluster: Cluster, zone: Document, waiting: Waiting) -> list[Document]:
     if not waiting.record_sets or (ledger := _ledger(cluster, claims.key_of(zone))) is None:
         return []
     items = (item for item, entry in ledger.pairs() if not entry.get("deletionCompleted"))
-    there = {_identity(item["recordSetNamespace"], item) for item in items if not item.get("deletionRequested")}
+    there = {_identity(item["recordSetNamespace"], item) for item in items if state_of(item) is not ItemState.DELETING}
     return [one for one in waiting.record_sets if _identity(one["metadata"]["namespace"], one["spec"]) not in there]
 
 
@@ -78,7 +81,7 @@ def _left(cluster: Cluster, zone: Document, since: str) -> int:
     if (ledger := _ledger(cluster, claims.key_of(zone))) is None:
         return int(_status(zone).get("count", 0))
     asked = datetime.fromisoformat(since)
-    return sum(datetime.fromisoformat(item["waitingSince"]) <= asked for item in _waiting(ledger))
+    return sum(delay.since <= asked for delay in map(delay_in, _waiting(ledger)) if delay)
 
 
 def _status(zone: Document) -> Document:
@@ -93,8 +96,8 @@ def _ledger(cluster: Cluster, key: ZoneKey) -> ledgers.Ledger | None:
 def _waiting(ledger: ledgers.Ledger) -> list[Document]:
     """Return the items that are deleted when their delay ends. An item with a successor stays until it is replaced."""
     items = (item for item, entry in ledger.pairs() if not entry.get("deletionCompleted"))
-    waiting = (item for item in items if item.get("waitingSince") and not item.get("replacedBy"))
-    return [item for item in waiting if item.get("skipsDelay") != WITHDRAWAL]
+    waiting = (item for item in items if fields_of(item).waiting_since and not successor_of(item))
+    return [item for item in waiting if fields_of(item).skips_delay != WITHDRAWAL]
 
 
 def _identity(namespace: str, spec: Document) -> tuple[object, ...]:

@@ -6,10 +6,11 @@ from dataclasses import dataclass, field
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims, grants, waiting
-from kubectl_dns.objects.claimed_record import DUE_AT, KEPT, ORPHANED, UNCLAIMED, WAITING, ClaimedRecord
+from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, UNCLAIMED, WAITING, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from libdnsapi.api._lifecycle import delay_in, fields_of
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import Reason
 
@@ -102,7 +103,7 @@ def going_with_zone(ledger: ledgers.Ledger | None) -> list[Document]:
 
 def reserved(ledger: ledgers.Ledger | None) -> list[Document]:
     """Return the records that `keep` has reserved for their namespace."""
-    return [one for one in _left_over(ledger) if one["spec"].get("reserved")] if ledger else []
+    return [one for one in _left_over(ledger) if fields_of(one["spec"]).reserved] if ledger else []
 
 
 def _of(ledger: ledgers.Ledger) -> Iterator[Document]:
@@ -115,7 +116,8 @@ def _left_over(ledger: ledgers.Ledger) -> Iterator[Document]:
     held = _held(ledger) if deleted_at else set()
     for item, stored in ledger.pairs():
         entry = stored | _HELD if ledgers.owner(item) in held else stored
-        if (item.get(KEPT) or item.get(ORPHANED)) and DUE_AT not in item and not entry.get("deletionCompleted"):
+        fields = fields_of(item)
+        if (fields.kept or fields.orphaned) and not delay_in(item) and not entry.get("deletionCompleted"):
             claim = ledger.as_claim(item)
             is_held = (entry.get("waitsFor") or {}).get("cause") == WaitCause.CONFIRMATION
             if goes := deleted_at and is_held and not ledgers.is_deleted(item):
@@ -127,7 +129,7 @@ def _left_over(ledger: ledgers.Ledger) -> Iterator[Document]:
                 "warnings": entry.get("warnings"),
             }
             status["waitsFor"] = entry.get("waitsFor")
-            yield claim | {"status": status, UNCLAIMED: KEPT if item.get(KEPT) else ORPHANED}
+            yield claim | {"status": status, UNCLAIMED: KEPT if fields.kept else ORPHANED}
 
 
 def _held(ledger: ledgers.Ledger) -> set[tuple[str, str]]:

@@ -7,6 +7,7 @@ from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, WAITING
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.ledgers import Ledger
+from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of, successor_of
 from libdnsapi.api._waits import WAITS, WaitCause, delayed_for
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
@@ -27,7 +28,7 @@ def of(ledger: Ledger) -> list[Document]:
     found = {
         (item["name"], item["type"], members.identifier(item)): _of_item(ledger, item, entry)
         for item, entry in ledger.pairs()
-        if DUE_AT in item and not entry.get("deletionCompleted")
+        if delay_in(item) and not entry.get("deletionCompleted")
     }
     return list(found.values())
 
@@ -46,7 +47,7 @@ def _of_item(ledger: Ledger, item: Document, entry: Document) -> Document:
     claim, due = ledger.as_claim(item), ledgers.due_at(item)
     said, waits_for = ledgers.programmed(entry), entry.get("waitsFor")
     if cause := _cause(ledger, item):
-        said = _programmed(cause, due, f"RecordSet {item.get('replacedBy')}")
+        said = _programmed(cause, due, f"RecordSet {fields_of(item).replaced_by}")
         waits_for = {"cause": cause.value, "needsPerson": WAITS[cause].needs_person}
     claim["metadata"]["deletionTimestamp"] = item.get("waitingSince", due)
     claim["spec"]["provider"] = ledger.unit["spec"]["provider"]
@@ -89,7 +90,7 @@ def _programmed(cause: str, due: str, successor: str) -> Document:
 def _cause(ledger: Ledger, item: Document) -> WaitCause | None:
     return delayed_for(
         unconfirmed=ledgers.is_unconfirmed(item),
-        requested=bool(item.get("deletionRequested")),
-        replaced=bool(item.get("replacedBy")),
+        requested=state_of(item) is ItemState.DELETING,
+        replaced=successor_of(item) is not None,
         held=ledger.holds_deletions,
     )

@@ -3,14 +3,14 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC
 
 from kubectl_dns.client.cluster import Cluster, collection, conditions
 from kubectl_dns.objects import claims
-from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api._deletion_delay import object_name
+from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RESTORE_ANNOTATION
 from libdnsapi.api.reasons import Reason
@@ -62,7 +62,7 @@ class Ledger:
     def as_claim(self, item: Document) -> Document:
         """Return an item in the form of a RecordSet, to be shown like one."""
         namespace, key = owner(item)
-        name = item.get("movedFrom") or object_name(key)
+        name = fields_of(item).moved_from or object_name(key)
         spec = {**item, "zoneRef": self.unit["spec"]["zone"]["ref"]}
         return {"kind": "RecordSet", "metadata": {"namespace": namespace, "name": name}, "spec": spec}
 
@@ -126,19 +126,20 @@ def programmed(entry: Document) -> Document:
 
 def is_deleted(item: Document) -> bool:
     """Return True if the record of an item is to be deleted, now or after a delay."""
-    return bool(item.get("deletionRequested")) or DUE_AT in item
+    return state_of(item) in {ItemState.DELAYED, ItemState.DELETING}
 
 
 def due_at(item: Document) -> str:
     """Return when the delay of an item ends, in whole seconds, or ""."""
-    return f"{datetime.fromisoformat(item[DUE_AT]).astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}" if DUE_AT in item else ""
+    delay = delay_in(item)
+    return f"{delay.due_at.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}" if delay else ""
 
 
 def is_unconfirmed(item: Document) -> bool:
     """Return True if only a backup asks for this item."""
-    return "restored" in item and not item["restored"]["confirmed"]
+    return fields_of(item).is_unconfirmed
 
 
 def is_left_over(item: Document) -> bool:
     """Return True for an item without a RecordSet, and for a deletion that only a backup asks for."""
-    return is_unconfirmed(item) if is_deleted(item) else bool(item.get("orphaned"))
+    return is_unconfirmed(item) if is_deleted(item) else fields_of(item).orphaned

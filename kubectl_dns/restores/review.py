@@ -11,6 +11,7 @@ from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.ledgers import Ledger
+from libdnsapi.api._lifecycle import fields_of
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RESTORED_ANNOTATION
 from libdnsapi.api.reasons import Reason
@@ -89,7 +90,7 @@ class Review:
 
     def _ending(self, item: Document) -> tuple[str, str] | None:
         if self.is_released(item):
-            why = "does not exist" if item.get("orphaned") else "was deleted, perhaps with Retain"
+            why = "does not exist" if fields_of(item).orphaned else "was deleted, perhaps with Retain"
             return "release", f"Its RecordSet {why}. The provider keeps what it has."
         if due := ledgers.due_at(item):
             return "delete", f"Its RecordSet was deleted. The record stays at least until {due}."
@@ -106,7 +107,7 @@ class Review:
     def _is_compared(self, item: Document, entry: Document) -> bool:
         claim = self.record_sets.get(ledgers.owner(item))
         if claim is None or self._is_deleted(item):
-            return bool(item.get("kept") or self._ending(item))
+            return bool(fields_of(item).kept or self._ending(item))
         is_refused = conditions(claim).get(ConditionType.ACCEPTED, {}).get("status") == ConditionStatus.FALSE
         said = ledgers.programmed(entry)
         is_current = said.get("observedGeneration") == claim["metadata"]["generation"]
@@ -130,18 +131,19 @@ def _is_observed(one: Document) -> bool:
 
 def _change(item: Document, entry: Document, *, adopts: bool) -> tuple[str, str] | None:
     said = ledgers.programmed(entry)
-    if item.get("kept") or said.get("status") == ConditionStatus.TRUE:
+    if fields_of(item).kept or said.get("status") == ConditionStatus.TRUE:
         return None
     offer = entry.get("adoptable")
     if offer and ("wanted" in offer or not adopts) and not claims.is_preview({"spec": item}):
         return None  # it is in the list of takeovers
-    may_write = item.get("allowed", True) or (ledgers.is_unconfirmed(item) and item.get("observedGeneration"))
+    may_write = fields_of(item).is_allowed or (ledgers.is_unconfirmed(item) and item.get("observedGeneration"))
     is_marked = bool((entry.get("provider") or {}).get("state"))
     if adopts and may_write and not is_marked and (offer or said.get("reason") == Reason.PROVIDER_CONFLICT):
         # The message's advice is for those who do not adopt.
         facts = said.get("message", "").partition(" Remove the other one, or adopt it")[0]
         facts = f"The provider has {offer['found']}." if offer else facts
-        warning = "Warning: in the backup, this RecordSet did not own the record. " if "restored" in item else ""
+        is_restored = fields_of(item).is_restored
+        warning = "Warning: in the backup, this RecordSet did not own the record. " if is_restored else ""
         return "compare", f"{warning}It adopts the record if that is equal, and leaves it otherwise. {facts}"
     is_written = may_write and said.get("reason") == Reason.PROVIDER_CHANGE_DEFERRED
     return "write" if is_written else "leave", said.get("message", "")

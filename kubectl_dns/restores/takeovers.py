@@ -9,6 +9,7 @@ from kubectl_dns.objects import claims, rivals
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.ledgers import Ledger
+from libdnsapi.api._lifecycle import ItemState, state_of
 
 CODE_DIGITS = 12
 
@@ -73,7 +74,7 @@ def zone_status(ledger: Ledger) -> Document:
 
 def is_wanted(item: Document) -> bool:
     """Return True if an item's RecordSet exists and is not deleted."""
-    return not (ledgers.is_deleted(item) or item.get("orphaned") or item.get("kept"))
+    return state_of(item) in {ItemState.ACTIVE, ItemState.SUSPENDED, ItemState.RESTORED, ItemState.REVOKED}
 
 
 def _is_current(item: Document, entry: Document) -> bool:

@@ -9,11 +9,11 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from kubectl_dns.check.rollback.hazards import Hazard
 from kubectl_dns.objects import claims, zone_facts
-from kubectl_dns.objects.claimed_record import DUE_AT, KEPT
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.restores.ledgers import Ledger, annotations
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, is_wildcard_copy
+from libdnsapi.api._lifecycle import delay_in, fields_of
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.externaldns import names as sources
@@ -100,12 +100,13 @@ def of_ledger(ledger: Ledger) -> Hazards:
 
 def of_item(item: Document) -> Hazards:
     """Return the rollback hazards of a ledger item. Its RecordSet may be gone."""
-    is_claimed = DUE_AT not in item and not item.get(KEPT)
+    fields, is_delayed = fields_of(item), delay_in(item) is not None
+    is_claimed = not is_delayed and not fields.kept
     return {
-        Hazard.WAITING_DELETION: DUE_AT in item,
-        Hazard.DELETION: DUE_AT not in item and (item.get("deletionRequested") or "deletionRevokedAt" in item),
-        Hazard.UNPROVEN_RECORD: is_claimed and (item.get("returned") or item.get("restored", {}).get("confirmed")),
-        Hazard.KEPT_RECORD: item.get(KEPT),
+        Hazard.WAITING_DELETION: is_delayed,
+        Hazard.DELETION: not is_delayed and (fields.deletion_requested or fields.is_revoked),
+        Hazard.UNPROVEN_RECORD: is_claimed and (fields.returned or (fields.is_restored and not fields.is_unconfirmed)),
+        Hazard.KEPT_RECORD: fields.kept,
     }
 
 

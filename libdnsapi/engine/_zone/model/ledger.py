@@ -12,6 +12,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from libdnsapi.api._deletion_delay import ACME_TOKEN
+from libdnsapi.api._lifecycle import ItemState, state_of, successor_of
 from libdnsapi.api._released_waits import released_cause
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
@@ -228,10 +229,10 @@ def _item(
         adoption_permitted=bool(item.adoption_permitted),
         preview=is_preview(item.adoption),
         allowed=item.is_allowed,
-        leaving=item.is_leaving,
+        leaving=state_of(item) is ItemState.DELETING,
         revoked=item.is_revoked,
         yields_to=item.yields_to or "",
-        successor=ObjectKey(item.successor_namespace, item.replaced_by) if item.replaced_by else None,
+        successor=ObjectKey(*successor) if (successor := successor_of(item)) else None,
         restored=read_restored(item, domain, dialect),
         due_at=item.deletion_due_at,
         waiting_since=item.waiting_since,

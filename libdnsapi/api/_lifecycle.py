@@ -1,0 +1,122 @@
+"""The states of a ledger item, and the transitions between them. `_transitions.py` sets the fields.
+
+A state is derived from the item's fields, and never stored. This module imports no models, so that commands start
+quickly.
+"""
+
+from collections.abc import Mapping
+from datetime import datetime
+from enum import StrEnum
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+
+if TYPE_CHECKING:
+    from libdnsapi.api.dns.zoneunit import RecordSetItem
+
+AnyItem: TypeAlias = "RecordSetItem | dict[str, Any]"
+"""An item as a model, or as the API server sends it."""
+
+
+class ItemState(StrEnum):
+    """If an item has the fields of several states, the last one in this list counts."""
+
+    ACTIVE = "Active"
+    SUSPENDED = "Suspended"
+    RESTORED = "Restored"
+    REVOKED = "Revoked"
+    ORPHANED = "Orphaned"
+    KEPT = "Kept"
+    RESERVED = "Reserved"
+    DELAYED = "Delayed"
+    DELETING = "Deleting"
+
+
+class Delay(NamedTuple):
+    """The wait of a Delayed item. The item keeps it when it becomes Deleting."""
+
+    since: datetime
+    due_at: datetime
+
+
+class Successor(NamedTuple):
+    """The RecordSet that is to replace a Delayed or Deleting item."""
+
+    namespace: str
+    name: str
+
+
+class ItemFields(NamedTuple):
+    """The state fields of an item in JSON, with the names and types of the model."""
+
+    record_set_namespace: str
+    is_allowed: bool
+    is_restored: bool
+    is_unconfirmed: bool
+    is_revoked: bool
+    orphaned: bool
+    kept: bool
+    reserved: bool
+    returned: bool
+    deletion_requested: bool
+    waiting_since: datetime | None
+    deletion_due_at: datetime | None
+    skips_delay: str | None
+    replaced_by: str | None
+    yields_to: str | None
+    moved_from: str | None
+
+
+def fields_of(item: Mapping[str, Any]) -> ItemFields:
+    """Read the state fields of an item in JSON."""
+    since, due_at, restored = item.get("waitingSince"), item.get("deletionDueAt"), item.get("restored")
+    return ItemFields(
+        record_set_namespace=item.get("recordSetNamespace", ""),
+        is_allowed=item.get("allowed") is not False,
+        is_restored=restored is not None,
+        is_unconfirmed=restored is not None and not restored["confirmed"],
+        is_revoked="deletionRevokedAt" in item,
+        orphaned=bool(item.get("orphaned")),
+        kept=bool(item.get("kept")),
+        reserved=bool(item.get("reserved")),
+        returned=bool(item.get("returned")),
+        deletion_requested=bool(item.get("deletionRequested")),
+        waiting_since=datetime.fromisoformat(since) if since else None,
+        deletion_due_at=datetime.fromisoformat(due_at) if due_at else None,
+        skips_delay=item.get("skipsDelay"),
+        replaced_by=item.get("replacedBy"),
+        yields_to=item.get("yieldsTo"),
+        moved_from=item.get("movedFrom"),
+    )
+
+
+def state_of(item: AnyItem) -> ItemState:
+    """Return the state of an item."""
+    fields = _fields(item)
+    signs = (
+        (fields.deletion_requested, ItemState.DELETING),
+        (fields.deletion_due_at, ItemState.DELAYED),
+        (fields.reserved, ItemState.RESERVED),
+        (fields.kept, ItemState.KEPT),
+        (fields.orphaned, ItemState.ORPHANED),
+        (fields.is_revoked, ItemState.REVOKED),
+        (fields.is_unconfirmed, ItemState.RESTORED),
+        (not fields.is_allowed, ItemState.SUSPENDED),
+    )
+    return next((state for sign, state in signs if sign), ItemState.ACTIVE)
+
+
+def delay_in(item: AnyItem) -> Delay | None:
+    """Return the delay of an item's deletion, or None if it has none."""
+    fields = _fields(item)
+    due_at = fields.deletion_due_at
+    return None if due_at is None else Delay(fields.waiting_since or due_at, due_at)
+
+
+def successor_of(item: AnyItem) -> Successor | None:
+    """Return the successor that an item names, or None."""
+    fields = _fields(item)
+    namespace = fields.yields_to or fields.record_set_namespace
+    return Successor(namespace, fields.replaced_by) if fields.replaced_by else None
+
+
+def _fields(item: AnyItem) -> "RecordSetItem | ItemFields":
+    return fields_of(item) if isinstance(item, dict) else item
