@@ -9,6 +9,7 @@ from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.review import Review
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ExitCode, RequestError
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.names import RESTORE_ANNOTATION
 
 ATTEMPTS = 10
@@ -53,7 +54,7 @@ def finished(one: Document, released: Container[ZoneKey], *, adopts: bool) -> Do
 def _confirmed(item: Document) -> Document:
     if not ledgers.is_unconfirmed(item) or ledgers.is_left_over(item):
         return item
-    return item | {"restored": item["restored"] | {"confirmed": True}}
+    return transitions.confirm(item)
 
 
 def _write(cluster: Cluster, one: Document, released: Container[ZoneKey], *, adopts: bool) -> bool:

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import MAXYEAR, MINYEAR, UTC, datetime, timedelta
 from functools import lru_cache
+from typing import Final
 
 from libdnsapi.api.externaldns.names import GRACE_SPENT_ANNOTATION
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL, DELETION_POLICY_ANNOTATION
@@ -14,8 +15,8 @@ SHORTEST_AFTER_GRACE = timedelta(minutes=1)
 """What grace time leaves of the delay, so that the guard counts the deletions of the sources together."""
 MAX_WAITING = 500
 """A namespace with this many waiting deletions in a Zone gets no new record sets there."""
-IMMEDIATE = "Immediate"
-WITHDRAWAL = "Withdrawal"
+IMMEDIATE: Final = "Immediate"
+WITHDRAWAL: Final = "Withdrawal"
 DURATION_PATTERN = "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$"
 MOVED_SEPARATOR = "~"
 """In the key of a moved item. No object name has it."""

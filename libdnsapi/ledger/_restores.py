@@ -6,6 +6,7 @@ these signs. So provider controllers leave the ledger alone, and core's first wr
 
 from datetime import datetime
 
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.zoneunit import RestoredItem, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -54,9 +55,7 @@ def content_of(item: JsonObject) -> JsonObject:
 
 
 def as_restored(item: JsonObject, now: datetime) -> JsonObject:
-    """Return an item marked as restored, which publishes nothing. Its generation 0 matches no RecordSet."""
+    """Return an item marked as restored. After a second restore, it still proves only the first content."""
     earlier = item.get("restored")
     content = RestoredItem.model_validate(earlier).content if earlier else content_of(item)
-    restored = RestoredItem(at=now, content=content, confirmed=False)
-    saved = {field: value for field, value in item.items() if field != "deletionRevokedAt"}
-    return {**saved, "observedGeneration": 0, "allowed": False, "restored": restored.to_json()}
+    return transitions.restore(item, RestoredItem(at=now, content=content, confirmed=False))

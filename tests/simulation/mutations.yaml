@@ -475,8 +475,8 @@
   story: test_a_waiting_record_that_a_stranger_has_edited_is_not_deleted
 - rule: A waiting item that is taken back must prove its content
   function: core.plan.returns:take_back
-  old: '"returned": True'
-  new: '"returned": None'
+  old: 'transitions.reactivate(item, wanted)'
+  new: 'transitions.reactivate(item, wanted).model_copy(update={"returned": None})'
   provider: route53
   story: test_a_record_set_that_returns_with_other_content_does_not_overwrite_a_replacement
 - rule: A waiting item moves only with its mark

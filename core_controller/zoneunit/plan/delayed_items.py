@@ -19,12 +19,13 @@ from core_controller.zoneunit.plan.delayed_successors import (
 )
 from core_controller.zoneunit.plan.delays import delayed
 from core_controller.zoneunit.plan.due import after_outage, is_due, is_held, is_paused, is_unwanted
-from core_controller.zoneunit.plan.ownership import age, desired_item, leaving, newest_places
+from core_controller.zoneunit.plan.ownership import age, desired_item, newest_places
 from core_controller.zoneunit.plan.record_acceptance import rules_verdict
 from core_controller.zoneunit.plan.returns import free_key, is_copy
-from core_controller.zoneunit.plan.revocations import is_answered, revoked
+from core_controller.zoneunit.plan.revocations import is_answered
 from core_controller.zoneunit.plan.withdrawals import delegates_to, withdrawn
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import WITHDRAWAL
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -57,7 +58,7 @@ def let_others_in(name: NameState, group: NameGroup) -> set[ObjectKey]:
         else:
             awaited |= way
     name.owners[:] = [
-        replace(one, item=one.item.model_copy(update={"yields_to": heirs[one.key]})) if one.key in heirs else one
+        replace(one, item=transitions.hand_over(one.item, heirs[one.key])) if one.key in heirs else one
         for one in name.owners
     ]
     return {key for key in awaited if rivals[key]}
@@ -75,7 +76,7 @@ def decide_delayed(
         if place.foreign or name.placement.planned(place.ref, item.key) or is_copy(group, item):
             continue
         if _has_no_record(place):
-            wanted = item if item.is_leaving else leaving(item)
+            wanted = item if item.is_leaving else transitions.request_deletion(item)
         elif free_key(name, group, place, item):
             continue
         elif item.skips_delay == WITHDRAWAL or any(
@@ -148,11 +149,11 @@ def _for_successors(
     name: NameState, place: PlacedItem, item: RecordSetItem, successors: Sequence[ClaimFacts], decisions: Decisions
 ) -> RecordSetItem:
     if (ready := ready_successor(name, place, successors, decisions)) is not None:
-        return leaving(item, ready.name).model_copy(update={"yields_to": ready.namespace})
+        return transitions.hand_over(item, ready.namespace, ready.name)
     first = successors[0].claim.key
     is_coming = first in decisions and decisions[first].awaits_finalizer  # not worth a write
     is_noted = first.namespace == item.key.namespace and not is_coming
-    return _waiting(name, place, item).model_copy(update={"replaced_by": first.name if is_noted else item.replaced_by})
+    return transitions.await_successor(_waiting(name, place, item), first.name if is_noted else item.replaced_by)
 
 
 def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem, *, is_awaited: bool) -> RecordSetItem:
@@ -162,7 +163,7 @@ def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem, 
     """
     snapshot = name.snapshot
     if item.successor_namespace != item.key.namespace and is_unwanted(snapshot, item):
-        item = item.model_copy(update={"replaced_by": None, "yields_to": None})
+        item = transitions.forget_successor(item)
     if item.replaced_by:
         return delayed(snapshot, _waiting(name, place, item))
     if item.is_leaving:
@@ -170,7 +171,7 @@ def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem, 
     else:
         goes = is_due(snapshot, item) and not is_awaited
     if goes and not _has_refused_sibling(name, item):
-        return leaving(item)
+        return transitions.request_deletion(item)
     return after_outage(snapshot, _waiting(name, place, item))
 
 
@@ -181,5 +182,5 @@ def _has_refused_sibling(name: NameState, item: RecordSetItem) -> bool:
 
 def _waiting(name: NameState, place: PlacedItem, item: RecordSetItem) -> RecordSetItem:
     if item.is_revoked and is_answered(place):
-        return item.model_copy(update={"deletion_revoked_at": None})
-    return revoked(item, name.snapshot.now)
+        return transitions.end_revocation(item)
+    return transitions.revoke(item, name.snapshot.now)

@@ -7,6 +7,7 @@ from core_controller.zoneunit.plan.due import is_unwanted
 from core_controller.zoneunit.plan.ownership import ItemOwner, age, desired_item, name_conflict, newest_places
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, zone_admits
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
@@ -87,7 +88,7 @@ def _conflicts(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
     is_published = any(each.is_marked and not (each.item and each.item.is_delayed) for each in new.own_places)
     if is_published and new.claim.spec.type is not old.type and new.claim.key.name != old.replaced_by:
         return False  # the provider has both, whatever core knows of its rules
-    staying = ItemOwner(old.model_copy(update={"deletion_requested": None}))
+    staying = ItemOwner(transitions.as_staying(old))
     return name_conflict(name.snapshot, desired_item(new), [staying]) is not None
 
 

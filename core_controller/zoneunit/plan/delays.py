@@ -6,12 +6,11 @@
 from datetime import timedelta
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState, without_finalizer
-from core_controller.zoneunit.plan.ownership import leaving
 from core_controller.zoneunit.plan.protection_advice import waiting_events
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate, outlives_namespace
 from core_controller.zoneunit.plan.returns import AWAITS_PROVIDER
-from core_controller.zoneunit.plan.revocations import revoked
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot, is_item_of
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import (
     DEFAULT_DELAY,
     IMMEDIATE,
@@ -20,6 +19,7 @@ from libdnsapi.api._deletion_delay import (
     ended_waits,
     is_acme_challenge,
 )
+from libdnsapi.api._lifecycle import Delay, delay_in
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
@@ -27,8 +27,6 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
-
-_NO_DELAY = dict.fromkeys(("deletion_due_at", "waiting_since", "skips_delay", "replaced_by"))
 
 
 def gets_delay(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
@@ -52,7 +50,7 @@ def decide_delay(name: NameState, facts: ClaimFacts, place: PlacedItem) -> Claim
             return None
         name.placement.update(place, _for_claim(snapshot, item, claim) if is_own else delayed(snapshot, item))
     elif not goes and _had_the_item(claim) and not place.is_clean:
-        name.placement.update(place, revoked(item, snapshot.now).model_copy(update={**_NO_DELAY, "returned": True}))
+        name.placement.update(place, transitions.cancel_delay(transitions.revoke(item, snapshot.now)))
     elif sum(each.item is not None for each in facts.placed) == 1:  # an old copy would outrank a claim that returns
         events = waiting_events(snapshot, facts, place) if is_own else ()
         return ClaimDecision(facts, None, finalizers=without_finalizer(facts, unplaced=False, events=events))
@@ -80,27 +78,28 @@ def over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:
 
 def after_its_claim(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
     """Return a ledger item with its deletion requested or delayed, for a RecordSet deleted without core's release."""
-    return delayed(snapshot, item) if item.reserved or gets_delay(snapshot, item) else leaving(item)
+    return (
+        delayed(snapshot, item) if item.reserved or gets_delay(snapshot, item) else transitions.request_deletion(item)
+    )
 
 
 def delayed(snapshot: UnitSnapshot, item: RecordSetItem, delay: timedelta | None = None) -> RecordSetItem:
     """Return a ledger item with a deletion delay that begins now. The default is the Zone's delay."""
     if delay is None:
         delay = timedelta() if item.skips_delay else _zone_delay(snapshot)
-    if snapshot.protection is None and item.deletion_due_at is not None and item.waiting_since is not None:
-        delay = max(delay, item.deletion_due_at - item.waiting_since)  # the end of protection shortens nothing
+    if snapshot.protection is None and (earlier := delay_in(item)):
+        delay = max(delay, earlier.due_at - earlier.since)  # the end of protection shortens nothing
     due_at = snapshot.now + delay + (timedelta(seconds=1) - timedelta.resolution if delay else timedelta())
     due_at = max(due_at, item.deletion_due_at or due_at)
     # Whatever the clocks say, no earlier request to end the wait may cover this deletion.
     since = max((snapshot.now, *(at + timedelta.resolution for at in ended_waits(snapshot.ended_waits).values())))
-    wait = {"allowed": False, "deletion_due_at": due_at.replace(microsecond=0), "waiting_since": since}
-    return item.model_copy(update={**dict.fromkeys(("replaced_by", "kept", "orphaned", "returned")), **wait})
+    return transitions.delay(item, Delay(since, due_at.replace(microsecond=0)))
 
 
 def _for_claim(snapshot: UnitSnapshot, item: RecordSetItem, claim: RecordSet) -> RecordSetItem:
     annotations = claim.metadata.annotations
     if annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE:
-        item = item.model_copy(update={"skips_delay": IMMEDIATE})
+        item = transitions.skip_delay(item)
     return delayed(snapshot, item, delay_for(_zone_delay(snapshot), annotations))
 
 

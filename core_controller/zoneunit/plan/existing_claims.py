@@ -18,7 +18,7 @@ from core_controller.zoneunit.plan.decisions import (
 )
 from core_controller.zoneunit.plan.delays import after_its_claim
 from core_controller.zoneunit.plan.moves import still_permitted
-from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, desired_item, leaving, name_conflict
+from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, desired_item, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict, zone_refuses
 from core_controller.zoneunit.plan.restores import after_restore
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
@@ -27,6 +27,7 @@ from core_controller.zoneunit.plan.revocations import answer_due_in, revoke
 from core_controller.zoneunit.plan.successors import holds_predecessor, replaced_by
 from core_controller.zoneunit.plan.withdrawals import decide_withdrawal
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, is_item_of
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -83,7 +84,7 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
         and item.is_allowed
         and (zone_refuses(snapshot, facts) or lacks_permission(snapshot, facts, stays))
     ):
-        stays = stays.model_copy(update={"allowed": False})
+        stays = transitions.suspend(stays)
     if verdict is not None and stays != item:
         name.placement.update(place, stays)
         place = replace(place, item=stays)
@@ -138,12 +139,14 @@ def _decide_deleted(
     if isinstance(wish, Verdict):
         is_awaited = _is_at_rest(place) and not place.is_programmed and holds_predecessor(facts, group)
         if item.is_allowed and (is_awaited or not place.may_have_record):  # no policy would create its record now
-            name.placement.update(place, item.model_copy(update={"allowed": False}))
+            name.placement.update(place, transitions.suspend(item))
         return ClaimDecision(facts, wish, place)
     if not item.is_leaving:
-        name.placement.update(place, leaving(item, replaced_by(name, place, item, group)))
+        name.placement.update(place, transitions.request_deletion(item, replaced_by(name, place, item, group)))
     elif not place.is_clean and (later := replaced_by(name, place, item, group)) not in (None, item.replaced_by):
-        name.placement.update(place, leaving(item, later))  # the successor that it has waited for may be leaving
+        name.placement.update(
+            place, transitions.request_deletion(item, later)
+        )  # the successor that it has waited for may be leaving
     is_whole = all(other.item is None or other.ref == place.ref for other in facts.placed)
     is_over = item.is_leaving and is_whole and place.is_clean
     return ClaimDecision(

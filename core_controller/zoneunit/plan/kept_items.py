@@ -10,6 +10,7 @@ from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState, wi
 from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, name_conflict
 from core_controller.zoneunit.plan.retention import outlives_namespace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, is_item_of
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -33,7 +34,7 @@ def decide_kept(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimD
     is_awaited = any(owner.item.yields_to == item.key.namespace for owner in name.owners)
     if item.is_leaving or not (place.may_have_record or is_awaited):
         return None
-    name.placement.update(place, item.model_copy(update={"kept": True, "allowed": False}))
+    name.placement.update(place, transitions.keep(item))
     return ClaimDecision(facts, None)
 
 

@@ -8,11 +8,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState, is_released
-from core_controller.zoneunit.plan.ownership import ItemOwner, leaving
+from core_controller.zoneunit.plan.ownership import ItemOwner
 from core_controller.zoneunit.plan.record_acceptance import zone_admits
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot, is_item_of
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
@@ -48,7 +49,7 @@ def with_permission(snapshot: UnitSnapshot, item: RecordSetItem, moves: Sequence
     """Return a new ledger item, permitted to adopt if it receives a record through `move-to` in a protected Zone."""
     is_protected = snapshot.zone is not None and snapshot.zone.spec.protection is not None
     is_copy = any(move.copy.claim.key == item.key for move in moves)
-    return item.model_copy(update={"adoption_permitted": True}) if is_protected and is_copy else item
+    return transitions.permit_adoption(item) if is_protected and is_copy else item
 
 
 def still_permitted(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
@@ -57,7 +58,7 @@ def still_permitted(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
     if item is None or not item.adoption_permitted or place.is_marked:
         return wanted
     lasts = all(getattr(wanted, field) == getattr(item, field) for field in CONTENT_FIELDS if field != "adoption")
-    return wanted.model_copy(update={"adoption_permitted": True}) if lasts else wanted
+    return transitions.permit_adoption(wanted) if lasts else wanted
 
 
 def wait_for_copy(
@@ -105,4 +106,4 @@ def _is_copy(new: ClaimFacts, old: ClaimFacts) -> bool:
 
 
 def _yielding(owner: ItemOwner, namespace: str) -> ItemOwner:
-    return replace(owner, item=leaving(owner.item).model_copy(update={"yields_to": namespace}))
+    return replace(owner, item=transitions.hand_over(owner.item, namespace))

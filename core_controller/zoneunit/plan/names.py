@@ -11,7 +11,7 @@ from core_controller.zoneunit.plan.members import refused_members
 from core_controller.zoneunit.plan.moves import find_moves, wait_for_copy
 from core_controller.zoneunit.plan.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.orphans import note_orphans
-from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
+from core_controller.zoneunit.plan.ownership import age, displaced_items, name_owners, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
 from core_controller.zoneunit.plan.reservations import decide_reserved, keep_delayed
@@ -19,6 +19,7 @@ from core_controller.zoneunit.plan.returns import returns_to
 from core_controller.zoneunit.plan.successors import is_handing_over, refused_entry, wait_for_refused
 from core_controller.zoneunit.plan.yielding import hand_over, make_room
 from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
@@ -80,7 +81,7 @@ def _evict(snapshot: UnitSnapshot, group: NameGroup, placement: ItemPlacement) -
         return frozenset()  # the provider's marks in foreign slices do not count yet
     for placed in displaced_items(snapshot, group):
         if placed.item is not None:
-            placement.update(placed, leaving(placed.item))
+            placement.update(placed, transitions.request_deletion(placed.item))
             evicted.add(placed.item.key)
     return frozenset(evicted)
 
@@ -104,7 +105,7 @@ def _clean_up(snapshot: UnitSnapshot, group: NameGroup, placement: ItemPlacement
             continue
         was_too_late = (placed.item.is_revoked or placed.item.is_waiting) and placed.is_clean
         if was_too_late and not placed.item.is_leaving:
-            placement.update(placed, leaving(placed.item))
+            placement.update(placed, transitions.request_deletion(placed.item))
         elif group.owners.get(key) is OwnerState.DELETED and not (placed.item.is_leaving or placed.item.is_delayed):
             placement.update(placed, after_its_claim(snapshot, placed.item))
         claim = claims.get(key)

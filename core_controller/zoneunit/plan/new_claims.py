@@ -25,6 +25,7 @@ from core_controller.zoneunit.plan.retention import RETAIN, DeletionDecision, fa
 from core_controller.zoneunit.plan.returns import returns_to, take_back, waits_in
 from core_controller.zoneunit.plan.wildcard_copies import copy_verdict
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
@@ -79,7 +80,7 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem, group: NameG
     if finalizers is not None and item.key in snapshot.unwritable:
         return ClaimDecision(facts, finalizer_refused(snapshot.unwritable[item.key]), finalizers=finalizers)
     if item.acme_tokens and any(one.leaving and not one.item.acme_tokens for one in name.owners):
-        item = item.model_copy(update={"acme_tokens": None})  # a successor inherits the protection of the name
+        item = transitions.protect(item)  # a successor inherits the protection of the name
     name.owners.append(ItemOwner(item))
     if finalizers is not None or snapshot.unit is None:
         return ClaimDecision(facts, None, finalizers=finalizers)

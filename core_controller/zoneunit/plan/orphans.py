@@ -5,6 +5,7 @@ from heapq import nsmallest
 
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.advice import Advice
 
@@ -21,9 +22,9 @@ def note_orphans(group: NameGroup, placement: ItemPlacement) -> None:
             continue  # its deletion was requested in this cluster, and goes on
         is_missing = group.owners[item.key] is OwnerState.MISSING and not item.kept  # that one has none on purpose
         if is_missing and not item.orphaned:
-            placement.update(placed, item.model_copy(update={"orphaned": True, "allowed": False}))
+            placement.update(placed, transitions.orphan(item))
         elif item.orphaned and not is_missing:
-            placement.update(placed, item.model_copy(update={"orphaned": None}))
+            placement.update(placed, transitions.reclaim(item))
 
 
 def orphan_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:

@@ -8,7 +8,9 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 
 from core_controller.zoneunit.snapshot import UnitSnapshot
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import DEFAULT_DELAY
+from libdnsapi.api._lifecycle import delay_in
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.advice import Advice
@@ -25,16 +27,16 @@ def fair_time(snapshot: UnitSnapshot) -> timedelta:
 
 def has_time_to_return(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if a waiting record has a delay at all, and its Zone is not being deleted."""
-    zone, since, due_at = snapshot.zone, item.waiting_since, item.deletion_due_at
+    zone, delay = snapshot.zone, delay_in(item)
     if zone is None or zone.metadata.deleting or item.skips_delay:
         return False
-    return since is not None and due_at is not None and since < due_at
+    return delay is not None and delay.since < delay.due_at
 
 
 def postponed(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
     """Return an item with twice the fair time left. It is moved again when half is over, so enough always remains."""
     due_at = snapshot.now + 2 * fair_time(snapshot)
-    return item.model_copy(update={"deletion_due_at": due_at.replace(microsecond=0)})
+    return transitions.postpone(item, due_at.replace(microsecond=0))
 
 
 def last_stretch_at(snapshot: UnitSnapshot, due_at: datetime) -> datetime:

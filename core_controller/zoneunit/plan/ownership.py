@@ -7,6 +7,7 @@ from core_controller.zoneunit.plan.child_zones import child_servers
 from core_controller.zoneunit.plan.due import end_of_wait
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate, outlives_namespace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
 from libdnsapi.api.conditions import Verdict
@@ -93,9 +94,7 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
     if spec.ns is not None:
         servers = spec.ns.name_servers or child_servers(facts)
         content["ns"] = NSBody(name_servers=servers) if servers else None
-    if _has_only_had_tokens(facts):
-        content["acme_tokens"] = True
-    return RecordSetItem(
+    item = RecordSetItem(
         record_set_namespace=facts.claim.metadata.namespace,
         record_set_name=facts.claim.metadata.name,
         observed_generation=facts.claim.metadata.generation,
@@ -104,6 +103,7 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
         set_identifier=spec.set_identifier,
         **content,
     )
+    return transitions.for_challenges(item) if _has_only_had_tokens(facts) else item
 
 
 def _has_only_had_tokens(facts: ClaimFacts) -> bool:
@@ -127,11 +127,6 @@ def newest_places(items: Iterable[PlacedItem]) -> dict[ObjectKey, PlacedItem]:
     return found
 
 
-def leaving(item: RecordSetItem, successor: str | None = None) -> RecordSetItem:
-    """Return the item with its deletion requested."""
-    return item.model_copy(update={"deletion_requested": True, "replaced_by": successor, "deletion_revoked_at": None})
-
-
 def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[ObjectKey]) -> list[ItemOwner]:
     """Return the owners of a name; those that are evicted, deleted or replaced by another claim are leaving.
 
@@ -144,7 +139,7 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
         state = group.owners.get(key, OwnerState.MISSING)
         if placed.item is not None:
             goes = key in going or state is OwnerState.DELETED or placed.item.is_delayed
-            found.append(ItemOwner(leaving(placed.item) if goes else placed.item, state))
+            found.append(ItemOwner(transitions.request_deletion(placed.item) if goes else placed.item, state))
     return found
 
 

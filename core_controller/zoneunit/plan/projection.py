@@ -13,6 +13,7 @@ from core_controller.zoneunit.plan.ownership import desired_item
 from core_controller.zoneunit.plan.waits import as_verdict, published_wait, waiting
 from core_controller.zoneunit.plan.zone_acceptance import keeps, zone_target
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._kstatus import KSTATUS_TYPES
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import (
@@ -63,8 +64,7 @@ def item_result(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) ->
     if entry is None or item is None or not _is_older(entry.conditions, facts.claim):
         return entry
     wanted = as_permitted(snapshot, facts, desired_item(facts))
-    from_core = dict.fromkeys(("allowed", "restored", "returned", "adoption_permitted"))
-    if not place.unobserved and wanted == item.model_copy(update=from_core):
+    if not place.unobserved and wanted == transitions.as_declared(item):
         return entry
     return entry.model_copy(update={"conditions": ()})
 

@@ -11,17 +11,14 @@ from core_controller.zoneunit.plan.delayed_successors import own_successors
 from core_controller.zoneunit.plan.delays import delayed
 from core_controller.zoneunit.plan.ownership import newest_places
 from core_controller.zoneunit.plan.returns import is_copy, moved_key
-from core_controller.zoneunit.plan.revocations import answer_due_in, is_answered, revoked
+from core_controller.zoneunit.plan.revocations import answer_due_in, is_answered
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot, is_item_of
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import WITHDRAWAL, ended_until
 from libdnsapi.api.dns.annotations import listed_uids
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
 from libdnsapi.api.reasons import Reason
-
-_DELETION = ("deletion_due_at", "waiting_since", "skips_delay", "replaced_by", "deletion_revoked_at")
-_RESERVED = {**dict.fromkeys(_DELETION), "kept": True, "reserved": True, "returned": True, "allowed": False}
-"""The fields of a reserved item. `returned` limits its ownership to the last published content."""
 
 
 def keep_delayed(name: NameState, group: NameGroup) -> NameGroup:
@@ -56,17 +53,17 @@ def decide_reserved(name: NameState, facts: ClaimFacts, place: PlacedItem) -> Cl
         return None
     if item.is_revoked and place.reason == Reason.PROVIDER_CHANGE_PENDING:
         return None  # the deletion may be on its way
-    name.placement.update(place, item.model_copy(update=_RESERVED))
+    name.placement.update(place, transitions.reserve(item))
     return ClaimDecision(facts, None)
 
 
 def _keep(name: NameState, place: PlacedItem, item: RecordSetItem) -> None:
     if item.is_leaving:
-        name.placement.update(place, revoked(item, name.snapshot.now))
+        name.placement.update(place, transitions.revoke(item, name.snapshot.now))
     elif item.is_revoked and not is_answered(place):
         return
     elif item.reserved or _reserves(name.snapshot):
-        name.placement.update(place, item.model_copy(update=_RESERVED))
+        name.placement.update(place, transitions.reserve(item))
     else:
         name.placement.remove(place)
 

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from core_controller.zoneunit.plan.actions import Action, DeleteLedger, SetFinalizers
 from core_controller.zoneunit.plan.zone_acceptance import keeps
 from core_controller.zoneunit.snapshot import PlacedItem, UnitSnapshot
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RestoredItem
@@ -52,8 +53,7 @@ def after_restore(claim: RecordSet, place: PlacedItem, wanted: RecordSetItem) ->
     if place.has_saved_result:
         return item
     confirmed = item.restored.confirmed or _is_of_today(claim, wanted, item.restored)
-    restored = item.restored.model_copy(update={"confirmed": confirmed})
-    following = wanted.model_copy(update={"restored": restored, "allowed": None if confirmed else False})
+    following = transitions.follow_restored(wanted, item.restored, confirmed=confirmed)
     return wanted if confirmed and following == item and _is_proven(place) else following
 
 

@@ -8,8 +8,9 @@ from hashlib import sha256
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState, accepted_claim
 from core_controller.zoneunit.plan.ownership import newest_places
-from core_controller.zoneunit.plan.revocations import is_answered, revoked
+from core_controller.zoneunit.plan.revocations import is_answered
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, is_item_of
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import MOVED_SEPARATOR, WITHDRAWAL
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -50,8 +51,7 @@ def take_back(name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: Rec
     item = place.item
     if item is None or not _is_reusable(place, item) or any(one.key == moved_key(item) for one in name.owners):
         return ClaimDecision(facts, AWAITS_PROVIDER)
-    restored = item.restored and item.restored.model_copy(update={"confirmed": True})
-    back = wanted.model_copy(update={"returned": True, "restored": restored})
+    back = transitions.reactivate(item, wanted)
     name.placement.update(place, back)
     return ClaimDecision(facts, accepted_claim(facts), PlacedItem(place.ref, back, None))
 
@@ -61,7 +61,7 @@ def until_proven(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
     if place.item is None or not place.item.returned:
         return wanted
     is_proven = place.is_programmed and not place.unobserved and place.item.is_allowed
-    return wanted if is_proven else wanted.model_copy(update={"returned": True})
+    return wanted if is_proven else transitions.await_proof(wanted)
 
 
 def moved_key(item: RecordSetItem) -> ObjectKey:
@@ -81,13 +81,11 @@ def free_key(name: NameState, group: NameGroup, place: PlacedItem, item: RecordS
     elif not is_needed:
         return False
     elif item.is_leaving:
-        name.placement.update(place, revoked(item, name.snapshot.now))
+        name.placement.update(place, transitions.revoke(item, name.snapshot.now))
     elif place.is_marked and _is_reusable(place, item):
-        item = item.model_copy(update={"deletion_revoked_at": None})
+        item = transitions.end_revocation(item)
         name.placement.update(place, item)
-        name.placement.add(
-            place.ref, item.model_copy(update={"record_set_name": key.name, "moved_from": item.key.name})
-        )
+        name.placement.add(place.ref, transitions.copy_to(item, key.name))
     return True
 
 

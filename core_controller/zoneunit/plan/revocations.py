@@ -13,8 +13,8 @@ from datetime import datetime, timedelta
 from core_controller.zoneunit.plan.actions import Action, UnitPlan
 from core_controller.zoneunit.plan.decisions import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.ledger.edits import EditLedger
 
@@ -30,14 +30,7 @@ def revoke(name: NameState, facts: ClaimFacts) -> None:
     """Take back the request to delete a claim's record set, if there is one."""
     for place in facts.own_places:
         if place.item is not None and place.item.is_leaving:
-            name.placement.update(place, revoked(place.item, name.snapshot.now))
-
-
-def revoked(item: RecordSetItem, now: datetime) -> RecordSetItem:
-    """Return the item without its request to delete, if it has one."""
-    request = dict.fromkeys(("deletion_requested", "replaced_by", "yields_to"))
-    taken_back = {**request, "allowed": False, "deletion_revoked_at": now.replace(microsecond=0)}
-    return item.model_copy(update=taken_back) if item.is_leaving else item
+            name.placement.update(place, transitions.revoke(place.item, name.snapshot.now))
 
 
 def is_answered(place: PlacedItem) -> bool:

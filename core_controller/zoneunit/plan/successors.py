@@ -17,6 +17,7 @@ from core_controller.zoneunit.plan.revocations import revoke
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.plan.wildcard_copies import may_replace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus
@@ -136,7 +137,7 @@ def holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
 
 def _successors(name: NameState, old: RecordSetItem, group: NameGroup) -> Iterator[ClaimFacts]:
     candidates = [new for new in group.claims if _is_candidate(new.claim, old) and may_replace(new.claim, old)]
-    owner = ItemOwner(old.model_copy(update={"deletion_requested": None}) if old.is_leaving else old)
+    owner = ItemOwner(transitions.as_staying(old))
     for new in candidates:
         if _is_sibling(new.claim, old):
             succeeds = not any(each.is_marked for each in new.placed)

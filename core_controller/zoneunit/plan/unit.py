@@ -6,10 +6,10 @@ the ZoneUnit and at last the Zone. A missing object never proves anything.
 """
 
 from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedger, SetFinalizers
-from core_controller.zoneunit.plan.ownership import leaving
 from core_controller.zoneunit.plan.withdrawals import awaited, waiting_message
 from core_controller.zoneunit.plan.zone_acceptance import keeps, zone_target
 from core_controller.zoneunit.snapshot import ObjectUsage, UnitSnapshot
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import canonical
 from libdnsapi.api.dns.references import ProviderRef
@@ -94,7 +94,7 @@ def _orphan_edits(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:
         if placed.item is not None and placed.item.is_unconfirmed:
             edits.append(EditLedger(placed.ref, removals=(placed.item.key,)))
         elif placed.item is not None and not placed.item.is_leaving:
-            edits.append(EditLedger(placed.ref, (leaving(placed.item),)))
+            edits.append(EditLedger(placed.ref, (transitions.request_deletion(placed.item),)))
     return tuple(edits)
 
 

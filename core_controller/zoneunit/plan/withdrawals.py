@@ -10,12 +10,12 @@ from collections.abc import Iterable
 
 from core_controller.zoneunit.plan.child_zones import child_ends, points_at
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState, without_finalizer
-from core_controller.zoneunit.plan.ownership import leaving, newest_places
+from core_controller.zoneunit.plan.ownership import newest_places
 from core_controller.zoneunit.plan.projection import removal
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate, fate_in
 from core_controller.zoneunit.plan.shared_children import is_shared
 from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, PlacedItem, UnitSnapshot
-from libdnsapi.api._deletion_delay import WITHDRAWAL
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.zone import Zone
@@ -54,8 +54,8 @@ def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> 
 def withdrawn(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
     """Return a delegation's item with its deletion requested. In a protected Zone, the item skips the delay."""
     if snapshot.protection is None and not item.is_delayed:
-        return leaving(item)
-    return leaving(item).model_copy(update={"skips_delay": WITHDRAWAL, "yields_to": None})
+        return transitions.request_deletion(item)
+    return transitions.withdraw(item)
 
 
 def delegates_to(item: RecordSetItem, child: Zone, parent: ObjectKey) -> bool:

@@ -8,12 +8,13 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
-from core_controller.zoneunit.plan.ownership import ItemOwner, age, desired_item, leaving, name_conflict, newest_places
+from core_controller.zoneunit.plan.ownership import ItemOwner, age, desired_item, name_conflict, newest_places
 from core_controller.zoneunit.plan.record_acceptance import zone_admits
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.plan.wildcard_copies import may_replace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -44,7 +45,7 @@ def make_room(name: NameState, group: NameGroup) -> dict[ObjectKey, Handover]:
         if place.item is not None and not place.item.is_leaving and (heirs := _heirs(name, place.item, group)):
             first = heirs[0].claim
             members = (one for one in heirs[1:] if one.claim.spec.set_identifier and _group(one) == _group(heirs[0]))
-            item = leaving(place.item, first.key.name).model_copy(update={"yields_to": first.key.namespace})
+            item = transitions.hand_over(place.item, first.key.namespace, first.key.name)
             found[key] = Handover(place, item, (heirs[0], *members))
     name.owners[:] = [replace(one, item=found[one.key].item) if one.key in found else one for one in name.owners]
     return found

@@ -1,0 +1,198 @@
+"""Every change of a ledger item's state fields. No other module sets them. `_lifecycle.py` has the states.
+
+Each function returns a new item. Core's planner decides when to call it.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack
+
+from libdnsapi.api._deletion_delay import IMMEDIATE, WITHDRAWAL
+
+if TYPE_CHECKING:  # commands start quickly without the models
+    from collections.abc import Mapping
+    from datetime import datetime
+
+    from libdnsapi.api._lifecycle import Delay
+    from libdnsapi.api.dns.zoneunit import RecordSetItem as Item
+    from libdnsapi.api.dns.zoneunit import RestoredItem
+
+
+class StateFields(TypedDict, total=False):
+    """The fields of an item that core sets for itself. A fix may add a transition, but no further field."""
+
+    allowed: Literal[False] | None
+    deletion_requested: Literal[True] | None
+    deletion_revoked_at: datetime | None
+    deletion_due_at: datetime | None
+    waiting_since: datetime | None
+    skips_delay: Literal["Immediate", "Withdrawal"] | None
+    replaced_by: str | None
+    yields_to: str | None
+    moved_from: str | None
+    kept: Literal[True] | None
+    reserved: Literal[True] | None
+    orphaned: Literal[True] | None
+    restored: RestoredItem | None
+    returned: Literal[True] | None
+    adoption_permitted: Literal[True] | None
+    acme_tokens: Literal[True] | None
+
+
+def _with(item: Item, **fields: Unpack[StateFields]) -> Item:
+    return item.model_copy(update=fields)
+
+
+# Active and Suspended. An Active item is built anew from its RecordSet, and gets these flags again.
+
+
+def for_challenges(item: Item) -> Item:
+    """Exempt an item from the delay and the guard, because it only serves ACME challenges."""
+    return _with(item, acme_tokens=True)
+
+
+def protect(item: Item) -> Item:
+    """Take that exemption away."""
+    return _with(item, acme_tokens=None)
+
+
+def permit_adoption(item: Item) -> Item:
+    """Let an item adopt the record that its former owner has moved to it."""
+    return _with(item, adoption_permitted=True)
+
+
+def await_proof(item: Item) -> Item:
+    """Limit an item's ownership to the content that was published last."""
+    return _with(item, returned=True)
+
+
+def reactivate(item: Item, wanted: Item) -> Item:
+    """Give a Delayed item back to its RecordSet, which asks for `wanted`. That also confirms a restored item."""
+    return _with(await_proof(wanted), restored=item.restored and item.restored.model_copy(update={"confirmed": True}))
+
+
+def suspend(item: Item) -> Item:
+    """Stop creating and editing the record."""
+    return _with(item, allowed=False)
+
+
+def as_declared(item: Item) -> Item:
+    """Return an item without the flags that only limit or extend its rights, to compare it with its RecordSet."""
+    return _with(item, allowed=None, restored=None, returned=None, adoption_permitted=None)
+
+
+# Deleting and Revoked
+
+
+def request_deletion(item: Item, successor: str | None = None) -> Item:
+    """Ask the provider's controller to delete the record. It waits until it has seen the item of `successor`."""
+    return _with(item, deletion_requested=True, replaced_by=successor, deletion_revoked_at=None)
+
+
+def hand_over(item: Item, namespace: str, successor: str | None = None) -> Item:
+    """Ask the provider's controller to replace the record by that of a RecordSet in this namespace."""
+    return _with(request_deletion(item, successor), yields_to=namespace)
+
+
+def withdraw(item: Item) -> Item:
+    """Request the deletion of a delegation without a delay, because its child Zone is deleted."""
+    return _with(request_deletion(item), skips_delay=WITHDRAWAL, yields_to=None)
+
+
+def as_staying(item: Item) -> Item:
+    """Return an item without its request to delete, to find the RecordSets that conflict with it."""
+    return _with(item, deletion_requested=None)
+
+
+def revoke(item: Item, now: datetime) -> Item:
+    """Take back the request to delete, if there is one."""
+    if not item.is_leaving:
+        return item
+    return _with(forget_successor(as_staying(item)), allowed=False, deletion_revoked_at=now.replace(microsecond=0))
+
+
+def end_revocation(item: Item) -> Item:
+    """Forget a revocation that the provider's controller has answered."""
+    return _with(item, deletion_revoked_at=None)
+
+
+# Delayed
+
+
+def delay(item: Item, wait: Delay) -> Item:
+    """Begin the delay of a deletion, or begin it again."""
+    plain = _with(item, replaced_by=None, kept=None, orphaned=None, returned=None)
+    return _with(plain, allowed=False, waiting_since=wait.since, deletion_due_at=wait.due_at)
+
+
+def skip_delay(item: Item) -> Item:
+    """Note that the record must go at once. Only the guard or a successor can keep it."""
+    return _with(item, skips_delay=IMMEDIATE)
+
+
+def postpone(item: Item, due_at: datetime) -> Item:
+    """Move the end of the delay."""
+    return _with(item, deletion_due_at=due_at)
+
+
+def await_successor(item: Item, successor: str | None) -> Item:
+    """Note the RecordSet of the item's own namespace for which the record stays."""
+    return _with(item, replaced_by=successor)
+
+
+def forget_successor(item: Item) -> Item:
+    """Stop waiting for a successor."""
+    return _with(item, replaced_by=None, yields_to=None)
+
+
+def copy_to(item: Item, name: str) -> Item:
+    """Return a copy under another key, because a new RecordSet needs the old one."""
+    return _with(item, moved_from=item.record_set_name).model_copy(update={"record_set_name": name})
+
+
+def cancel_delay(item: Item) -> Item:
+    """End the delay without a deletion. Somebody else may have replaced the record meanwhile."""
+    return _with(await_proof(item), deletion_due_at=None, waiting_since=None, skips_delay=None, replaced_by=None)
+
+
+# Kept, Reserved and Orphaned
+
+
+def keep(item: Item) -> Item:
+    """Let the record outlive its namespace."""
+    return _with(item, kept=True, allowed=False)
+
+
+def reserve(item: Item) -> Item:
+    """Keep the record for its own namespace."""
+    return _with(keep(cancel_delay(end_revocation(item))), reserved=True)
+
+
+def orphan(item: Item) -> Item:
+    """Note that the RecordSet is missing."""
+    return _with(item, orphaned=True, allowed=False)
+
+
+def reclaim(item: Item) -> Item:
+    """Note that the RecordSet is back. The item is allowed again only when that RecordSet is accepted."""
+    return _with(item, orphaned=None)
+
+
+# Restored
+
+
+def restore(item: Mapping[str, Any], restored: RestoredItem) -> dict[str, Any]:
+    """Mark an item in JSON as restored, so that it publishes nothing. Its generation 0 matches no RecordSet."""
+    saved = {field: value for field, value in item.items() if field != "deletionRevokedAt"}
+    return {**saved, "observedGeneration": 0, "allowed": False, "restored": restored.to_json()}
+
+
+def follow_restored(wanted: Item, restored: RestoredItem, *, confirmed: bool) -> Item:
+    """Give a restored item the content of its RecordSet. It is allowed only if it is confirmed."""
+    restored = restored.model_copy(update={"confirmed": confirmed})
+    return _with(wanted, restored=restored, allowed=None if confirmed else False)
+
+
+def confirm(item: Mapping[str, Any]) -> dict[str, Any]:
+    """Confirm a restored item in JSON on the operator's behalf."""
+    return {**item, "restored": item["restored"] | {"confirmed": True}}
