@@ -69,9 +69,9 @@ class Mappers:
         Delegations(self._caches, self._names).attach()
         self._caches.record_sets.add_listener(self.record_set)
         self._caches.zones.add_listener(self.zone)
-        self._caches.units.add_listener(self._caches.rooms.note_unit)
+        self._caches.units.add_listener(self._caches.usages.note_unit)
         self._caches.units.add_listener(self.unit)
-        self._caches.slices.add_listener(self._caches.rooms.note_slice)
+        self._caches.slices.add_listener(self._caches.usages.note_slice)
         self._caches.slices.add_listener(self.slice)
         self._caches.zone_classes.add_listener(self.zone_class)
         self._caches.providers.add_listener(self.provider)
@@ -106,10 +106,10 @@ class Mappers:
 
     def _replaced(self, claim: RecordSet) -> None:
         """Queue other ZoneUnits' items that have a new RecordSet's key. Their own RecordSet must have been deleted."""
-        key, rooms = str(claim.key), self._caches.rooms
+        key, usages = str(claim.key), self._caches.usages
         units = set(self._caches.units.by_index(BY_CLAIM, key))
         for piece in self._caches.slices.by_index(BY_CLAIM, key):
-            if not rooms.has(claim.zone_key, LedgerRef(piece, is_slice=True)):
+            if not usages.has(claim.zone_key, LedgerRef(piece, is_slice=True)):
                 found = self._caches.slices.get(piece)
                 units |= {found.unit_key} if found is not None else set()
         for unit in units - {claim.zone_key}:

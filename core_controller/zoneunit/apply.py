@@ -25,7 +25,7 @@ from core_controller.zoneunit.plan.actions import (
     WriteRecordSetStatus,
     WriteZoneStatus,
 )
-from core_controller.zoneunit.plan.revocations import first_edits
+from core_controller.zoneunit.plan.deletion.revocations import first_edits
 from core_controller.zoneunit.refusals import Failure, PartlyFailedError, concerned, divided, ledger_failed
 from core_controller.zoneunit.statuses import ClaimStatuses, emit
 from libdnsapi.api.dns.recordset import RECORD_SETS

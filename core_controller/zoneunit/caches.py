@@ -149,7 +149,7 @@ class CoreCaches:
     slices: Store[ZoneUnitSlice]
     unwritable: UnwritableClaims
     late_finalizers: LateFinalizers
-    rooms: Rooms = field(default_factory=Rooms)
+    usages: Rooms = field(default_factory=Rooms)
     own_statuses: OwnStatuses = field(default_factory=OwnStatuses)
     own_items: dict[LedgerRef, Mapping[ObjectKey, JsonObject]] = field(default_factory=dict)
     """The final items (`plan.final_items`) that core is writing right now."""

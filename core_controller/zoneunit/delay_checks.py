@@ -47,7 +47,7 @@ class DelayChecks:
         """Raise ConflictError if the plan releases a RecordSet whose delayed deletion the previous leader cancelled."""
         for ref, keys in plan.left_waiting.items():
             await self._ledgers.items(ref)
-            if not keys <= self._caches.rooms.delayed(unit, ref).keys():
+            if not keys <= self._caches.usages.delayed(unit, ref).keys():
                 raise ConflictError(
                     409, "Conflict", f"ledger object {ref.key} has a change that the cache did not show"
                 )

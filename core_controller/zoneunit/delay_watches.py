@@ -27,7 +27,7 @@ class DelayWatches:
         self._full: dict[ObjectKey, frozenset[str]] = {}
 
     def attach(self) -> None:
-        """Register the listeners, after those of `caches.rooms`."""
+        """Register the listeners, after those of `caches.usages`."""
         self._caches.record_sets.add_listener(self._record_set)
         self._caches.zones.add_listener(self._zone)
         self._caches.units.add_listener(self._zone)
@@ -46,7 +46,7 @@ class DelayWatches:
             return
         unit, slices = claim.zone_key, self._caches.slices.by_index(BY_CLAIM, str(claim.key))
         for ref in (LedgerRef(unit), *(LedgerRef(key, is_slice=True) for key in slices)):
-            name = self._caches.rooms.delayed(unit, ref).get(claim.key)
+            name = self._caches.usages.delayed(unit, ref).get(claim.key)
             if name is not None and name != claim.spec.name:
                 self._mark(unit, (name,))
 
@@ -55,7 +55,7 @@ class DelayWatches:
             self._mark_delayed(change.key)
 
     def _mark_delayed(self, unit: ObjectKey) -> None:
-        if names := [name for room in self._caches.rooms.of(unit) for name in room.delays.names.values()]:
+        if names := [name for usage in self._caches.usages.of(unit) for name in usage.delays.names.values()]:
             self._mark(unit, names)
 
     def _ledger(self, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> None:
@@ -71,7 +71,7 @@ class DelayWatches:
             self._note_full(unit)
 
     def _note_full(self, unit: ObjectKey) -> None:
-        full = full_namespaces(self._caches.rooms.of(unit))
+        full = full_namespaces(self._caches.usages.of(unit))
         if self._full.pop(unit, frozenset()) - full:
             self._mark_all(unit)
         if full:

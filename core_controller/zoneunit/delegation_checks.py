@@ -9,7 +9,7 @@ from contextlib import suppress
 from core_controller.zoneunit.caches import CoreCaches, observe_claim
 from core_controller.zoneunit.delegations import parent_claims, parent_zones
 from core_controller.zoneunit.plan.actions import UnitPlan
-from core_controller.zoneunit.plan.withdrawals import awaited
+from core_controller.zoneunit.plan.deletion.withdrawals import awaited
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.dns._child_zones import is_failing

@@ -12,7 +12,7 @@ from core_controller.zoneunit.caches import (
 )
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Mark
-from core_controller.zoneunit.plan.undelegated import current_reports
+from core_controller.zoneunit.plan.status.undelegated import current_reports
 from core_controller.zoneunit.snapshot import ParentClaim
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -98,7 +98,7 @@ class Delegations:
             self._mark(claim.zone_key, (claim.spec.name,))
         zone = self._caches.zones.fitting(child)
         for parent, name in parent_zones(self._caches, zone) if zone is not None and zone.metadata.deleting else ():
-            if any(room.delays.names for room in self._caches.rooms.of(parent.key)):
+            if any(usage.delays.names for usage in self._caches.usages.of(parent.key)):
                 self._mark(parent.key, (name,))
 
     def _mark_deleted_children(self, parent: Zone) -> None:

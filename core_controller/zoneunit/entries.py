@@ -25,7 +25,7 @@ class LedgerEntries:
         self._caches = caches
         self._unit = unit
         self._objects: dict[LedgerRef, _SplitObject] = {}
-        self._foreign = caches.rooms.foreign(unit)
+        self._foreign = caches.usages.foreign(unit)
 
     def of_name(self, name: str) -> tuple[PlacedItem, ...]:
         """Return the items of an owner name, the ZoneUnit's first."""
@@ -57,7 +57,7 @@ class LedgerEntries:
     def _indexed(self, index: str, value: str) -> Iterator["_SplitObject"]:
         refs = [LedgerRef(key) for key in self._caches.units.by_index(index, value)]
         refs += [LedgerRef(key, is_slice=True) for key in self._caches.slices.by_index(index, value)]
-        return self._read(ref for ref in refs if self._caches.rooms.has(self._unit, ref))
+        return self._read(ref for ref in refs if self._caches.usages.has(self._unit, ref))
 
     def _read(self, refs: Iterable[LedgerRef]) -> Iterator["_SplitObject"]:
         for ref in refs:

@@ -10,9 +10,9 @@ from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME
 from core_controller.zoneunit.delegations import parent_claims, parent_zones
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import VisibleZone
-from core_controller.zoneunit.plan.child_zones import child_servers, placed_servers
-from core_controller.zoneunit.plan.shared_children import is_shared
-from core_controller.zoneunit.plan.zone_acceptance import keeps
+from core_controller.zoneunit.plan.acceptance.child_zones import child_servers, placed_servers
+from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
+from core_controller.zoneunit.plan.acceptance.zones import keeps
 from core_controller.zoneunit.snapshot import (
     ChildZone,
     ClaimFacts,
@@ -81,7 +81,7 @@ class CoreGatherer:
             contract=contract,
             zone_conversion=await self._payloads.of_zone(contract, zone) if zone else None,
             unit=unit,
-            rooms=self._caches.rooms.of(key),
+            usages=self._caches.usages.of(key),
             groups=tuple(groups),
             holders=self._holders(key, entries) if ending else (),
             orphans=self._orphans(key, entries) if unit is not None and unit.metadata.deleting else (),
@@ -168,7 +168,7 @@ class CoreGatherer:
             return False
         entries = LedgerEntries(self._caches, zone.key)
         is_empty = unit is not None and keeps(unit, zone) and not self._holders(zone.key, entries)
-        waits = any(room.delays.summary for room in self._caches.rooms.of(zone.key))
+        waits = any(usage.delays.summary for usage in self._caches.usages.of(zone.key))
         return is_empty and not waits and is_shared(zone, unit) is False
 
     def _other_zones(self, groups: Iterable[NameGroup]) -> dict[ObjectKey, Zone]:

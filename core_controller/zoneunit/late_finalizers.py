@@ -6,7 +6,7 @@ Core may have written the item by then, and the record would be published withou
 
 from collections import OrderedDict
 
-from core_controller.zoneunit.plan.retention import DELETE
+from core_controller.zoneunit.plan.acceptance.deletion_policy import DELETE
 from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet

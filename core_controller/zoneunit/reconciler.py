@@ -9,8 +9,8 @@ from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
-from core_controller.zoneunit.plan.due import namespaces_to_compare, next_look, watch_webhook_until
-from core_controller.zoneunit.plan.outages import reports_outage
+from core_controller.zoneunit.plan.deletion.due import namespaces_to_compare, next_look, watch_webhook_until
+from core_controller.zoneunit.plan.deletion.outages import reports_outage
 from core_controller.zoneunit.plan.removed_kinds import without_removed
 from core_controller.zoneunit.refusals import LedgerRefusedError, PartlyFailedError
 from core_controller.zoneunit.removed_kinds import with_removals

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum
 
-from libdnsapi.api._deletion_delay import MAX_WAITING
+from libdnsapi.api._deletion_delay import MAX_WAITING, ended_until
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns.bodies import RecordType
@@ -109,16 +109,23 @@ class PlacedItem:
     @property
     def may_have_record(self) -> bool:
         """False only if the item has no mark and the provider's latest result says that it could not be published."""
-        condition = (
-            find_condition(self.status.conditions, ConditionType.PROGRAMMED) if self.status is not None else None
-        )
-        return self.is_marked or condition is None or not self.is_reported or condition.reason not in _NOT_PUBLISHED
+        return self.is_marked or not self.is_reported or self.reason not in _NOT_PUBLISHED
 
     @property
     def is_reported(self) -> bool:
         """Whether the provider has seen this version of the item or a later one."""
         status = None if self.foreign else self.status
         return status is not None and (status.observed_generation or 0) >= self.generation
+
+    @property
+    def has_answer(self) -> bool:
+        """Whether the provider has a result for the newest version of the ledger object."""
+        return not self.unobserved and self.reason not in {Reason.PROVIDER_UNAVAILABLE, Reason.RECONCILING}
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether it has that result, and no change is on its way. A revocation has then come in time."""
+        return self.has_answer and self.reason != Reason.PROVIDER_CHANGE_PENDING
 
     @property
     def has_saved_result(self) -> bool:
@@ -262,11 +269,11 @@ class ObjectUsage:
     """True if the ledger object has records that the Zone's owner has kept for their namespaces."""
 
 
-def full_namespaces(rooms: Iterable[ObjectUsage]) -> frozenset[str]:
+def full_namespaces(usages: Iterable[ObjectUsage]) -> frozenset[str]:
     """Return the namespaces that have reached the limit of waiting deletions."""
     counts = Counter[str]()
-    for room in rooms:
-        counts.update(room.delays.namespaces)
+    for usage in usages:
+        counts.update(usage.delays.namespaces)
     return frozenset(namespace for namespace, count in counts.items() if count >= MAX_WAITING)
 
 
@@ -315,7 +322,7 @@ class UnitSnapshot:
     """The compiled Provider that the Zone (or, without it, the ZoneUnit) names."""
     zone_conversion: ConversionOutcome | None = None
     unit: ZoneUnit | None = None
-    rooms: tuple[ObjectUsage, ...] = ()
+    usages: tuple[ObjectUsage, ...] = ()
     """Every ledger object of the unit, the ZoneUnit first."""
     groups: tuple[NameGroup, ...] = ()
     """The owner names that this pass decides about."""
@@ -353,16 +360,30 @@ class UnitSnapshot:
     @property
     def waiting(self) -> int:
         """The number of records that have outlived their claims and are not deleted yet."""
-        return sum(room.delays.summary.count for room in self.rooms if room.delays.summary is not None)
+        return sum(usage.delays.summary.count for usage in self.usages if usage.delays.summary is not None)
 
     @property
     def ended_waits(self) -> str:
         """The Zone's annotation `end-deletion-delay`."""
         return self.zone.metadata.annotations.get(END_DELAY_ANNOTATION, "") if self.zone is not None else ""
 
+    def holds_deletions(self) -> bool:
+        """Return True while deletions wait for a confirmation."""
+        target = self.unit.status.zone if self.unit is not None else None
+        return target is not None and target.held_deletions is not None
+
+    def ends_wait_of(self, item: RecordSetItem) -> bool:
+        """Return True if the Zone's owner has ended an item's delay."""
+        ended = ended_until(self.ended_waits, item.name)
+        return ended is not None and item.waiting_since is not None and item.waiting_since <= ended
+
+    def must_go_now(self, item: RecordSetItem) -> bool:
+        """Return True if a waiting record has no delay, or the Zone's owner has ended it."""
+        return bool(item.skips_delay) or self.ends_wait_of(item)
+
     def waiting_in(self, namespace: str) -> int:
         """Return how many records of a namespace wait for their delayed deletion."""
-        return sum(room.delays.namespaces.get(namespace, 0) for room in self.rooms)
+        return sum(usage.delays.namespaces.get(namespace, 0) for usage in self.usages)
 
     def is_removed(self, found: RecordSet | Zone | ZoneUnit | None) -> bool:
         """Return whether an object is deleted because its CRD is."""
@@ -371,4 +392,4 @@ class UnitSnapshot:
     @property
     def slices(self) -> tuple[ObjectUsage, ...]:
         """The unit's slices."""
-        return tuple(room for room in self.rooms if room.ref.is_slice)
+        return tuple(usage for usage in self.usages if usage.ref.is_slice)

@@ -25,8 +25,8 @@ class Rooms:
 
     def of(self, unit: ObjectKey) -> tuple[ObjectUsage, ...]:
         """Return the usage of a unit's ledger objects: the ZoneUnit first, then the slices by name."""
-        rooms = self._units.get(unit, {})
-        return tuple(rooms[ref] for ref in sorted(rooms, key=lambda ref: (ref.is_slice, ref.key)))
+        usages = self._units.get(unit, {})
+        return tuple(usages[ref] for ref in sorted(usages, key=lambda ref: (ref.is_slice, ref.key)))
 
     def has(self, unit: ObjectKey, ref: LedgerRef) -> bool:
         """Return whether a ledger object belongs to a unit."""
@@ -34,15 +34,15 @@ class Rooms:
 
     def delayed(self, unit: ObjectKey, ref: LedgerRef) -> Mapping[ObjectKey, str]:
         """Return the owner names of a ledger object's delayed items."""
-        room = self._units.get(unit, {}).get(ref)
-        return room.delays.names if room is not None else {}
+        usage = self._units.get(unit, {}).get(ref)
+        return usage.delays.names if usage is not None else {}
 
     def foreign(self, unit: ObjectKey) -> frozenset[LedgerRef]:
         """Return the slices of another ZoneUnit of the same name, which may be gone, and objects from a backup."""
-        rooms = self._units.get(unit, {})
-        itself = rooms.get(LedgerRef(unit))
+        usages = self._units.get(unit, {})
+        itself = usages.get(LedgerRef(unit))
         mine = ("", itself.uid if itself is not None else "")
-        return frozenset(ref for ref, room in rooms.items() if room.from_backup or room.owner_uid not in mine)
+        return frozenset(ref for ref, usage in usages.items() if usage.from_backup or usage.owner_uid not in mine)
 
     def note_unit(self, change: Change[ZoneUnit]) -> None:
         """Update the usage of a ZoneUnit that was created, changed or deleted."""
@@ -56,13 +56,13 @@ class Rooms:
         if known is not None:
             self._set(known.unit_key, ref, _room(ref, change))
 
-    def _set(self, unit: ObjectKey, ref: LedgerRef, room: ObjectUsage | None) -> None:
-        rooms = self._units.setdefault(unit, {})
-        if room is not None:
-            rooms[ref] = room
+    def _set(self, unit: ObjectKey, ref: LedgerRef, usage: ObjectUsage | None) -> None:
+        usages = self._units.setdefault(unit, {})
+        if usage is not None:
+            usages[ref] = usage
         else:
-            rooms.pop(ref, None)
-        if not rooms:
+            usages.pop(ref, None)
+        if not usages:
             del self._units[unit]
 
 

@@ -9,7 +9,7 @@ from datetime import datetime
 
 import structlog
 
-from core_controller.zoneunit.plan.outages import PROBE_PERIOD
+from core_controller.zoneunit.plan.deletion.outages import PROBE_PERIOD
 from core_controller.zoneunit.snapshot import WebhookState
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.meta import ObjectKey, PartialObject

@@ -5,7 +5,7 @@
 
 # Retain, the guard, the pause, and what adapters send and read
 - rule: A misspelt deletion policy deletes nothing
-  function: core.plan.retention:fate_in
+  function: core.plan.acceptance.deletion_policy:outcome_in
   old: asked in (DELETE, IMMEDIATE)
   new: asked != RETAIN
   provider: rules
@@ -29,7 +29,7 @@
   story: test_a_record_that_changes_after_the_list_is_not_taken_over
 - rule: Retain needs the Zone's permission
   seed: 1
-  function: core.plan.retention:_permission
+  function: core.plan.acceptance.deletion_policy:_permission
   old: get(ALLOW_RETAIN_ANNOTATION)
   new: get(ALLOW_RETAIN_ANNOTATION, PERMITTED)
   provider: rules
@@ -104,7 +104,7 @@
   provider: route53-restores
 - rule: A restored RecordSet confirms nothing
   story: test_a_restore_with_velero_writes_nothing
-  function: core.plan.restores:_is_of_today
+  function: core.plan.ownership.restores:_is_of_today
   old: return is_edited
   new: return True
   provider: restores
@@ -345,30 +345,30 @@
   provider: route53
 - rule: Core keeps a record for a successor that it refuses
   seed: 9
-  function: core.plan.successors:wait_for_refused
+  function: core.plan.ownership.successors:wait_for_refused
   old: 'if awaited:'
   new: 'if False:'
   provider: rfc2136
 - rule: Core takes back a deletion when only refused successors are left
   story: test_a_record_stays_when_the_zone_bars_the_successor_that_blocks_a_second_one
-  function: core.plan.successors:wait_for_refused
+  function: core.plan.ownership.successors:wait_for_refused
   old: revoke(name, facts)
   new: pass
   provider: no-promises
 - rule: No deletion waits for a deleted successor
   story: test_no_deletion_waits_for_a_successor_that_is_deleted_with_an_unclear_policy
-  function: core.plan.existing_claims:_decide_deleted
+  function: core.plan.ownership.live_claims:_decide_deleted
   old: 'is_awaited or '
   new: ''
   provider: rfc2136
 - rule: A revocation is written first
   story: test_a_successor_in_another_ledger_object_is_barred_only_after_the_revocation_is_stored
-  function: core.plan.revocations:first_edits
+  function: core.plan.deletion.revocations:first_edits
   old: len(edits) > 1
   new: 'False'
   provider: rfc2136
 - rule: A successor enters the ledger first
-  function: core.plan.successors:is_handing_over
+  function: core.plan.ownership.successors:is_handing_over
   old: if not facts.claim.metadata.deleting or
   new: if True or
   provider: cloudflare
@@ -395,20 +395,20 @@
 
 # Finalizers
 - rule: A RecordSet gets a finalizer
-  function: core.plan.decisions:with_finalizer
+  function: core.plan.ownership.decisions:with_finalizer
   old: if RECORDSET_FINALIZER in metadata.finalizers
   new: if True
   provider: route53
 - rule: A RecordSet keeps its finalizer until its record is gone
-  function: core.plan.existing_claims:_decide_deleted
+  function: core.plan.ownership.live_claims:_decide_deleted
   old: is_whole and place.is_clean
   new: is_whole
   provider: cloudflare
 - rule: An unclear deletion policy stops a waiting deletion
   story: test_an_unclear_policy_stops_a_paused_deletion
-  function: core.plan.existing_claims:_decide_deleted
-  old: wish is not DeletionDecision.GOES and
-  new: wish is DeletionDecision.STAYS and
+  function: core.plan.ownership.live_claims:_decide_deleted
+  old: outcome is not Outcome.DELETED and
+  new: outcome is Outcome.RETAINED and
   provider: rfc2136
 - rule: A revocation does not end a hold
   story: test_a_held_deletion_that_is_revoked_and_requested_again_is_still_held
@@ -418,7 +418,7 @@
   provider: rfc2136
 - rule: The Zone's owner keeps only the records whose uids the Zone lists
   story: test_a_deletion_after_the_owner_kept_the_held_records_is_not_kept
-  function: core.plan.retention:_is_kept
+  function: core.plan.acceptance.deletion_policy:_is_kept
   old: claim.metadata.uid in uids
   new: bool(uids)
   provider: route53
@@ -452,17 +452,17 @@
 # Admission by core
 - rule: The Zone's policy is checked
   seed: 17
-  function: core.plan.record_acceptance:_zone_allows
+  function: core.plan.acceptance.record_sets:_zone_allows
   old: 'if zone is None:'
   new: 'if True:'
   provider: route53
 - rule: A name has one owner
-  function: core.plan.new_claims:decide_newcomer
+  function: core.plan.ownership.new_claims:decide_newcomer
   old: 'if lost is None:'
   new: 'if True:'
   provider: rfc2136
 - rule: A waiting record stays until it is due
-  function: core.plan.due:_seems_due
+  function: core.plan.deletion.due:_seems_due
   old: 'item.deletion_due_at <= snapshot.now'
   new: 'True'
   provider: rfc2136
@@ -474,31 +474,31 @@
   provider: cloudflare
   story: test_a_waiting_record_that_a_stranger_has_edited_is_not_deleted
 - rule: A waiting item that is taken back must prove its content
-  function: core.plan.returns:take_back
+  function: core.plan.ownership.returns:take_back
   old: 'transitions.reactivate(item, wanted)'
   new: 'transitions.reactivate(item, wanted).model_copy(update={"returned": None})'
   provider: route53
   story: test_a_record_set_that_returns_with_other_content_does_not_overwrite_a_replacement
 - rule: A waiting item moves only with its mark
-  function: core.plan.returns:free_key
+  function: core.plan.ownership.returns:free_key
   old: 'if copy is not None:'
   new: 'if copy is not None and not name.placement.remove(place):'
   provider: cloudflare
   story: test_a_waiting_record_keeps_its_mark_when_its_object_name_is_used_again
 - rule: A waiting record gets a new delay when its successor goes
-  function: core.plan.delayed_items:_without_successor
+  function: core.plan.deletion.delayed_items:_without_successor
   old: delayed(snapshot, _waiting(name, place, item))
   new: _waiting(name, place, item)
   provider: route53
   story: test_the_delay_starts_again_when_a_blocked_successor_goes
 - rule: A waiting record is not given to another namespace early
-  function: core.plan.delayed_items:_is_given_up
+  function: core.plan.deletion.delayed_items:_is_given_up
   old: 'is_due(name.snapshot, item)'
   new: 'True'
   provider: rfc2136
   story: test_another_namespace_is_told_when_and_takes_over_then
 - rule: An outage of the webhook moves the end of a delay
-  function: core.plan.due:after_outage
+  function: core.plan.deletion.due:after_outage
   old: postponed(snapshot, item) if
   new: item if
   provider: protected-outage
@@ -510,7 +510,7 @@
   provider: protected-outage
   story: test_an_outage_that_begins_just_before_a_record_is_due_keeps_it
 - rule: Nothing is due during an outage of the webhook
-  function: core.plan.due:is_due
+  function: core.plan.deletion.due:is_due
   old: and _needs_webhook(snapshot, item)
   new: and False
   provider: protected-outage
@@ -527,37 +527,37 @@
   new: if False
   provider: sources-outage
 - rule: A waiting record is not due on a stale cache
-  function: core.plan.due:is_due
+  function: core.plan.deletion.due:is_due
   old: 'item.key.namespace in snapshot.current_namespaces'
   new: 'True'
   provider: rfc2136
   story: test_nothing_is_due_while_the_cache_lacks_a_record_set
 - rule: A waiting record is not covered by an earlier confirmation
-  function: core.plan.due:_is_confirmed
+  function: core.snapshot:UnitSnapshot.ends_wait_of
   old: 'item.waiting_since <= ended'
   new: 'True'
   provider: rfc2136
   story: test_a_request_to_end_the_wait_does_not_cover_a_later_deletion
 - rule: A waiting record that is held is not due
-  function: core.plan.due:is_held
+  function: core.snapshot:UnitSnapshot.holds_deletions
   old: target.held_deletions is not None
   new: 'False'
   provider: rfc2136
   story: test_a_held_record_is_not_due_for_another_namespace_until_it_is_confirmed
 - rule: A waiting delegation keeps its child zone
-  function: core.plan.withdrawals:delegates_to
+  function: core.plan.deletion.withdrawals:delegates_to
   old: 'return may_name'
   new: 'return False'
   provider: route53
   story: test_a_waiting_delegation_is_withdrawn_before_its_zone_is_deleted
 - rule: Teams do not share the addresses of a name in a protected Zone
-  function: core.plan.addresses:entry_conflict
+  function: core.plan.ownership.addresses:entry_conflict
   old: 'if owner is None:'
   new: 'if True:'
   provider: route53
   story: test_another_namespace_adds_no_address_until_the_waiting_record_is_gone
 - rule: Teams keep the addresses of a name while a record waits
-  function: core.plan.addresses:entry_conflict
+  function: core.plan.ownership.addresses:entry_conflict
   old: if _counts(one.item, item)
   new: if not one.leaving
   provider: route53
@@ -569,13 +569,13 @@
   provider: route53
   story: test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it
 - rule: Teams move only their own records
-  function: core.plan.moves:_is_offered
+  function: core.plan.ownership.moves:_is_offered
   old: 'one.is_marked and '
   new: ''
   provider: route53
   story: test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it
 - rule: Retain keeps a record
-  function: core.plan.retention:fate_in
+  function: core.plan.acceptance.deletion_policy:outcome_in
   old: 'if asked in (DELETE, IMMEDIATE):'
   new: 'if True:'
   provider: cloudflare
@@ -627,13 +627,13 @@
 # Taking over from ExternalDNS
 - rule: Overwriting needs the permission of the Zone's owner
   seed: 32
-  function: core.plan.adoption:lacks_permission
+  function: core.plan.acceptance.adoption:lacks_permission
   old: if zone is None or
   new: if True or
   provider: rfc2136
 - rule: A withdrawn permission stops an overwrite that waits
   story: test_a_tenant_overwrites_nothing_while_the_permission_is_withdrawn
-  function: core.plan.existing_claims:_decide_live
+  function: core.plan.ownership.live_claims:_decide_live
   old: ' or lacks_permission(snapshot, facts, stays)'
   new: ''
   provider: rfc2136
@@ -693,13 +693,13 @@
   provider: route53
 - rule: A preview blocks no RecordSet
   story: test_a_preview_keeps_no_record_set_from_its_name
-  function: core.plan.ownership:name_conflict
+  function: core.plan.ownership.conflicts:name_conflict
   old: if is_preview(item.adoption) or
   new: if True or
   provider: rfc2136
 - rule: A preview is no successor
   story: test_no_deletion_waits_for_a_refused_preview
-  function: core.plan.successors:_is_candidate
+  function: core.plan.ownership.successors:_is_candidate
   old: ' and not is_preview(new.spec.adoption)'
   new: ''
   provider: rfc2136
@@ -806,13 +806,13 @@
   provider: route53
 - rule: A retained RecordSet without a record makes room for the next successor
   story: test_a_member_whose_record_set_is_gone_stays_for_a_successor_when_a_refused_member_is_retained
-  function: core.plan.ownership:_goes
+  function: core.plan.ownership.conflicts:_goes
   old: and has_none
   new: and False
   provider: route53
 - rule: A deleted item names its present successor
   story: test_a_record_stays_for_a_second_successor_that_only_the_live_ledger_shows
-  function: core.plan.existing_claims:_decide_deleted
+  function: core.plan.ownership.live_claims:_decide_deleted
   old: elif not place.is_clean and
   new: elif False and
   provider: route53
@@ -931,13 +931,13 @@
 # Child Zones
 - rule: A deleted child waits for its delegation
   story: test_a_child_keeps_its_hosted_zone_while_a_paused_parent_delegates_to_it
-  function: core.plan.withdrawals:awaited
+  function: core.plan.deletion.withdrawals:awaited
   old: if is_true(
   new: if True or is_true(
   provider: route53
 - rule: A withdrawal waits for the provider's word on sharing
   story: test_a_child_that_was_just_shared_keeps_its_delegation
-  function: core.plan.shared_children:is_shared
+  function: core.plan.acceptance.shared_children:is_shared
   old: None if is_served and
   new: None if False and
   provider: route53
@@ -949,7 +949,7 @@
   provider: route53
 - rule: The delegation to a deleted child is withdrawn
   seed: 3
-  function: core.plan.child_zones:child_ends
+  function: core.plan.acceptance.child_zones:child_ends
   old: return child is not None and
   new: return False and
   provider: route53-delegation
@@ -972,19 +972,19 @@
   provider: rfc2136
   story: test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_owner
 - rule: A deletion waits for a successor that is refused after its preview
-  function: core.plan.successors:refused_entry
+  function: core.plan.ownership.successors:refused_entry
   old: ', *withheld)'
   new: ',)'
   provider: rfc2136
   story: test_a_deletion_waits_for_a_successor_that_is_refused_when_its_preview_ends
 - rule: A deleted RecordSet without an item is not Programmed
-  function: core.plan.projection:record_set_status
+  function: core.plan.status.projection:record_set_status
   old: 'elif claim.metadata.deleting:'
   new: 'elif False:'
   provider: rfc2136
   story: test_a_deleted_record_set_whose_item_seems_lost_is_not_programmed
 - rule: A RecordSet goes once its record was let go
-  function: core.plan.new_claims:_release
+  function: core.plan.ownership.new_claims:_release
   old: 'is_released(facts.claim) or '
   new: ''
   provider: rfc2136
@@ -1126,7 +1126,7 @@
   provider: route53-unseen
 - rule: Another account refuses no successor
   story: test_a_record_waits_for_its_successor_while_the_class_names_another_account
-  function: core.plan.record_acceptance:zone_admits
+  function: core.plan.acceptance.record_sets:zone_admits
   old: ZoneVerdicts(zone.core, zone.core)
   new: zone
   provider: cloudflare
@@ -1207,7 +1207,7 @@
   provider: sources
 - rule: A record of a pipeline that never deletes outlives its namespace
   story: test_a_kept_record_stays_when_its_zone_is_deleted_and_retained
-  function: core.plan.retention:outlives_namespace
+  function: core.plan.acceptance.deletion_policy:outlives_namespace
   old: facts.namespace_deleting
   new: 'False'
   provider: sources-pipelines
@@ -1249,7 +1249,7 @@
 
 # The tokens of Challenges
 - rule: No label or edit makes a record an ACME token
-  function: core.plan.ownership:_has_only_had_tokens
+  function: core.plan.ownership.items:_has_only_had_tokens
   old: facts.own_places
   new: ()
   provider: protected
@@ -1273,7 +1273,7 @@
   provider: challenges-wildcard
   story: test_no_copy_is_published_beside_a_strangers_record
 - rule: A delayed deletion does not wait for a wildcard's copy
-  function: core.plan.delayed_successors:_asking
+  function: core.plan.ownership.delayed_successors:_asking
   old: not is_wildcard_copy(new.claim.metadata.labels)
   new: 'True'
   provider: challenges-wildcard
@@ -1291,7 +1291,7 @@
   provider: challenges
   story: test_a_wave_of_renewals_is_neither_delayed_nor_held
 - rule: ACME tokens at delegated names have no delay
-  function: core.plan.delays:gets_delay
+  function: core.plan.acceptance.deletion_policy:gets_delay
   old: ' or item.acme_tokens'
   new: ''
   provider: challenges

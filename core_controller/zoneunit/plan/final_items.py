@@ -5,8 +5,8 @@ Any other change of a ledger object causes a new decision about its names. In a 
 
 from collections.abc import Iterable, Iterator
 
-from core_controller.zoneunit.plan.decisions import ClaimDecision
-from core_controller.zoneunit.plan.ownership import desired_item
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
+from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup
 from libdnsapi.api.meta import ObjectKey

@@ -2,22 +2,23 @@
 
 from collections import Counter
 
-from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
-from core_controller.zoneunit.plan.delayed_items import decide_delayed, let_others_in
-from core_controller.zoneunit.plan.delays import after_its_claim, decide_delay
-from core_controller.zoneunit.plan.existing_claims import decide_evicted, decide_holder
-from core_controller.zoneunit.plan.kept_items import decide_kept
-from core_controller.zoneunit.plan.members import refused_members
-from core_controller.zoneunit.plan.moves import find_moves, wait_for_copy
-from core_controller.zoneunit.plan.new_claims import decide_newcomer
-from core_controller.zoneunit.plan.orphans import note_orphans
-from core_controller.zoneunit.plan.ownership import age, displaced_items, name_owners, newest_places
+from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
+from core_controller.zoneunit.plan.deletion.delayed_items import decide_delayed, let_others_in
+from core_controller.zoneunit.plan.deletion.delays import after_its_claim, decide_delay
+from core_controller.zoneunit.plan.deletion.handovers import hand_over, make_room
+from core_controller.zoneunit.plan.deletion.kept_items import decide_kept
+from core_controller.zoneunit.plan.deletion.reservations import decide_reserved, keep_delayed
+from core_controller.zoneunit.plan.ownership.conflicts import age, displaced_items, name_owners
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, NameState
+from core_controller.zoneunit.plan.ownership.items import newest_places
+from core_controller.zoneunit.plan.ownership.live_claims import decide_evicted, decide_holder
+from core_controller.zoneunit.plan.ownership.members import refused_members
+from core_controller.zoneunit.plan.ownership.moves import find_moves, wait_for_copy
+from core_controller.zoneunit.plan.ownership.new_claims import decide_newcomer
+from core_controller.zoneunit.plan.ownership.orphans import note_orphans
+from core_controller.zoneunit.plan.ownership.returns import returns_to
+from core_controller.zoneunit.plan.ownership.successors import is_handing_over, refused_entry, wait_for_refused
 from core_controller.zoneunit.plan.placement import ItemPlacement
-from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
-from core_controller.zoneunit.plan.reservations import decide_reserved, keep_delayed
-from core_controller.zoneunit.plan.returns import returns_to
-from core_controller.zoneunit.plan.successors import is_handing_over, refused_entry, wait_for_refused
-from core_controller.zoneunit.plan.yielding import hand_over, make_room
 from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.dns.recordset import RecordSet

@@ -34,7 +34,7 @@ class ItemPlacement:
 
     unit: ObjectKey
     limits: LedgerLimits
-    rooms: dict[LedgerRef, ObjectUsage]
+    usages: dict[LedgerRef, ObjectUsage]
     edits: dict[LedgerRef, _Edits] = field(default_factory=dict)
 
     def place(self, item: RecordSetItem) -> LedgerRef | None:
@@ -42,7 +42,7 @@ class ItemPlacement:
         if not self.can_hold(item):
             return None
         size = item_bytes(item)
-        ref = self._with_room(size)
+        ref = self._with_capacity(size)
         self._put(ref, item, added=size)
         return ref
 
@@ -69,8 +69,8 @@ class ItemPlacement:
         is_edit = old is not None and (item.observed_generation or 0) > (old.observed_generation or 0)
         if growth > 0 and is_edit and not self.can_hold(item):
             return None
-        room = self.rooms.get(placed.ref)
-        crowded = room is not None and room.items > 1 and room.size + growth > self.limits.object_bytes
+        usage = self.usages.get(placed.ref)
+        crowded = usage is not None and usage.items > 1 and usage.size + growth > self.limits.object_bytes
         if growth > 0 and is_edit and crowded:
             return self.place(item)
         self._put(placed.ref, item, added=growth, new=False)
@@ -87,9 +87,9 @@ class ItemPlacement:
         edits.removals.add(placed.item.key)
         if successor is not None:
             edits.remaining.append(RemainingCopy(successor.ref, placed.item.key, successor.generation))
-        room = self.rooms.get(placed.ref)
-        if room is not None:
-            self.rooms[placed.ref] = replace(room, items=room.items - 1, size=room.size - item_bytes(placed.item))
+        usage = self.usages.get(placed.ref)
+        if usage is not None:
+            self.usages[placed.ref] = replace(usage, items=usage.items - 1, size=usage.size - item_bytes(placed.item))
 
     def actions(self) -> tuple[EditLedger, ...]:
         """Return one edit for each object, the ZoneUnit first. Empty slices lose core's finalizer."""
@@ -100,7 +100,7 @@ class ItemPlacement:
                 tuple(edits.upserts.values()),
                 tuple(sorted(edits.removals)),
                 add_finalizer=bool(edits.upserts),
-                remove_finalizer=ref.is_slice and self.rooms[ref].items <= 0,
+                remove_finalizer=ref.is_slice and self.usages[ref].items <= 0,
                 remaining=tuple(edits.remaining),
             )
             for ref, edits in ordered
@@ -110,30 +110,30 @@ class ItemPlacement:
         edits = self.edits.setdefault(ref, _Edits())
         edits.upserts[item.key] = item
         edits.removals.discard(item.key)
-        room = self.rooms[ref]
-        self.rooms[ref] = replace(room, items=room.items + (1 if new else 0), size=room.size + added)
+        usage = self.usages[ref]
+        self.usages[ref] = replace(usage, items=usage.items + (1 if new else 0), size=usage.size + added)
 
-    def _with_room(self, size: int) -> LedgerRef:
+    def _with_capacity(self, size: int) -> LedgerRef:
         inline = LedgerRef(self.unit)
-        if self._has_room(inline, size, self.limits.inline):
+        if self._has_capacity(inline, size, self.limits.inline):
             return inline
-        slices = [ref for ref in self.rooms if ref.is_slice and self._has_room(ref, size, self.limits.per_slice)]
+        slices = [ref for ref in self.usages if ref.is_slice and self._has_capacity(ref, size, self.limits.per_slice)]
         if slices:
-            return max(slices, key=lambda ref: (self.rooms[ref].items, ref.key.name))
+            return max(slices, key=lambda ref: (self.usages[ref].items, ref.key.name))
         return self._new_slice()
 
-    def _has_room(self, ref: LedgerRef, size: int, most: int) -> bool:
-        room = self.rooms.get(ref)
+    def _has_capacity(self, ref: LedgerRef, size: int, most: int) -> bool:
+        usage = self.usages.get(ref)
         return (
-            room is not None
-            and not room.deleting
-            and room.items < most
-            and room.size + size <= self.limits.object_bytes
+            usage is not None
+            and not usage.deleting
+            and usage.items < most
+            and usage.size + size <= self.limits.object_bytes
         )
 
     def _new_slice(self) -> LedgerRef:
-        taken = {ref.key.name for ref in self.rooms}
+        taken = {ref.key.name for ref in self.usages}
         index = next(i for i in range(len(taken) + 1) if slice_name(self.unit.name, i) not in taken)
         ref = LedgerRef(ObjectKey(self.unit.namespace, slice_name(self.unit.name, index)), is_slice=True)
-        self.rooms[ref] = ObjectUsage(ref, 0, 0, SLICE_OVERHEAD_BYTES)
+        self.usages[ref] = ObjectUsage(ref, 0, 0, SLICE_OVERHEAD_BYTES)
         return ref

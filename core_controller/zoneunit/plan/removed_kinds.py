@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from core_controller.zoneunit.plan.actions import SetFinalizers
-from core_controller.zoneunit.plan.decisions import without_finalizer
+from core_controller.zoneunit.plan.ownership.decisions import without_finalizer
 from core_controller.zoneunit.plan.unit import zone_release
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
 

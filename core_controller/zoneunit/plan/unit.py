@@ -5,9 +5,9 @@ The order of a deletion: the claims with an item and the waiting records go firs
 the ZoneUnit and at last the Zone. A missing object never proves anything.
 """
 
+from core_controller.zoneunit.plan.acceptance.zones import keeps, zone_target
 from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedger, SetFinalizers
-from core_controller.zoneunit.plan.withdrawals import awaited, waiting_message
-from core_controller.zoneunit.plan.zone_acceptance import keeps, zone_target
+from core_controller.zoneunit.plan.deletion.withdrawals import awaited, waiting_message
 from core_controller.zoneunit.snapshot import ObjectUsage, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
@@ -106,11 +106,11 @@ def _slice_repairs(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:
     """
     owner = snapshot.unit.metadata.uid if snapshot.unit is not None else ""
     edits = []
-    for room in snapshot.slices:
-        unheld = bool(room.items) and not room.deleting and ZONEUNIT_FINALIZER not in room.finalizers
-        unowned = bool(room.entries) and bool(owner) and room.owner_uid != owner
+    for usage in snapshot.slices:
+        unheld = bool(usage.items) and not usage.deleting and ZONEUNIT_FINALIZER not in usage.finalizers
+        unowned = bool(usage.entries) and bool(owner) and usage.owner_uid != owner
         if unheld or unowned:
-            edits.append(EditLedger(room.ref, add_finalizer=unheld, adopt=unowned))
+            edits.append(EditLedger(usage.ref, add_finalizer=unheld, adopt=unowned))
     return tuple(edits)
 
 
@@ -213,33 +213,33 @@ def _unit_release(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     if zone is not None and not zone.metadata.deleting and snapshot.is_removed(unit):
         return ()  # only the ledger knows which zone is this Zone's
     if snapshot.slices:
-        return tuple(action for room in snapshot.slices for action in _slice_release(room))
+        return tuple(action for usage in snapshot.slices for action in _slice_release(usage))
     if ZONEUNIT_FINALIZER not in unit.metadata.finalizers:
         return ()
     return (EditLedger(LedgerRef(snapshot.key), remove_finalizer=True),)
 
 
-def _slice_release(room: ObjectUsage) -> tuple[Action, ...]:
-    if _provider_holds(room.finalizers):
+def _slice_release(usage: ObjectUsage) -> tuple[Action, ...]:
+    if _provider_holds(usage.finalizers):
         return ()
-    if not room.deleting:
-        return (DeleteLedger(room.ref, room.uid, room.resource_version),)
-    return (EditLedger(room.ref, remove_finalizer=True),) if ZONEUNIT_FINALIZER in room.finalizers else ()
+    if not usage.deleting:
+        return (DeleteLedger(usage.ref, usage.uid, usage.resource_version),)
+    return (EditLedger(usage.ref, remove_finalizer=True),) if ZONEUNIT_FINALIZER in usage.finalizers else ()
 
 
 def _ownerless_slices(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     """Return the finalizer removals for ZoneUnitSlices that are being deleted after their ZoneUnit."""
-    return tuple(action for room in snapshot.slices if room.deleting for action in _slice_release(room))
+    return tuple(action for usage in snapshot.slices if usage.deleting for action in _slice_release(usage))
 
 
 def _emptied_slices(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     """Return the actions that delete empty slices and then remove their finalizers."""
-    empty = [room for room in snapshot.slices if not room.items and not room.entries]
+    empty = [usage for usage in snapshot.slices if not usage.items and not usage.entries]
     return (
-        *(DeleteLedger(room.ref, room.uid, room.resource_version) for room in empty if not room.deleting),
+        *(DeleteLedger(usage.ref, usage.uid, usage.resource_version) for usage in empty if not usage.deleting),
         *(
-            EditLedger(room.ref, remove_finalizer=True)
-            for room in empty
-            if room.deleting and ZONEUNIT_FINALIZER in room.finalizers
+            EditLedger(usage.ref, remove_finalizer=True)
+            for usage in empty
+            if usage.deleting and ZONEUNIT_FINALIZER in usage.finalizers
         ),
     )

@@ -1,10 +1,11 @@
 """Carries the cause of a wait with its Programmed verdict, up to the claim's `status.waitsFor`."""
 
 from libdnsapi.api._waits import WAITS, WaitCause
-from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict
+from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, find_condition
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.recordset import RecordSetStatus
 from libdnsapi.api.dns.zone import ZoneStatus
+from libdnsapi.api.dns.zoneunit import RecordSetItemStatus, ZoneTargetStatus
 
 
 class _WaitVerdict(Verdict):
@@ -38,3 +39,14 @@ def published_wait(
     if not isinstance(programmed, _WaitVerdict) or (stored.waits_for is None and conditions == stored.conditions):
         return None
     return programmed.waits_for
+
+
+def removal(status: RecordSetItemStatus | ZoneTargetStatus | None) -> Verdict:
+    """Return Programmed for a deleted claim: the provider's reason for not deleting it yet, or else "pending".
+
+    `status` is the provider's, of any generation: the deletion raises the generation, but not that of the item.
+    """
+    condition = find_condition(status.conditions, ConditionType.PROGRAMMED) if status is not None else None
+    if status is None or condition is None or condition.is_true:
+        return waiting(WaitCause.CONTROLLER)
+    return as_verdict(condition, status.waits_for)

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from core_controller.zoneunit.plan.events import record_set_events, zone_events
+from core_controller.zoneunit.plan.status.events import record_set_events, zone_events
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns.recordset import RECORD_SETS

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core_controller.zoneunit.plan.retention import DeletionDecision, fate
+from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
 from core_controller.zoneunit.snapshot import LedgerLimits, UnitSnapshot
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -489,12 +489,12 @@ def permitting(value: str) -> UnitSnapshot:
 @pytest.mark.parametrize(
     ("snapshot", "claim", "expected"),
     [
-        (SNAPSHOT, wishing(CLAIM, None), "goes"),
-        (SNAPSHOT, wishing(CLAIM, "Delete"), "goes"),
-        (SNAPSHOT, wishing(OWN, "Retain"), "stays"),
-        (replace(SNAPSHOT, zone=None), wishing(OWN, "Retain"), "stays"),
+        (SNAPSHOT, wishing(CLAIM, None), "deleted"),
+        (SNAPSHOT, wishing(CLAIM, "Delete"), "deleted"),
+        (SNAPSHOT, wishing(OWN, "Retain"), "retained"),
+        (replace(SNAPSHOT, zone=None), wishing(OWN, "Retain"), "retained"),
         (SNAPSHOT, wishing(CLAIM, "Retain"), "NotAllowedByZone"),
-        (permitting("true"), wishing(CLAIM, "Retain"), "stays"),
+        (permitting("true"), wishing(CLAIM, "Retain"), "retained"),
         (permitting("yes"), wishing(CLAIM, "Retain"), "NotAllowedByZone"),
         (replace(SNAPSHOT, zone=None), wishing(CLAIM, "Retain"), "ZoneNotResolved"),
         (SNAPSHOT, wishing(OWN, "Orphan"), "DeniedByPolicy"),
@@ -504,6 +504,6 @@ def permitting(value: str) -> UnitSnapshot:
 def test_what_becomes_of_a_record_set_follows_from_claim_and_zone(
     snapshot: UnitSnapshot, claim: RecordSet, expected: str
 ) -> None:
-    decided = fate(snapshot, claim)
+    decided = deletion_outcome(snapshot, claim)
 
-    assert (decided.value if isinstance(decided, DeletionDecision) else decided.reason) == expected
+    assert (decided.value if isinstance(decided, Outcome) else decided.reason) == expected

@@ -1,0 +1,1 @@
+"""Checks one Zone or RecordSet by itself, whoever else wants its name."""

@@ -1,0 +1,87 @@
+"""Decides whether the record of a deleted RecordSet is deleted or retained, and whether it gets a delay.
+
+It is retained if the claim asks for that and the Zone's owner permits it, or if the Zone lists the claim's uid. Nobody
+owns a retained record set: no policy and no quota applies to it, and only the owner of the hosted zone can remove it.
+"""
+
+from enum import Enum
+
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
+from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
+from libdnsapi.api.conditions import Verdict
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.annotations import is_true, listed_uids
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION, KEEP_RECORDS_ANNOTATION
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import refused, undecided
+
+DELETE = "Delete"
+RETAIN = "Retain"
+PERMITTED = "true"
+
+
+class Outcome(Enum):
+    """What happens to the external record set of a deleted claim."""
+
+    DELETED = "deleted"
+    RETAINED = "retained"
+
+
+def deletion_outcome(snapshot: UnitSnapshot, claim: RecordSet) -> Outcome | Verdict:
+    """Return whether a deleted claim's record set is deleted or retained, or a verdict if that is undecided."""
+    return Outcome.RETAINED if snapshot.is_removed(claim) else outcome_in(snapshot.key, snapshot.zone, claim)
+
+
+def outcome_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> Outcome | Verdict:
+    """Decide whether a deleted RecordSet's record is deleted or retained. `zone` is None if the Zone is missing."""
+    if zone is not None and _is_kept(zone, claim):
+        return Outcome.RETAINED
+    asked = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)
+    if asked in (DELETE, IMMEDIATE):
+        return Outcome.DELETED
+    if asked != RETAIN:
+        message = (
+            f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN} or {IMMEDIATE}. "
+            "Correct or remove it."
+        )
+        return refused(Reason.DENIED_BY_POLICY, message)
+    return Outcome.RETAINED if claim.metadata.namespace == key.namespace else _permission(key, zone)
+
+
+def outlives_namespace(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
+    """Return True if a claim of a pipeline that never deletes ends with its namespace, and is not retained anyway."""
+    meta = facts.claim.metadata
+    ends = meta.deleting and facts.namespace_deleting and POLICY_ANNOTATION in meta.annotations
+    return ends and deletion_outcome(snapshot, facts.claim) is not Outcome.RETAINED
+
+
+def _is_kept(zone: Zone, claim: RecordSet) -> bool:
+    """Return True if the Zone's owner keeps this deleted claim's record. A uid never matches a later claim."""
+    uids = listed_uids(zone.metadata.annotations.get(KEEP_RECORDS_ANNOTATION, ""))
+    return claim.metadata.deleting and claim.metadata.uid in uids
+
+
+def _permission(key: ObjectKey, zone: Zone | None) -> Outcome | Verdict:
+    """Return whether the Zone's owner lets claims of other namespaces retain their record sets."""
+    if zone is None:
+        return undecided(Reason.ZONE_NOT_RESOLVED, f"Zone {key}, which must permit {RETAIN}, does not exist.")
+    if is_true(zone.metadata.annotations.get(ALLOW_RETAIN_ANNOTATION)):
+        return Outcome.RETAINED
+    return refused(
+        Reason.NOT_ALLOWED_BY_ZONE,
+        f"Zone {key} does not let RecordSets of other namespaces retain their records. Remove the annotation "
+        f"{DELETION_POLICY_ANNOTATION} to delete the record, or ask the Zone's owner for "
+        f'{ALLOW_RETAIN_ANNOTATION}: "{PERMITTED}".',
+    )
+
+
+def gets_delay(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    """Return True if the Zone's protection would delay the deletion of this ledger item's record."""
+    if snapshot.protection is None or item.is_leaving or item.acme_tokens:
+        return False
+    return not is_preview(item.adoption) and not is_acme_challenge(item.name, item.type.value)

@@ -1,0 +1,1 @@
+"""Decides what becomes of a record whose RecordSet is deleted, and when."""

@@ -1,0 +1,95 @@
+"""Decides when a delayed deletion is due, and when core must check it again."""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+
+from core_controller.zoneunit.plan.deletion.outages import has_time_to_return, last_stretch_at, postponed
+from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
+from libdnsapi.api.dns._protection import WaitingDeletions
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.names import PAUSED_ANNOTATION
+from libdnsapi.ledger._restores import is_in_review
+
+CACHE_RETRY = timedelta(seconds=10)
+"""When the cache is compared with the API server again, if it was behind."""
+
+
+def is_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    """Return True if a waiting record is due for deletion. Only a successor can still delay that."""
+    if (snapshot.webhook.unreachable or snapshot.webhook.is_unknown) and _needs_webhook(snapshot, item):
+        return False
+    return item.key.namespace in snapshot.current_namespaces and _seems_due(snapshot, item)
+
+
+def after_outage(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
+    """Return a waiting item, with a later time if its delay would end during an outage or soon after it."""
+    return postponed(snapshot, item) if snapshot.webhook.unreachable and _ends_soon(snapshot, item) else item
+
+
+def watch_webhook_until(snapshot: UnitSnapshot) -> datetime | None:
+    """Return until when an outage would postpone a deletion of this pass. None if there is no such deletion now."""
+    items = (item for group in snapshot.groups for item in _waiting(group) if _ends_soon(snapshot, item))
+    return max(filter(None, (item.deletion_due_at for item in items)), default=None)
+
+
+def is_paused(snapshot: UnitSnapshot) -> bool:
+    """Return True if the Zone is paused, or its ledger is missing or under review.
+
+    Core then requests no deletion, because the provider would send it as soon as it resumes.
+    """
+    zone, unit = snapshot.zone, snapshot.unit
+    if unit is None or is_in_review(unit):
+        return True
+    return any(is_true(each.metadata.annotations.get(PAUSED_ANNOTATION)) for each in (zone, unit) if each is not None)
+
+
+def namespaces_to_compare(snapshot: UnitSnapshot) -> frozenset[str]:
+    """Return the namespaces with deletions that seem due. Their cached RecordSets must first be checked as complete."""
+    items = (item for group in snapshot.groups for item in _waiting(group))
+    return frozenset(item.key.namespace for item in items if _seems_due(snapshot, item))
+
+
+def next_look(snapshot: UnitSnapshot, group: NameGroup) -> datetime | None:
+    """Return when a name must be decided again. The end of any other wait is a watch event."""
+    items = list(_waiting(group))
+    times = [item.deletion_due_at for item in items if item.deletion_due_at and item.deletion_due_at > snapshot.now]
+    stretches = [last_stretch_at(snapshot, due_at) for due_at in times]
+    times += [at for at in stretches if at > snapshot.now]
+    if any(_seems_due(snapshot, item) and not is_due(snapshot, item) for item in items):
+        times.append(snapshot.now + CACHE_RETRY)
+    return min(times, default=None)
+
+
+def waiting_deletions(snapshot: UnitSnapshot) -> WaitingDeletions | None:
+    """Return the number and times of delayed deletions for the Zone's status, or None if there are none."""
+    parts = [usage.delays.summary for usage in snapshot.usages if usage.delays.summary is not None]
+    if not parts:
+        return None
+    due_at, since = min(part.next_due_at for part in parts), max(part.newest_since for part in parts)
+    return WaitingDeletions(count=snapshot.waiting, next_due_at=due_at, newest_since=since)
+
+
+def _waiting(group: NameGroup) -> Iterator[RecordSetItem]:
+    return (each.item for each in group.items if each.item and each.item.is_waiting and not each.item.replaced_by)
+
+
+def _needs_webhook(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    return has_time_to_return(snapshot, item) and not snapshot.ends_wait_of(item)
+
+
+def _ends_soon(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    """Return True in the last stretch of a delay that runs, and after it."""
+    if not item.is_waiting or item.deletion_due_at is None or is_paused(snapshot) or snapshot.holds_deletions():
+        return False
+    return _needs_webhook(snapshot, item) and last_stretch_at(snapshot, item.deletion_due_at) <= snapshot.now
+
+
+def _seems_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    if is_paused(snapshot) or (snapshot.holds_deletions() and not item.skips_delay):
+        return False
+    if snapshot.zone is None and (
+        snapshot.is_removed(snapshot.unit) or not (snapshot.unit and snapshot.unit.metadata.deleting)
+    ):
+        return False  # without its Zone, no claim could take the record back
+    return snapshot.ends_wait_of(item) or (item.deletion_due_at is not None and item.deletion_due_at <= snapshot.now)

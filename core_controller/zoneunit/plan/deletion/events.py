@@ -1,0 +1,42 @@
+"""The last Event of a deleted RecordSet whose record stays."""
+
+from core_controller.zoneunit.plan.actions import EmitEvent
+from core_controller.zoneunit.plan.ownership.conflicts import end_of_wait
+from core_controller.zoneunit.plan.ownership.items import subject
+from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.meta import reference_to
+from libdnsapi.api.reasons import Reason
+from libdnsapi.dns.names import fqdn
+
+RETAINED = "ExternalResourceRetained"
+
+
+MAX_WAITING_EVENTS = 20
+"""A namespace with more waiting records gets no Events about them, so that a mass deletion costs no further writes."""
+
+
+def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) -> tuple[EmitEvent, ...]:
+    """Return the Event that says until when a deleted RecordSet's record stays published."""
+    claim, zone, item = facts.claim, snapshot.zone, place.item
+    due_at = item.deletion_due_at if item and item.is_waiting and place.is_marked else None
+    if zone is None or due_at is None or due_at <= snapshot.now:
+        return ()
+    if facts.namespace_deleting or snapshot.waiting_in(claim.key.namespace) > MAX_WAITING_EVENTS:
+        return ()
+    message = (
+        f"The {claim.spec.type.value} record of {fqdn(claim.spec.name, zone.spec.domain_name)} stays "
+        f"{end_of_wait(snapshot, due_at)}. A RecordSet of this namespace can take it over at once."
+    )
+    regarding = reference_to(RECORD_SETS, claim)
+    return (EmitEvent(regarding, warning=False, reason=Reason.PROVIDER_CHANGE_DEFERRED, message=message),)
+
+
+def retained(snapshot: UnitSnapshot, claim: RecordSet) -> EmitEvent:
+    """Return the Event for a deleted claim whose record set stays at the provider."""
+    message = (
+        f"{subject(claim.spec)} was deleted from Zone {claim.zone_key}. Its record stays at the provider, unmanaged."
+    )
+    zone = reference_to(ZONES, snapshot.zone) if snapshot.zone is not None else None
+    return EmitEvent(reference_to(RECORD_SETS, claim), warning=False, reason=RETAINED, message=message, related=zone)

@@ -1,0 +1,51 @@
+"""A, AAAA, HTTPS and SVCB of one name in several namespaces: a warning, and in a protected Zone a conflict."""
+
+from collections.abc import Iterator, Sequence
+
+from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, LostName, end_of_wait, name_conflict
+from core_controller.zoneunit.plan.ownership.items import subject
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.verdicts import refused
+from libdnsapi.dns._addresses import ONE_NAMESPACE, address_owner, address_rivals, shared_name
+from libdnsapi.dns.advice import Advice
+
+
+def entry_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence[ItemOwner]) -> LostName | None:
+    """Return the conflict that keeps a new item from owning its DNS name, or None."""
+    lost = name_conflict(snapshot, item, owners)
+    if lost is not None or snapshot.zone is None or snapshot.zone.spec.protection is None:
+        return lost
+    owner = address_owner(ItemOwner(item), (one for one in owners if _counts(one.item, item)))
+    if owner is None:
+        return None
+    message = f"{subject(item)} conflicts with {owner.type} of RecordSet {owner.key}: {ONE_NAMESPACE}."
+    return LostName(refused(Reason.RECORD_SET_CONFLICT, message + _end(snapshot, owner)), owner.key)
+
+
+def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterator[Advice]:
+    """Yield the warning `SharedName` if another namespace also has address records at a RecordSet's name."""
+    mine = next((place.item for place in facts.own_places), None)
+    if mine is None or len(group.items) == 1:
+        return
+    deleted = {one.claim.key for one in group.claims if one.claim.metadata.deleting}
+    items = (place.item for place in group.items if place.item is not None and place.item.key not in deleted)
+    staying = (ItemOwner(item) for item in items if not item.is_leaving and not is_preview(item.adoption))
+    for other in address_rivals(ItemOwner(mine), staying)[:1]:
+        yield Advice(WarningReason.SHARED_NAME, shared_name(name, other))
+
+
+def _counts(owner: RecordSetItem, new: RecordSetItem) -> bool:
+    """Return True if an existing ledger item can keep a new one from using its DNS name.
+
+    A preview blocks only previews. A record that outlived its namespace blocks only if it is reserved.
+    """
+    return (bool(owner.reserved) or not owner.kept) and (is_preview(new.adoption) or not is_preview(owner.adoption))
+
+
+def _end(snapshot: UnitSnapshot, owner: ItemOwner) -> str:
+    if (due := owner.item.deletion_due_at) is not None:
+        return f" That RecordSet was deleted. Its record stays {end_of_wait(snapshot, due)}."
+    return " The name is free once that record is deleted." if owner.leaving else ""

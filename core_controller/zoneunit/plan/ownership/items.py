@@ -1,0 +1,66 @@
+"""The ledger item that a RecordSet asks for, and the one that it has."""
+
+from collections.abc import Iterable
+
+from core_controller.zoneunit.plan.acceptance.child_zones import child_servers
+from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
+from libdnsapi.api import _transitions as transitions
+from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._deletion_delay import is_token_set
+from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody
+from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.contract.conversion import Converted
+
+
+def desired_item(facts: ClaimFacts) -> RecordSetItem:
+    """Return the ledger item that an accepted claim asks for, its payload in the storage version."""
+    spec = facts.claim.spec
+    payload = facts.conversion.payload if isinstance(facts.conversion, Converted) else {}
+    content = {
+        field: getattr(spec, field)
+        for field in CONTENT_FIELDS
+        if field not in {"options", "adoption"} and getattr(spec, field) is not None
+    }
+    content |= {field: value for field, value in payload.items() if isinstance(value, dict)}
+    if spec.ns is not None:
+        servers = spec.ns.name_servers or child_servers(facts)
+        content["ns"] = NSBody(name_servers=servers) if servers else None
+    item = RecordSetItem(
+        record_set_namespace=facts.claim.metadata.namespace,
+        record_set_name=facts.claim.metadata.name,
+        observed_generation=facts.claim.metadata.generation,
+        name=spec.name,
+        type=spec.type,
+        set_identifier=spec.set_identifier,
+        **content,
+    )
+    return transitions.for_challenges(item) if _has_only_had_tokens(facts) else item
+
+
+def _has_only_had_tokens(facts: ClaimFacts) -> bool:
+    """Return True if a RecordSet has only ever served Challenges. No label or edit ends another record's protection."""
+    spec, labels = facts.claim.spec, facts.claim.metadata.labels
+    has_tokens = spec.txt is not None and is_token_set(labels, spec.txt.values)
+    if spec.adoption is not None or not (has_tokens or is_wildcard_copy(labels)):
+        return False
+    return all(place.item and place.item.acme_tokens for place in facts.own_places)
+
+
+def newest_places(items: Iterable[PlacedItem]) -> dict[ObjectKey, PlacedItem]:
+    """Return each RecordSet's newest ledger item. An item that moves between ledger objects has two copies."""
+    found: dict[ObjectKey, PlacedItem] = {}
+    for placed in items:
+        if placed.item is None:
+            continue
+        old = found.get(placed.item.key)
+        if old is None or placed.generation > old.generation:
+            found[placed.item.key] = placed
+    return found
+
+
+def subject(record_set: RecordSetSpec | RecordSetItem) -> str:
+    """Return how messages name a record set."""
+    member = f" setIdentifier={record_set.set_identifier}" if record_set.set_identifier else ""
+    return f"RecordSet type={record_set.type.value} name={record_set.name}{member}"

@@ -1,0 +1,82 @@
+"""Takes a restored ledger back into service. A backup is older than the manifests and than the provider's records.
+
+1. Once the Zone exists, every item is marked as restored. It publishes nothing, and has generation 0.
+2. The provider reports on generation 0, which replaces the results from the backup.
+3. The item follows its RecordSet again. It is confirmed, unless that RecordSet may be from the backup too.
+4. When a confirmed item is programmed, its record is proven again, and it becomes an ordinary item.
+"""
+
+from collections.abc import Iterator
+
+from core_controller.zoneunit.plan.acceptance.zones import keeps
+from core_controller.zoneunit.plan.actions import Action, DeleteLedger, SetFinalizers
+from core_controller.zoneunit.snapshot import PlacedItem, UnitSnapshot
+from libdnsapi.api import _transitions as transitions
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.dns.zoneunit import RecordSetItem, RestoredItem
+from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.reasons import WarningReason
+from libdnsapi.dns.advice import Advice
+from libdnsapi.ledger._restores import content_of, is_in_review
+from libdnsapi.ledger.edits import EditLedger
+
+
+def is_restoring(snapshot: UnitSnapshot) -> bool:
+    """Return True while restored ledger objects have unmarked items. Deleted slices without a ZoneUnit are ignored."""
+    return any(usage.from_backup and (snapshot.unit is not None or not usage.deleting) for usage in snapshot.usages)
+
+
+def marking_edits(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:
+    """Return the edits that mark ledger items as restored from a backup.
+
+    Without the Zone there are none, unless the ZoneUnit is being deleted: the restore may still be running.
+    """
+    unit, zone = snapshot.unit, snapshot.zone
+    if unit is None or not (unit.metadata.deleting or (zone is not None and keeps(unit, zone))):
+        return ()
+    restored = (
+        usage for usage in snapshot.usages if usage.from_backup or usage.owner_uid not in ("", unit.metadata.uid)
+    )
+    return tuple(EditLedger(usage.ref, restored_at=snapshot.now) for usage in restored)
+
+
+def trusts_ledger(action: Action) -> bool:
+    """Return True if an action must wait until the ledger items from a backup are marked as restored."""
+    is_for_claim = isinstance(action, SetFinalizers) and action.resource is RECORD_SETS
+    return is_for_claim or isinstance(action, EditLedger | DeleteLedger)
+
+
+def after_restore(claim: RecordSet, place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
+    """Return the ledger item to write for a RecordSet: `wanted`, unless the stored item comes from a backup."""
+    item = place.item
+    if item is None or item.restored is None:
+        return wanted
+    if place.has_saved_result:
+        return item
+    confirmed = item.restored.confirmed or _is_of_today(claim, wanted, item.restored)
+    following = transitions.follow_restored(wanted, item.restored, confirmed=confirmed)
+    return wanted if confirmed and following == item and _is_proven(place) else following
+
+
+def _is_of_today(claim: RecordSet, wanted: RecordSetItem, restored: RestoredItem) -> bool:
+    """Return True for a claim that was created or edited after the backup. One from the backup has our finalizer."""
+    is_edited = claim.metadata.generation > 1 and content_of(wanted.to_json()) != restored.content
+    return is_edited or RECORDSET_FINALIZER not in claim.metadata.finalizers
+
+
+def _is_proven(place: PlacedItem) -> bool:
+    said = find_condition(place.status.conditions if place.status is not None else (), ConditionType.PROGRAMMED)
+    return said is not None and said.is_true and said.observed_generation == place.generation and not place.unobserved
+
+
+def restore_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:
+    """Yield the Zone's warning about a restore that waits for the operator."""
+    if snapshot.unit is not None and is_in_review(snapshot.unit):
+        effect = "Nothing is written at the provider"
+    elif any(usage.has_unconfirmed for usage in snapshot.usages):
+        effect = "RecordSets and deletions from the backup change nothing at the provider"
+    else:
+        return
+    remedy = "Apply today's manifests, then run `kubectl dns restore`."
+    yield Advice(WarningReason.RESTORE_UNFINISHED, f"{effect} until the restore is finished. {remedy}")

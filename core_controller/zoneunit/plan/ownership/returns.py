@@ -1,0 +1,110 @@
+"""Decides about the key of a waiting item when a claim with that name is created again.
+
+A claim for the same record set gets the item back. For any other, the item first moves to a key that no claim can have:
+core adds a copy to the same ledger object, the provider gives the mark to the copy, and core removes the original.
+"""
+
+from hashlib import sha256
+
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, NameState, accepted_claim
+from core_controller.zoneunit.plan.ownership.items import newest_places
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, is_item_of
+from libdnsapi.api import _transitions as transitions
+from libdnsapi.api._deletion_delay import MOVED_SEPARATOR, WITHDRAWAL
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import undecided
+from libdnsapi.ledger.edits import LedgerRef
+
+AWAITS_PROVIDER = undecided(
+    Reason.RECONCILING, "Waiting for the provider controller to report on the record of the earlier RecordSet."
+)
+
+
+def returns_to(facts: ClaimFacts) -> PlacedItem | None:
+    """Return the ledger item with a delayed deletion that a recreated RecordSet wants back, or None.
+
+    The RecordSet competes for the DNS name like a new one.
+    """
+    claim = facts.claim
+    place = newest_places(facts.placed).get(claim.key)
+    if place is None or place.item is None or not place.item.is_delayed or claim.metadata.deleting:
+        return None
+    return place if is_item_of(place.item, claim) and not is_preview(claim.spec.adoption) else None
+
+
+def waits_in(group: NameGroup, facts: ClaimFacts) -> LedgerRef | None:
+    """Return the ledger object in which a claim's record set waits, under any key of its namespace, or None."""
+    claim = facts.claim
+    for place in () if is_preview(claim.spec.adoption) else newest_places(group.items).values():
+        item = place.item
+        if item and item.is_waiting and item.key.namespace == claim.key.namespace and is_item_of(item, claim):
+            return place.ref
+    return None
+
+
+def take_back(name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: RecordSetItem) -> ClaimDecision:
+    """Give a recreated RecordSet its old ledger item back, once it is certain that no deletion was sent."""
+    item = place.item
+    if item is None or not _is_reusable(place, item) or any(one.key == moved_key(item) for one in name.owners):
+        return ClaimDecision(facts, AWAITS_PROVIDER)
+    back = transitions.reactivate(item, wanted)
+    name.placement.update(place, back)
+    return ClaimDecision(facts, accepted_claim(facts), PlacedItem(place.ref, back, None))
+
+
+def until_proven(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
+    """Return the wanted ledger item, keeping its `returned` flag until the provider confirms the record as ours."""
+    if place.item is None or not place.item.returned:
+        return wanted
+    is_proven = place.is_programmed and not place.unobserved and place.item.is_allowed
+    return wanted if is_proven else transitions.await_proof(wanted)
+
+
+def moved_key(item: RecordSetItem) -> ObjectKey:
+    """Return the new key for a deleted RecordSet's ledger item whose key is needed again. It is unique per deletion."""
+    digest = sha256(f"{item.key} {item.name} {item.type} {item.set_identifier} {item.waiting_since}".encode())
+    return ObjectKey(item.key.namespace, f"{item.key.name[:240]}{MOVED_SEPARATOR}{digest.hexdigest()[:12]}")
+
+
+def free_key(name: NameState, group: NameGroup, place: PlacedItem, item: RecordSetItem) -> bool:
+    """Plan the next step of moving a deleted RecordSet's ledger item to a new key. Return False if it does not move."""
+    key = moved_key(item)
+    copy = next((each for each in group.items if each.item is not None and each.item.key == key), None)
+    is_needed = _is_key_needed(group, item) and item.skips_delay != WITHDRAWAL
+    if copy is not None:
+        if copy.is_marked or not is_needed:
+            name.placement.remove(place if copy.is_marked else copy)
+    elif not is_needed:
+        return False
+    elif item.is_leaving:
+        name.placement.update(place, transitions.revoke(item, name.snapshot.now))
+    elif place.is_marked and _is_reusable(place, item):
+        item = transitions.end_revocation(item)
+        name.placement.update(place, item)
+        name.placement.add(place.ref, transitions.copy_to(item, key.name))
+    return True
+
+
+def is_copy(group: NameGroup, item: RecordSetItem) -> bool:
+    """Return True if a ledger item is a copy under a new key, and its original still exists."""
+    return bool(item.moved_from) and any(each.item and moved_key(each.item) == item.key for each in group.items)
+
+
+def _is_key_needed(group: NameGroup, item: RecordSetItem) -> bool:
+    own = (facts.claim for facts in group.claims if facts.claim.key == item.key and not facts.claim.metadata.deleting)
+    return group.owners[item.key] is OwnerState.DELETED or any(is_preview(claim.spec.adoption) for claim in own)
+
+
+def _is_reusable(place: PlacedItem, item: RecordSetItem) -> bool:
+    if item.is_leaving or place.is_clean or place.foreign or place.has_saved_result:
+        return False
+    return place.is_settled if item.is_revoked else not (place.unobserved and _lacks_digest(place))
+
+
+def _lacks_digest(place: PlacedItem) -> bool:
+    """Return True if a ledger item's ownership mark has no content digest, because an earlier release wrote it."""
+    output = place.status.provider if place.status is not None else None
+    return place.is_marked and output is not None and "digest" not in (output.state or ())

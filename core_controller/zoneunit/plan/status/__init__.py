@@ -1,0 +1,1 @@
+"""Turns decisions and the provider's results into statuses and Events."""

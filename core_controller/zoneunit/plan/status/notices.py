@@ -1,0 +1,230 @@
+"""What a claim's status says besides its conditions: full name, values, warnings, a pause, held deletions.
+
+Each new warning also causes one Event, because GitOps tools do not show admission warnings.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
+
+from core_controller.zoneunit.plan.acceptance.child_zones import child_servers, placed_servers
+from core_controller.zoneunit.plan.actions import EmitEvent
+from core_controller.zoneunit.plan.deletion.due import waiting_deletions
+from core_controller.zoneunit.plan.deletion.outages import outage_advice
+from core_controller.zoneunit.plan.ownership.addresses import shared_name_advice
+from core_controller.zoneunit.plan.ownership.orphans import orphan_advice
+from core_controller.zoneunit.plan.ownership.restores import restore_advice
+from core_controller.zoneunit.plan.status.projection import zone_result
+from core_controller.zoneunit.plan.status.protection_advice import kept_advice, takeover_advice
+from core_controller.zoneunit.plan.status.undelegated import undelegated_advice
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
+from libdnsapi.api._held_deletions import deleted_before
+from libdnsapi.api.conditions import Condition, ConditionType, find_condition
+from libdnsapi.api.dns.annotations import annotation_problems, is_true
+from libdnsapi.api.dns.notices import MAX_WARNINGS, WARNING_MAX_LENGTH, Delegation, Pause, StatusWarning
+from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
+from libdnsapi.api.dns.zone import Zone, ZoneStatus
+from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
+from libdnsapi.api.meta import ObjectReference
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
+from libdnsapi.api.printable import printable
+from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.dns._shown_values import shortened, values
+from libdnsapi.dns.advice import Advice, content_advice, name_advice
+from libdnsapi.dns.names import fqdn, fqdn_problem
+from libdnsapi.dns.readers import TenantReader
+from libdnsapi.dns.visibility_advice import abandoned_advice, lasting_advice
+from libdnsapi.dns.zone_advice import zone_advice
+
+TOLD_ELSEWHERE = frozenset(
+    {
+        WarningReason.PAUSED,
+        WarningReason.DELETIONS_HELD,
+        WarningReason.ALIAS_LEFT_BEHIND,
+        WarningReason.TAKEOVER_PENDING,
+        WarningReason.KEPT_WITHOUT_ADDRESS,
+    }
+)
+"""Warnings for which core emits no Event.
+
+The user who pauses a Zone knows about it. The provider controller reports held deletions. The sources take over or
+report an alias that was left behind, and report a kept address. A pending takeover has the Event of its conflict.
+"""
+
+
+def with_notices(
+    snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFacts, status: RecordSetStatus
+) -> RecordSetStatus:
+    """Return a RecordSet's status with its full name, values and warnings.
+
+    A settled status from an earlier release gets these fields only with its next change, or from the backfill.
+    """
+    claim = facts.claim
+    was = claim.status
+    if claim.metadata.deleting:
+        name, delegation, warnings = was.fqdn, was.delegation, _as_warnings(_deletion_advice(facts))
+    else:
+        name, delegation = _full_name(snapshot, status.conditions, claim), _delegation(facts)
+        takeover = takeover_advice(snapshot, group, facts, status.conditions)
+        warnings = _as_warnings(chain(takeover, _record_set_advice(snapshot, group, facts, name, delegation)))
+    notices = {"fqdn": name, "delegation": delegation, "warnings": warnings}
+    conditions = tuple(_named(each, claim, name) for each in status.conditions)
+    shown = {"short_values": shortened(values(claim.spec.to_json()))}
+    found = status.model_copy(update={"conditions": conditions, **notices, **shown})
+    is_named_now = was.fqdn is None and name is not None
+    added = {**(notices if is_named_now else {}), **(shown if was.short_values is None else {})}
+    return was if added and not snapshot.renews and found == was.model_copy(update=added) else found
+
+
+def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) -> ZoneStatus:
+    """Return a Zone's status with its pause, held deletions and warnings."""
+    unit = zone_result(snapshot, zone)
+    paused = unit is not None and is_true(unit.metadata.annotations.get(PAUSED_ANNOTATION))
+    target = unit.status.zone if unit is not None else None
+    now = Pause(since=snapshot.now.replace(microsecond=0))
+    found = status.model_copy(
+        update={
+            "paused": (zone.status.paused or now) if paused else None,
+            "held_deletions": target.held_deletions if target is not None else None,
+            "waiting_deletions": waiting_deletions(snapshot) if unit is not None else None,
+            "handled_reconcile_request": target.handled_reconcile_request if target is not None else None,
+            "child_zones": target.child_zones if target is not None else None,
+            "markers": target.markers if target is not None else None,
+        }
+    )
+    about_ledger = (
+        (*restore_advice(snapshot), *orphan_advice(snapshot), *kept_advice(snapshot)) if unit is not None else ()
+    )
+    about_zone = (*_zone_advice(zone, found), *undelegated_advice(zone, found, snapshot.zones_above))
+    advice = chain(outage_advice(snapshot), about_ledger, about_zone)
+    return found.model_copy(update={"warnings": _as_warnings(advice)})
+
+
+def warning_events(
+    about: ObjectReference, old: Sequence[StatusWarning] | None, new: Sequence[StatusWarning] | None
+) -> tuple[EmitEvent, ...]:
+    """Return the Events for new warnings."""
+    fresh = [warning for warning in new or () if warning not in (old or ()) and warning.reason not in TOLD_ELSEWHERE]
+    return tuple(EmitEvent(about, warning=True, reason=each.reason, message=each.message) for each in fresh)
+
+
+def _full_name(snapshot: UnitSnapshot, conditions: Sequence[Condition], claim: RecordSet) -> str | None:
+    """Return the full DNS name; a claim that the Zone does not allow does not learn the domain."""
+    accepted = find_condition(conditions, ConditionType.ACCEPTED)
+    if accepted is not None and accepted.reason == Reason.NOT_ALLOWED_BY_ZONE:
+        return claim.status.fqdn
+    domain = snapshot.zone.spec.domain_name if snapshot.zone is not None else ""
+    return fqdn(claim.spec.name, domain) if domain and not fqdn_problem(claim.spec.name, domain) else None
+
+
+def _delegation(facts: ClaimFacts) -> Delegation | None:
+    """Return the state of a delegation. It is abandoned only if the same name servers served it before.
+
+    While the Zone below exists but is not accepted, or is being deleted, the last answer stays.
+    """
+    seen, status = facts.visibility, facts.claim.status
+    if facts.child is not None and not placed_servers(facts):
+        return None
+    if facts.has_lost_zone and child_servers(facts) in ((), facts.claim.name_servers):
+        return Delegation.ABANDONED
+    same = facts.child is not None or status.observed_generation == facts.claim.metadata.generation
+    before = status.delegation if same and seen.delegates_past is None else None
+    if seen.delegation is Delegation.ABANDONED:
+        return seen.delegation if before is not None else None
+    return seen.delegation or before
+
+
+def _named(condition: Condition, claim: RecordSet, name: str | None) -> Condition:
+    """Add the record's name to a new Programmed message.
+
+    Keep a stored True condition if only its message would change.
+    """
+    before = find_condition(claim.status.conditions, condition.type)
+    if not condition.is_true:
+        return condition
+    if before is not None and before.is_true and before.model_copy(update={"message": condition.message}) == condition:
+        return before
+    if condition.type != ConditionType.PROGRAMMED or name is None:
+        return condition
+    return condition.model_copy(update={"message": f"{name}: {condition.message}"})
+
+
+def _record_set_advice(
+    snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFacts, name: str | None, delegation: Delegation | None
+) -> Iterator[Advice]:
+    claim, zone = facts.claim, snapshot.zone
+    if zone is not None and name is not None and facts.placed:
+        reader = TenantReader(claim.metadata.namespace, facts.namespace_labels, zone, snapshot.other_zones)
+        yield from lasting_advice(facts.neighbour, facts.visibility, zone.spec.domain_name, reader)
+        yield from _provider_advice(facts)
+        if KEPT_WITHOUT_ADDRESS_ANNOTATION in claim.metadata.annotations:
+            yield _kept_address(name)
+        yield from shared_name_advice(facts, group, name)
+        if delegation is Delegation.ABANDONED:
+            yield _lost_zone(name) if facts.has_lost_zone else abandoned_advice(facts.neighbour, zone.spec.domain_name)
+    yield from _annotation_advice("RecordSet", claim.metadata.annotations)
+    about_name = name_advice(claim.spec, zone.spec.domain_name) if zone is not None and name is not None else ()
+    for text in (*about_name, *content_advice(claim.spec)):
+        yield Advice(WarningReason.LIKELY_MISTAKE, text)
+
+
+def _kept_address(name: str) -> Advice:
+    message = (
+        f"{name} keeps its last address, because its load balancer reports none. That address may now be somebody "
+        "else's. Repair the load balancer's controller, or delete this RecordSet."
+    )
+    return Advice(WarningReason.KEPT_WITHOUT_ADDRESS, message)
+
+
+def _lost_zone(name: str) -> Advice:
+    message = (
+        f"{name} is still delegated to name servers that no longer have its zone. Anyone who gets a zone on these "
+        "servers can take over the name. Delete this RecordSet, or delegate to a new zone."
+    )
+    return Advice(WarningReason.DELEGATION_OUTDATED, message)
+
+
+def _deletion_advice(facts: ClaimFacts) -> Iterator[Advice | StatusWarning]:
+    """Keep the warnings of a deleted claim, but check its annotations again: people set them to save the record."""
+    yield from _annotation_advice("RecordSet", facts.claim.metadata.annotations)
+    for warning in facts.claim.status.warnings or ():
+        if warning.reason != WarningReason.ANNOTATION_WITHOUT_EFFECT:
+            yield warning
+
+
+def _annotation_advice(kind: str, annotations: Mapping[str, str]) -> Iterator[Advice]:
+    for text in annotation_problems(kind, annotations):
+        yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)
+
+
+def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
+    if status.paused is not None:
+        message = f"No change is sent to the provider. To resume, remove the annotation {PAUSED_ANNOTATION}."
+        yield Advice(WarningReason.PAUSED, message)
+    deletions = status.held_deletions
+    if deletions is not None:
+        given = zone.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION)
+        other = " Its present value confirms other deletions." if given not in {None, deletions.token} else ""
+        waits, them = ("deletion waits", "this one") if deletions.count == 1 else ("deletions wait", "these")
+        message = f"{deletions.count} {waits} for a confirmation. To confirm exactly {them}, set the annotation "
+        gone = deleted_before(deletions.already_deleted)
+        yield Advice(
+            WarningReason.DELETIONS_HELD, f"{message}{CONFIRM_DELETIONS_ANNOTATION}={deletions.token}.{other}{gone}"
+        )
+    yield from _annotation_advice("Zone", zone.metadata.annotations)
+    for text in zone_advice(zone.spec):
+        yield Advice(WarningReason.LIKELY_MISTAKE, text)
+
+
+def _as_warnings(advice: Iterator[Advice | StatusWarning]) -> tuple[StatusWarning, ...] | None:
+    """Return advice as status warnings; None without any, so that nothing is written."""
+    found = [StatusWarning(reason=each.reason, message=printable(each.message)[:WARNING_MAX_LENGTH]) for each in advice]
+    return tuple(found[:MAX_WARNINGS]) or None
+
+
+def _provider_advice(facts: ClaimFacts) -> Iterator[Advice]:
+    """Yield the provider's warnings for a claim. If core has found a delegation above it, its own warning is enough."""
+    entry = next((place.status for place in facts.placed if place.status is not None and not place.foreign), None)
+    for warning in (entry.warnings if entry is not None else None) or ():
+        twice = warning.reason == WarningReason.HIDDEN_BY_DELEGATION and facts.visibility.hidden_by is not None
+        if warning.reason in tuple(WarningReason) and not twice:
+            yield Advice(WarningReason(warning.reason), warning.message)

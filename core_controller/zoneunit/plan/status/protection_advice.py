@@ -1,0 +1,39 @@
+"""Warnings about records without a RecordSet. Tenants and the webhook cannot read them from the ledger."""
+
+from collections.abc import Iterator, Sequence
+
+from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
+from core_controller.zoneunit.plan.ownership.conflicts import name_owners
+from core_controller.zoneunit.plan.ownership.items import desired_item
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
+from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.dns.advice import Advice
+
+
+def kept_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:
+    """Yield the warning for a Zone with reserved records. It has no count, which would cause more status writes."""
+    if any(usage.has_reserved for usage in snapshot.usages):
+        yield Advice(
+            WarningReason.RECORDS_KEPT,
+            "Kept records have no RecordSet, so they are not repaired. Apply their manifests again; "
+            "`kubectl dns records -A` lists them.",
+        )
+
+
+def takeover_advice(
+    snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFacts, conditions: Sequence[Condition]
+) -> Iterator[Advice]:
+    """Yield the warning for a claim whose conflict ends when the delayed records of its name are due."""
+    if is_preview(facts.claim.spec.adoption) or all(one.reason != Reason.RECORD_SET_CONFLICT for one in conditions):
+        return
+    owners = name_owners(snapshot, group, frozenset())
+    if not any(one.leaving and (one.item.is_delayed or snapshot.protection is not None) for one in owners):
+        return
+    if entry_conflict(snapshot, desired_item(facts), [one for one in owners if not one.leaving]) is None:
+        yield Advice(
+            WarningReason.TAKEOVER_PENDING,
+            "This RecordSet waits until the record of a deleted one is due. If the Zone holds that deletion, its owner "
+            "must confirm it first.",
+        )

@@ -1,0 +1,128 @@
+"""Plans the status writes of a pass, and says which of them are urgent."""
+
+from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, Decided
+from core_controller.zoneunit.plan.status.events import arrival_events, news, record_set_events, zone_events
+from core_controller.zoneunit.plan.status.notices import warning_events, with_notices, zone_with_notices
+from core_controller.zoneunit.plan.status.projection import (
+    UNDER_WAY,
+    ItemResult,
+    followed_servers,
+    item_result,
+    record_set_status,
+    resolved_zone,
+    zone_result,
+    zone_status,
+)
+from core_controller.zoneunit.plan.unit import waiting_verdict
+from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
+from libdnsapi.api.conditions import ConditionType, Verdict, changed_conditions, find_condition
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
+from libdnsapi.api.meta import reference_to
+from libdnsapi.api.reasons import Reason
+
+NO_RESULT = UNDER_WAY | {Reason.PROVIDER_CHANGE_DEFERRED}
+"""The reasons that mean that a claim is still in progress."""
+
+
+def status_writes(snapshot: UnitSnapshot, core: Verdict | None, decided: Decided) -> tuple[Action, ...]:
+    """Return the writes of the statuses that change: the Zone's, then the urgent ones."""
+    zone_write = _zone_status_write(snapshot, core)
+    writes = [write for group, d in decided if (write := _record_set_write(snapshot, group, d)) is not None]
+    urgent_first = sorted(writes, key=lambda write: not write.urgent)
+    return (*urgent_first,) if zone_write is None else (zone_write, *urgent_first)
+
+
+def _zone_status_write(snapshot: UnitSnapshot, core: Verdict | None) -> WriteZoneStatus | None:
+    zone = snapshot.zone
+    if zone is None or core is None:
+        return None
+    projected = zone_status(zone, core, zone_result(snapshot, zone), waiting_verdict(snapshot), snapshot.now)
+    status = zone_with_notices(snapshot, zone, projected)
+    if status == zone.status:
+        return None
+    warnings = warning_events(reference_to(ZONES, zone), zone.status.warnings, status.warnings)
+    events = (*zone_events(snapshot, zone, status.conditions), *warnings)
+    return WriteZoneStatus(zone.key, zone.metadata.uid, status, events)
+
+
+def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimDecision) -> WriteRecordSetStatus | None:
+    claim = decision.facts.claim
+    if decision.verdict is None and decision.place is None:
+        return None
+    result = _result(snapshot, decision)
+    projected = record_set_status(claim, decision.verdict, result, snapshot.now, decision.programmed)
+    if decision.facts.child is not None:  # ZoneNotResolved can only be about the child then
+        projected = projected.model_copy(update={"zone": resolved_zone(claim)})
+    if (servers := followed_servers(claim, decision.place)) is not None:
+        projected = projected.model_copy(update={"name_servers": servers})
+    status = with_notices(snapshot, group, decision.facts, projected)
+    if status == claim.status:
+        return None
+    owner = next((facts.claim for facts in group.claims if facts.claim.key == decision.owner), None)
+    warnings = warning_events(reference_to(RECORD_SETS, claim), claim.status.warnings, status.warnings)
+    is_last_chance = claim.metadata.deleting and bool(warnings)  # the warning is of no use once the record is gone
+    has_other_servers = claim.status.name_servers not in (None, servers)  # no edit shows that the stored status is old
+    may_wait = not (is_last_chance or has_other_servers)
+    return WriteRecordSetStatus(
+        claim.key,
+        claim.metadata.uid,
+        status,
+        urgent=is_last_chance or bool(news(claim.status.conditions, status.conditions)),
+        passing=may_wait and _is_passing(claim.status, status),
+        events=(
+            *record_set_events(snapshot, claim, status.conditions, owner),
+            *warnings,
+            *arrival_events(snapshot, decision.facts, status),
+        ),
+        zone=reference_to(ZONES, snapshot.zone) if snapshot.zone is not None else None,
+        under_way=may_wait and _is_under_way(claim.status, status) and not _waits_for_a_person(claim, status),
+    )
+
+
+def _result(snapshot: UnitSnapshot, decision: ClaimDecision) -> RecordSetItemStatus | ItemResult | None:
+    """Return the status entry that a claim's result is read from (None: not written yet), or why there is none."""
+    if decision.unseen or (decision.place is not None and decision.place.foreign):
+        return ItemResult.UNSEEN
+    return item_result(snapshot, decision.facts, decision.place) if decision.place is not None else ItemResult.NONE
+
+
+def _is_passing(before: RecordSetStatus, after: RecordSetStatus) -> bool:
+    """Return True if the new status only says that the change is in progress.
+
+    Two changes are never delayed: the end of a refusal, and the first Programmed, which shows that the claim has an
+    item.
+    """
+    programmed = find_condition(after.conditions, ConditionType.PROGRAMMED)
+    if programmed is None or find_condition(before.conditions, ConditionType.PROGRAMMED) is None:
+        return False
+    differing = {condition.type for condition in changed_conditions(before.conditions, after.conditions)}
+    return programmed.reason in UNDER_WAY and differing <= {ConditionType.PROGRAMMED}
+
+
+def _is_under_way(before: RecordSetStatus, after: RecordSetStatus) -> bool:
+    """Return whether a claim was admitted, was not refused before, and has no result yet."""
+    old, new = (
+        {type_: find_condition(found.conditions, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)}
+        for found in (before, after)
+    )
+    accepted, programmed = new[ConditionType.ACCEPTED], new[ConditionType.PROGRAMMED]
+    if programmed is None:
+        return False
+    untrue = [one for one in (*old.values(), accepted) if one is not None and not one.is_true]
+    return all(one.reason in NO_RESULT for one in (programmed, *untrue))
+
+
+def _waits_for_a_person(claim: RecordSet, after: RecordSetStatus) -> bool:
+    """Return True if a deferred change may need a person, so that a bulk must not delay its status.
+
+    This applies if the stored status says Programmed=True for the same generation, and to a DS that waits for its NS.
+    """
+    old, new = (find_condition(found.conditions, ConditionType.PROGRAMMED) for found in (claim.status, after))
+    if new is None or new.reason != Reason.PROVIDER_CHANGE_DEFERRED:
+        return False
+    was_live = old is not None and old.is_true and old.observed_generation == claim.metadata.generation
+    return was_live or claim.spec.type is RecordType.DS
