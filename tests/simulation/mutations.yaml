@@ -345,19 +345,19 @@
   provider: route53
 - rule: Core keeps a record for a successor that it refuses
   seed: 9
-  function: core.plan.ownership.successors:wait_for_refused
-  old: 'if awaited:'
-  new: 'if False:'
+  function: core.plan.deletion.deleted_claims:_successor_is_refused
+  old: 'if successor := refused'
+  new: 'if successor := None and refused'
   provider: rfc2136
 - rule: Core takes back a deletion when only refused successors are left
   story: test_a_record_stays_when_the_zone_bars_the_successor_that_blocks_a_second_one
-  function: core.plan.ownership.successors:wait_for_refused
+  function: core.plan.deletion.deleted_claims:_successor_is_refused
   old: revoke(name, facts)
   new: pass
   provider: no-promises
 - rule: No deletion waits for a deleted successor
   story: test_no_deletion_waits_for_a_successor_that_is_deleted_with_an_unclear_policy
-  function: core.plan.ownership.live_claims:_decide_deleted
+  function: core.plan.deletion.deleted_claims:_policy_is_not_delete
   old: 'is_awaited or '
   new: ''
   provider: rfc2136
@@ -368,9 +368,9 @@
   new: 'False'
   provider: rfc2136
 - rule: A successor enters the ledger first
-  function: core.plan.ownership.successors:is_handing_over
-  old: if not facts.claim.metadata.deleting or
-  new: if True or
+  function: core.plan.deletion.deleted_claims:_successor_is_entering
+  old: 'if item.is_leaving:'
+  new: 'if True:'
   provider: cloudflare
 
 # Live checks
@@ -400,15 +400,15 @@
   new: if True
   provider: route53
 - rule: A RecordSet keeps its finalizer until its record is gone
-  function: core.plan.ownership.live_claims:_decide_deleted
+  function: core.plan.deletion.deleted_claims:_delete
   old: is_whole and place.is_clean
   new: is_whole
   provider: cloudflare
 - rule: An unclear deletion policy stops a waiting deletion
   story: test_an_unclear_policy_stops_a_paused_deletion
-  function: core.plan.ownership.live_claims:_decide_deleted
-  old: outcome is not Outcome.DELETED and
-  new: outcome is Outcome.RETAINED and
+  function: core.plan.deletion.deleted_claims:_policy_is_not_delete
+  old: 'if item.is_leaving:'
+  new: 'if item.is_leaving and outcome is Outcome.RETAINED:'
   provider: rfc2136
 - rule: A revocation does not end a hold
   story: test_a_held_deletion_that_is_revoked_and_requested_again_is_still_held
@@ -492,7 +492,7 @@
   provider: route53
   story: test_the_delay_starts_again_when_a_blocked_successor_goes
 - rule: A waiting record is not given to another namespace early
-  function: core.plan.deletion.delayed_items:_is_given_up
+  function: core.plan.deletion.handovers:_is_given_up
   old: 'is_due(name.snapshot, item)'
   new: 'True'
   provider: rfc2136
@@ -633,7 +633,7 @@
   provider: rfc2136
 - rule: A withdrawn permission stops an overwrite that waits
   story: test_a_tenant_overwrites_nothing_while_the_permission_is_withdrawn
-  function: core.plan.ownership.live_claims:_decide_live
+  function: core.plan.ownership.live_claims:decide_live
   old: ' or lacks_permission(snapshot, facts, stays)'
   new: ''
   provider: rfc2136
@@ -699,8 +699,8 @@
   provider: rfc2136
 - rule: A preview is no successor
   story: test_no_deletion_waits_for_a_refused_preview
-  function: core.plan.ownership.successors:_is_candidate
-  old: ' and not is_preview(new.spec.adoption)'
+  function: core.plan.ownership.successors:_candidates
+  old: ' and not is_preview(new.claim.spec.adoption)'
   new: ''
   provider: rfc2136
 
@@ -812,9 +812,9 @@
   provider: route53
 - rule: A deleted item names its present successor
   story: test_a_record_stays_for_a_second_successor_that_only_the_live_ledger_shows
-  function: core.plan.ownership.live_claims:_decide_deleted
-  old: elif not place.is_clean and
-  new: elif False and
+  function: core.plan.deletion.deleted_claims:_delete
+  old: ' or is_another'
+  new: ''
   provider: route53
 
 # Shared zones
@@ -972,9 +972,9 @@
   provider: rfc2136
   story: test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_owner
 - rule: A deletion waits for a successor that is refused after its preview
-  function: core.plan.ownership.successors:refused_entry
-  old: ', *withheld)'
-  new: ',)'
+  function: core.plan.ownership.readiness:is_refused
+  old: 'is_preview(item.adoption) or not item.is_allowed'
+  new: 'False'
   provider: rfc2136
   story: test_a_deletion_waits_for_a_successor_that_is_refused_when_its_preview_ends
 - rule: A deleted RecordSet without an item is not Programmed
@@ -984,7 +984,7 @@
   provider: rfc2136
   story: test_a_deleted_record_set_whose_item_seems_lost_is_not_programmed
 - rule: A RecordSet goes once its record was let go
-  function: core.plan.ownership.new_claims:_release
+  function: core.plan.deletion.releases:release_without_item
   old: 'is_released(facts.claim) or '
   new: ''
   provider: rfc2136
@@ -1273,8 +1273,8 @@
   provider: challenges-wildcard
   story: test_no_copy_is_published_beside_a_strangers_record
 - rule: A delayed deletion does not wait for a wildcard's copy
-  function: core.plan.ownership.delayed_successors:_asking
-  old: not is_wildcard_copy(new.claim.metadata.labels)
+  function: core.plan.ownership.successors:_candidates
+  old: 'may_replace(new.claim, old)'
   new: 'True'
   provider: challenges-wildcard
   story: test_a_copy_does_not_replace_a_record_whose_deletion_is_delayed

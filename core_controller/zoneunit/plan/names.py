@@ -1,126 +1,123 @@
-"""Decides about one owner name: clean up its items, then let claims in, update or remove them."""
+"""Decides about one owner name. Begin with `STEPS`; `libdnsapi/api/_lifecycle.py` has the states of an item."""
 
-from collections import Counter
+from collections.abc import Callable
+from enum import Enum, auto
 
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
-from core_controller.zoneunit.plan.deletion.delayed_items import decide_delayed, let_others_in
-from core_controller.zoneunit.plan.deletion.delays import after_its_claim, decide_delay
-from core_controller.zoneunit.plan.deletion.handovers import hand_over, make_room
-from core_controller.zoneunit.plan.deletion.kept_items import decide_kept
-from core_controller.zoneunit.plan.deletion.reservations import decide_reserved, keep_delayed
-from core_controller.zoneunit.plan.ownership.conflicts import age, displaced_items, name_owners
-from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, NameState
-from core_controller.zoneunit.plan.ownership.items import newest_places
-from core_controller.zoneunit.plan.ownership.live_claims import decide_evicted, decide_holder
+from core_controller.zoneunit.plan.deletion.cleanup import clean_up, evict_duplicates
+from core_controller.zoneunit.plan.deletion.delayed_items import decide_delayed_items
+from core_controller.zoneunit.plan.deletion.delays import after_its_claim
+from core_controller.zoneunit.plan.deletion.deleted_claims import Deletion, decide_deleted
+from core_controller.zoneunit.plan.deletion.handovers import (
+    hand_over_pipeline_records,
+    offer_due_records,
+    offer_pipeline_records,
+)
+from core_controller.zoneunit.plan.deletion.releases import release_without_item
+from core_controller.zoneunit.plan.deletion.reservations import reserve_delayed_items
+from core_controller.zoneunit.plan.deletion.withdrawals import decide_withdrawal
+from core_controller.zoneunit.plan.ownership.conflicts import age, name_owners
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, earlier_claim_leaves
+from core_controller.zoneunit.plan.ownership.items import newest_place
+from core_controller.zoneunit.plan.ownership.live_claims import decide_evicted, decide_live, kept_verdict
 from core_controller.zoneunit.plan.ownership.members import refused_members
-from core_controller.zoneunit.plan.ownership.moves import find_moves, wait_for_copy
+from core_controller.zoneunit.plan.ownership.moves import find_moves
+from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership.orphans import note_orphans
-from core_controller.zoneunit.plan.ownership.returns import returns_to
-from core_controller.zoneunit.plan.ownership.successors import is_handing_over, refused_entry, wait_for_refused
+from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER, returns_to
 from core_controller.zoneunit.plan.placement import ItemPlacement
-from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
-from libdnsapi.api import _transitions as transitions
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot, is_item_of
+from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import RECORDSET_FINALIZER
+
+
+class Presence(Enum):
+    """What has become of the RecordSet of an item. If it is missing, the steps about items decide."""
+
+    LIVE = auto()
+    DELETED = auto()
+    """It is being deleted, and a finalizer keeps it."""
+    RECREATED = auto()
+    """It has the item's key, but asks for another name, type or set identifier."""
 
 
 def decide_name(
     snapshot: UnitSnapshot, zone: ZoneVerdicts, group: NameGroup, placement: ItemPlacement
 ) -> list[ClaimDecision]:
     """Decide about every claim of one owner name, and put the changes of its items into `placement`."""
-    if not snapshot.orphans:  # these end with their ledger
-        note_orphans(group, placement)
-    _clean_up(snapshot, group, placement)
-    evicted = _evict(snapshot, group, placement)
-    owners = name_owners(snapshot, group, evicted)
-    name = NameState(snapshot, zone, owners, placement, refused_members(snapshot, zone, group))
-    handovers = make_room(name, group)
-    unkept = keep_delayed(name, group)
-    awaited = let_others_in(name, unkept)
-    places = {facts.claim.key: newest_places(facts.placed).get(facts.claim.key) for facts in group.claims}
-    places.update({facts.claim.key: None for facts in group.claims if returns_to(facts)})
-    newcomers = sorted((facts for facts in group.claims if places[facts.claim.key] is None), key=age)
-    moves = find_moves(name, group)
-    entering = [decide_newcomer(name, facts, group, moves) for facts in newcomers]
-    for handover in handovers.values():
-        hand_over(name, handover, entering)
-    decisions = list(entering)
-    for facts in sorted(group.claims, key=lambda facts: facts.claim.metadata.deleting):  # successors come first
-        place = places[facts.claim.key]
-        if (
-            place is not None
-            and facts.claim.key not in handovers
-            and (delay := decide_reserved(name, facts, place) or decide_delay(name, facts, place))
-        ):
-            decisions.append(delay)
-            continue
-        if place is None or is_handing_over(name, facts, place, entering, group):
-            continue
-        if facts.claim.key in evicted:
-            decisions.append(decide_evicted(name, facts))
-        elif facts.claim.key in handovers:
-            decisions.append(handovers[facts.claim.key].waiting(facts, refused_entry(entering, decisions)))
-        else:
-            refused = refused_entry(entering, decisions) if facts.claim.metadata.deleting else {}
-            decisions.append(
-                decide_kept(name, facts, place)
-                or wait_for_copy(facts, place, moves, entering)
-                or wait_for_refused(name, facts, place, refused, group)
-                or decide_holder(name, facts, place, group)
-            )
-    decide_delayed(name, unkept, decisions, awaited)
-    return decisions
+    name = NameState(snapshot, zone, group, placement)
+    for step in STEPS:
+        step(name)
+    return list(name.decisions.values())
 
 
-def _evict(snapshot: UnitSnapshot, group: NameGroup, placement: ItemPlacement) -> frozenset[ObjectKey]:
-    """Mark the items as deleted that lose their name to others; return the keys of their claims."""
-    evicted = set()
-    if any(placed.foreign for placed in group.items):
-        return frozenset()  # the provider's marks in foreign slices do not count yet
-    for placed in displaced_items(snapshot, group):
-        if placed.item is not None:
-            placement.update(placed, transitions.request_deletion(placed.item))
-            evicted.add(placed.item.key)
-    return frozenset(evicted)
+def _find_owners(name: NameState) -> None:
+    name.owners = name_owners(name.snapshot, name.group, frozenset(name.evicted))
+    name.refused_members = refused_members(name.snapshot, name.zone, name.group)
+    name.moves = find_moves(name)
 
 
-def _clean_up(snapshot: UnitSnapshot, group: NameGroup, placement: ItemPlacement) -> None:
-    """Remove old copies of moved items and items whose deletion is over; mark items of former claims as deleted.
-
-    The old copy of a moved item goes first: if it outlived the new one it would count as the item again. It goes only
-    once the provider has seen the new copy, because the caches may show a slice that does not exist any more.
-    """
-    newest = newest_places(group.items)
-    places = Counter(placed.item.key for placed in group.items if placed.item is not None)
-    claims = {facts.claim.key: facts.claim for facts in group.claims}
-    for placed in group.items:
-        if placed.item is None:
-            continue
-        key = placed.item.key
-        if newest[key] is not placed:
-            if newest[key].is_reported:
-                placement.remove(placed, successor=newest[key])
-            continue
-        was_too_late = (placed.item.is_revoked or placed.item.is_waiting) and placed.is_clean
-        if was_too_late and not placed.item.is_leaving:
-            placement.update(placed, transitions.request_deletion(placed.item))
-        elif group.owners.get(key) is OwnerState.DELETED and not (placed.item.is_leaving or placed.item.is_delayed):
-            placement.update(placed, after_its_claim(snapshot, placed.item))
-        claim = claims.get(key)
-        if placed.item.is_leaving and _is_released(claim, placed.item) and places[key] == 1 and placed.is_clean:
-            placement.remove(placed)
+def _decide_claims_without_item(name: NameState) -> None:
+    """Decide about the oldest first. A claim that wants its delayed item back competes like a new one."""
+    outside = (one for one in name.group.claims if newest_place(one) is None or returns_to(one))
+    for facts in sorted(outside, key=age):
+        is_deleted = facts.claim.metadata.deleting
+        decision = release_without_item(name.snapshot, facts) if is_deleted else decide_newcomer(name, facts)
+        name.entering[facts.claim.key] = name.decisions[facts.claim.key] = decision
 
 
-def _is_released(claim: RecordSet | None, item: RecordSetItem) -> bool:
-    """Return True if a deleted item may leave the ledger.
+def _decide_claims_with_item(name: NameState) -> None:
+    """Decide about deleted claims last, because they depend on their successors."""
+    for facts in sorted(name.group.claims, key=lambda one: one.claim.metadata.deleting):
+        if facts.claim.key not in name.entering and (place := newest_place(facts)) and place.item:
+            name.decisions[facts.claim.key] = _decide(name, facts, place, place.item)
 
-    A deleted RecordSet or a withdrawn delegation must lose its finalizer first.
-    """
-    if claim is None or RECORDSET_FINALIZER not in claim.metadata.finalizers:
-        return True
-    return not claim.metadata.deleting and (
-        item.is_delayed or claim.child_key is None or claim.spec.type is not item.type
-    )
+
+def _decide(name: NameState, facts: ClaimFacts, place: PlacedItem, item: RecordSetItem) -> ClaimDecision:
+    match _presence(facts.claim, item), state_of(item):
+        case Presence.DELETED, _:
+            decision = decide_deleted(Deletion(name, facts, place, item))
+        case _, ItemState.DELAYED | ItemState.DELETING if item.is_delayed:
+            decision = ClaimDecision(facts, AWAITS_PROVIDER)  # the item moves to another key first
+        case _ if item.key in name.evicted:
+            decision = decide_evicted(name, facts)
+        case Presence.RECREATED, ItemState.DELETING:
+            decision = ClaimDecision(facts, earlier_claim_leaves(facts))
+        case Presence.RECREATED, _:
+            name.placement.update(place, after_its_claim(name.snapshot, item))  # no pass over its own name would see it
+            decision = ClaimDecision(facts, earlier_claim_leaves(facts))
+        case Presence.LIVE, ItemState.DELETING:
+            decision = decide_withdrawal(name, facts, place) or decide_evicted(name, facts)
+        case Presence.LIVE, ItemState.KEPT | ItemState.RESERVED if verdict := kept_verdict(name, facts, item):
+            decision = ClaimDecision(facts, verdict)
+        case _:
+            decision = decide_withdrawal(name, facts, place) or decide_live(name, facts, place, item)
+    return decision
+
+
+def _presence(claim: RecordSet, item: RecordSetItem) -> Presence:
+    if claim.metadata.deleting:
+        return Presence.DELETED
+    return Presence.LIVE if is_item_of(item, claim) else Presence.RECREATED
+
+
+STEPS: tuple[Callable[[NameState], None], ...] = (
+    # Which items own the name?
+    note_orphans,
+    clean_up,
+    evict_duplicates,
+    _find_owners,
+    # Which of them make way for a successor?
+    offer_pipeline_records,
+    reserve_delayed_items,
+    offer_due_records,
+    # What happens to each RecordSet?
+    _decide_claims_without_item,
+    hand_over_pipeline_records,
+    _decide_claims_with_item,
+    # What happens to the records that wait?
+    decide_delayed_items,
+)
+"""If two steps change the same item, the later one counts."""

@@ -2,10 +2,10 @@
 
 from datetime import timedelta
 
+from core_controller.zoneunit.plan.acceptance.deletion_policy import assumed_namespaces
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
 from core_controller.zoneunit.plan.acceptance.zones import accept_zone, keeps
 from core_controller.zoneunit.plan.actions import Action, DeleteLedger, SetFinalizers, UnitPlan
-from core_controller.zoneunit.plan.deletion.kept_items import assumed_namespaces
 from core_controller.zoneunit.plan.final_items import final_items
 from core_controller.zoneunit.plan.names import decide_name
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, Decided, finalizer_refused

@@ -4,9 +4,10 @@ It is retained if the claim asks for that and the Zone's owner permits it, or if
 owns a retained record set: no policy and no quota applies to it, and only the owner of the hosted zone can remove it.
 """
 
+from collections.abc import Iterable
 from enum import Enum
 
-from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
@@ -85,3 +86,13 @@ def gets_delay(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     if snapshot.protection is None or item.is_leaving or item.acme_tokens:
         return False
     return not is_preview(item.adoption) and not is_acme_challenge(item.name, item.type.value)
+
+
+def assumed_namespaces(groups: Iterable[NameGroup]) -> tuple[str, ...]:
+    """Return the namespaces that lose a record in this pass only because the cache shows them as not terminating."""
+    deleted = (facts for group in groups for facts in group.claims if facts.claim.metadata.deleting)
+    by_hand = (
+        one for one in deleted if POLICY_ANNOTATION in one.claim.metadata.annotations and not one.namespace_deleting
+    )
+    items = (place.item for facts in by_hand for place in facts.placed)
+    return tuple(sorted({item.key.namespace for item in items if item is not None and not item.is_leaving}))

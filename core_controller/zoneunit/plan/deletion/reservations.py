@@ -4,57 +4,42 @@ An unmanaged record could be adopted only with a permission for all namespaces. 
 reserved for its own namespace. While a successor asks for it, it is a delayed item again, and is replaced like one.
 """
 
-from dataclasses import replace
-
 from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.plan.deletion.revocations import answer_due_in
-from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, NameState, without_finalizer
-from core_controller.zoneunit.plan.ownership.delayed_successors import own_successors
 from core_controller.zoneunit.plan.ownership.items import newest_places
+from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.returns import is_copy, moved_key
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot, is_item_of
+from core_controller.zoneunit.plan.ownership.successors import own_successors
+from core_controller.zoneunit.snapshot import OwnerState, PlacedItem, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import WITHDRAWAL, ended_until
 from libdnsapi.api.dns.annotations import listed_uids
+from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
 
-def keep_delayed(name: NameState, group: NameGroup) -> NameGroup:
-    """Keep the records with a delayed deletion that the Zone's owner lists in `keep-records`.
-
-    Return the group without their ledger items, so that none becomes due.
-    """
-    kept = set()
-    for key, place in newest_places(group.items).items():
+def reserve_delayed_items(name: NameState) -> None:
+    """Keep the waiting records that the Zone's owner lists, and let a reserved one wait again for its successor."""
+    for key, place in newest_places(name.group.items).items():
         item = place.item
         if item is None or place.foreign or place.is_clean:
             continue
-        if item.is_delayed and place.is_marked and _is_asked(name.snapshot, item) and _is_idle(name, group, item):
-            kept.add(key)
+        if item.is_delayed and place.is_marked and _is_asked(name.snapshot, item) and _is_idle(name, item):
+            name.kept.add(key)
             _keep(name, place, item)
-        elif _is_reserved(item) and _has_successor(name, group, item):
+        elif is_reserved(item) and _has_successor(name, item):
             name.placement.update(place, delayed(name.snapshot, item))
-    others = (one for one in group.items if one.item is None or one.item.key not in kept)
-    return replace(group, items=tuple(others)) if kept else group
 
 
-def decide_reserved(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
-    """Decide about a deleted claim whose record is reserved, or is going to be. Return None for other claims."""
-    item, meta, snapshot = place.item, facts.claim.metadata, name.snapshot
-    if item is None or not meta.deleting or not is_item_of(item, facts.claim):
-        return None
-    if _is_reserved(item):
-        return ClaimDecision(facts, None, finalizers=without_finalizer(facts, unplaced=False))
-    if not _reserves(snapshot) or meta.uid not in listed_uids(_request(snapshot)) or item.is_unconfirmed:
-        return None  # `kubectl dns restore` lists the deletions of a backup to release their names
+def can_reserve(snapshot: UnitSnapshot, claim: RecordSet, place: PlacedItem, item: RecordSetItem) -> bool:
+    """Return True if the Zone's owner keeps the record of a deleted claim, and no deletion can be on its way."""
+    if not _reserves(snapshot) or claim.metadata.uid not in listed_uids(_request(snapshot)) or item.is_unconfirmed:
+        return False  # `kubectl dns restore` lists the deletions of a backup to release their names
     if item.is_leaving or place.is_clean or not place.is_marked or answer_due_in(place, snapshot.now) is not None:
-        return None
-    if item.is_revoked and place.reason == Reason.PROVIDER_CHANGE_PENDING:
-        return None  # the deletion may be on its way
-    name.placement.update(place, transitions.reserve(item))
-    return ClaimDecision(facts, None)
+        return False
+    return not (item.is_revoked and place.reason == Reason.PROVIDER_CHANGE_PENDING)
 
 
 def _keep(name: NameState, place: PlacedItem, item: RecordSetItem) -> None:
@@ -83,18 +68,23 @@ def _is_asked(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     return item.skips_delay != WITHDRAWAL and (is_listed or bool(item.reserved))
 
 
-def _is_reserved(item: RecordSetItem) -> bool:
+def is_reserved(item: RecordSetItem) -> bool:
+    """Return True if a record is reserved, and is not being handed over."""
     return bool(item.kept and item.reserved) and not item.is_leaving
 
 
-def _is_idle(name: NameState, group: NameGroup, item: RecordSetItem) -> bool:
+def _is_idle(name: NameState, item: RecordSetItem) -> bool:
     """Return False while a delayed deletion cannot become due: its ledger item gets another key, or has a successor."""
-    if group.owners[item.key] is OwnerState.DELETED or is_copy(group, item) or moved_key(item) in group.owners:
+    if (
+        name.group.owners[item.key] is OwnerState.DELETED
+        or is_copy(name.group, item)
+        or moved_key(item) in name.group.owners
+    ):
         return False
-    return item.successor_namespace == item.key.namespace and not own_successors(name, group, item)
+    return item.successor_namespace == item.key.namespace and not own_successors(name, item)
 
 
-def _has_successor(name: NameState, group: NameGroup, item: RecordSetItem) -> bool:
+def _has_successor(name: NameState, item: RecordSetItem) -> bool:
     """Return True if a differently named RecordSet wants a reserved record. One of the same name just gets the item."""
-    keys = {new.claim.key for new in own_successors(name, group, item)}
+    keys = {new.claim.key for new in own_successors(name, item)}
     return bool(keys) and item.key not in keys

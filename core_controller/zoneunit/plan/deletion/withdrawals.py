@@ -11,8 +11,9 @@ from collections.abc import Iterable
 from core_controller.zoneunit.plan.acceptance.child_zones import child_ends, points_at
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome, outcome_in
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
-from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, NameState, without_finalizer
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, without_finalizer
 from core_controller.zoneunit.plan.ownership.items import newest_places
+from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.waits import removal
 from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, PlacedItem, UnitSnapshot
 from libdnsapi.api import _transitions as transitions

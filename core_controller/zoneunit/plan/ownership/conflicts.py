@@ -1,7 +1,7 @@
 """Claims and ledger items of one owner name, as `libdnsapi.dns.ownership` compares them."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome, outlives_namespace
@@ -52,6 +52,10 @@ class ItemOwner:
     def successor_namespace(self) -> str:
         """The namespace whose claims may replace the record set while it is being deleted."""
         return self.item.successor_namespace
+
+    def yielding_to(self, namespace: str) -> "ItemOwner":
+        """Return the owner as one that blocks no claim of this namespace."""
+        return replace(self, item=transitions.hand_over(self.item, namespace))
 
     def to_json(self) -> JsonObject:
         """Return the item."""

@@ -3,11 +3,8 @@
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
-from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
 from core_controller.zoneunit.plan.actions import EmitEvent, SetFinalizers
-from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
 from core_controller.zoneunit.plan.ownership.items import subject
-from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
@@ -42,28 +39,6 @@ class ClaimDecision:
     def awaits_finalizer(self) -> bool:
         """True if the claim enters the ledger as soon as it has its finalizer."""
         return self.finalizers is not None and self.verdict is None and not self.facts.claim.metadata.deleting
-
-
-@dataclass(frozen=True, slots=True)
-class NameState:
-    """The state that all decisions about one owner name share. Each decision can change `owners` and `placement`."""
-
-    snapshot: UnitSnapshot
-    zone: ZoneVerdicts
-    owners: list[ItemOwner]
-    """The owners of the name. An admitted claim is added at once, so that the next claims see it."""
-    placement: ItemPlacement
-    refused_members: tuple[RecordSet, ...] = ()
-
-    def refused_sibling(self, claim: RecordSet) -> ObjectKey | None:
-        """Return a member of a claim's group and namespace whose content is refused. None if the claim's own is."""
-        group = claim.key.namespace, claim.spec.type
-        keys = [each.key for each in self.refused_members if (each.key.namespace, each.spec.type) == group]
-        return min(keys) if keys and claim.spec.set_identifier and claim.key not in keys else None
-
-    def owners_but(self, claim: ObjectKey) -> list[ItemOwner]:
-        """Return the owners of the name except one claim."""
-        return [owner for owner in self.owners if owner.key != claim]
 
 
 def with_finalizer(facts: ClaimFacts) -> SetFinalizers | None:

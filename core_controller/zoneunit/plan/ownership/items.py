@@ -7,6 +7,7 @@ from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -64,3 +65,30 @@ def subject(record_set: RecordSetSpec | RecordSetItem) -> str:
     """Return how messages name a record set."""
     member = f" setIdentifier={record_set.set_identifier}" if record_set.set_identifier else ""
     return f"RecordSet type={record_set.type.value} name={record_set.name}{member}"
+
+
+def newest_place(facts: ClaimFacts) -> PlacedItem | None:
+    """Return the newest item with a RecordSet's key. It may belong to an earlier RecordSet of that name."""
+    return newest_places(facts.placed).get(facts.claim.key)
+
+
+def has_same_content(one: RecordSetItem, other: RecordSetItem) -> bool:
+    """Return True if two items would publish the same."""
+    return all(getattr(one, field) == getattr(other, field) for field in CONTENT_FIELDS if field != "adoption")
+
+
+def live_place(facts: ClaimFacts) -> PlacedItem | None:
+    """Return a RecordSet's stored ledger item and its location, if the provider may publish the item."""
+    place = newest_places(facts.own_places).get(facts.claim.key)
+    return place if place is not None and is_served(place.item) else None
+
+
+def is_served(item: RecordSetItem | None) -> bool:
+    """Return True if the provider may publish an item."""
+    return item is not None and item.is_allowed and not item.is_leaving and not is_preview(item.adoption)
+
+
+def has_item(facts: ClaimFacts) -> bool:
+    """Return True if a RecordSet has an item that owns its name and stays."""
+    items = (place.item for place in facts.placed)
+    return any(item is not None and not (item.is_leaving or item.kept or is_preview(item.adoption)) for item in items)

@@ -4,51 +4,40 @@ The claim's copy there enters the ledger before the old item leaves it. So the n
 No deletion is requested: the copy adopts the record, and without a copy it is simply retained.
 """
 
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
-
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
 from core_controller.zoneunit.plan.acceptance.record_sets import zone_admits
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
-from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, NameState, is_released
-from core_controller.zoneunit.plan.waits import waiting
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot, is_item_of
+from core_controller.zoneunit.plan.ownership.decisions import is_released
+from core_controller.zoneunit.plan.ownership.items import has_same_content
+from core_controller.zoneunit.plan.ownership.name_state import Move, NameState
+from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot, is_item_of
 from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoption import is_preview
-from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import MOVE_TO_ANNOTATION
 
 
-@dataclass(frozen=True, slots=True)
-class Move:
-    """A deleted claim that owns a record, and the claim that gets it."""
-
-    old: ClaimFacts
-    copy: ClaimFacts
-
-
-def find_moves(name: NameState, group: NameGroup) -> list[Move]:
+def find_moves(name: NameState) -> tuple[Move, ...]:
     """Return the pairs of deleted and new RecordSets that move a record of this DNS name to another namespace."""
-    olds = (one for one in group.claims if _is_offered(name.snapshot, one))
-    pairs = (Move(old, new) for old in olds for new in group.claims if _is_copy(new, old))
-    return [move for move in pairs if zone_admits(name.snapshot, name.zone, move.copy)]
+    olds = (one for one in name.group.claims if _is_offered(name.snapshot, one))
+    pairs = (Move(old, new) for old in olds for new in name.group.claims if _is_copy(new, old))
+    return tuple(move for move in pairs if zone_admits(name.snapshot, name.zone, move.copy))
 
 
-def owners_for(name: NameState, claim: ObjectKey, moves: Sequence[Move]) -> list[ItemOwner]:
+def owners_for(name: NameState, claim: ObjectKey) -> list[ItemOwner]:
     """Return the owners of a name that a new RecordSet competes with. Moving owners yield only to their copies."""
-    if all(move.copy.claim.key != claim for move in moves):
+    if all(move.copy.claim.key != claim for move in name.moves):
         return name.owners
-    targets = {move.old.claim.key: move.copy.claim.key.namespace for move in moves}
-    return [_yielding(one, targets[one.key]) if one.key in targets else one for one in name.owners]
+    targets = {move.old.claim.key: move.copy.claim.key.namespace for move in name.moves}
+    return [one.yielding_to(targets[one.key]) if one.key in targets else one for one in name.owners]
 
 
-def with_permission(snapshot: UnitSnapshot, item: RecordSetItem, moves: Sequence[Move]) -> RecordSetItem:
+def with_permission(name: NameState, item: RecordSetItem) -> RecordSetItem:
     """Return a new ledger item, permitted to adopt if it receives a record through `move-to` in a protected Zone."""
-    is_protected = snapshot.zone is not None and snapshot.zone.spec.protection is not None
-    is_copy = any(move.copy.claim.key == item.key for move in moves)
+    zone = name.snapshot.zone
+    is_protected = zone is not None and zone.spec.protection is not None
+    is_copy = any(move.copy.claim.key == item.key for move in name.moves)
     return transitions.permit_adoption(item) if is_protected and is_copy else item
 
 
@@ -57,27 +46,7 @@ def still_permitted(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
     item = place.item
     if item is None or not item.adoption_permitted or place.is_marked:
         return wanted
-    lasts = all(getattr(wanted, field) == getattr(item, field) for field in CONTENT_FIELDS if field != "adoption")
-    return transitions.permit_adoption(wanted) if lasts else wanted
-
-
-def wait_for_copy(
-    facts: ClaimFacts, place: PlacedItem, moves: Sequence[Move], entering: Sequence[ClaimDecision]
-) -> ClaimDecision | None:
-    """Return the decision that a RecordSet with `move-to` keeps its ledger item until the receiving one has its own.
-
-    There is no wait if the receiving RecordSet enters the ledger with the same write.
-    """
-    copy = next((move.copy for move in moves if move.old is facts), None)
-    if copy is None or copy.own_places:
-        return None
-    entry = next((one for one in entering if one.facts is copy), None)
-    if entry is not None and entry.place is not None and entry.place.ref == place.ref:
-        return None
-    is_refused = entry is not None and entry.verdict is not None and entry.place is None
-    if is_refused and facts.namespace_deleting:
-        return None  # another namespace's claim must not keep this one from ending
-    return ClaimDecision(facts, None, place, programmed=waiting(WaitCause.HANDOVER, copy.claim.key))
+    return transitions.permit_adoption(wanted) if has_same_content(wanted, item) else wanted
 
 
 def _is_offered(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
@@ -103,7 +72,3 @@ def _is_copy(new: ClaimFacts, old: ClaimFacts) -> bool:
         return False
     is_same = any(one.item is not None and is_item_of(one.item, claim) for one in old.own_places)
     return is_same and not claim.metadata.deleting and not is_preview(claim.spec.adoption)
-
-
-def _yielding(owner: ItemOwner, namespace: str) -> ItemOwner:
-    return replace(owner, item=transitions.hand_over(owner.item, namespace))

@@ -1,51 +1,39 @@
-"""Decides about claims that have no item: admits, refuses or releases them."""
-
-from collections.abc import Sequence
+"""Admits or refuses the live claims that have no item. The oldest that conflicts with no owner gets the name."""
 
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict, as_permitted
-from core_controller.zoneunit.plan.acceptance.deletion_policy import (
-    RETAIN,
-    Outcome,
-    deletion_outcome,
-    gets_delay,
-    outlives_namespace,
-)
+from core_controller.zoneunit.plan.acceptance.deletion_policy import gets_delay
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, rules_verdict
-from core_controller.zoneunit.plan.deletion.events import retained
 from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
 from core_controller.zoneunit.plan.ownership.decisions import (
     ClaimDecision,
-    NameState,
     accepted_claim,
     earlier_claim_leaves,
     finalizer_refused,
-    is_released,
     too_large,
     unwritable_item,
     with_finalizer,
     without_finalizer,
 )
 from core_controller.zoneunit.plan.ownership.items import desired_item
-from core_controller.zoneunit.plan.ownership.moves import Move, owners_for, with_permission
+from core_controller.zoneunit.plan.ownership.moves import owners_for, with_permission
+from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.returns import returns_to, take_back, waits_in
 from core_controller.zoneunit.plan.ownership.wildcard_copies import copy_verdict
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.ledger.edits import LedgerRef
 
 
-def decide_newcomer(name: NameState, facts: ClaimFacts, group: NameGroup, moves: Sequence[Move] = ()) -> ClaimDecision:
+def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
     """Decide about a claim without an item. If it is admitted, it becomes an owner of the name."""
     snapshot = name.snapshot
-    if facts.claim.metadata.deleting:
-        return _release(snapshot, facts)
     verdict = record_verdict(snapshot, name.zone, facts) or rules_verdict(snapshot, facts) or copy_verdict(name, facts)
     if verdict is None and facts.claim.spec.adoption is not None:
         verdict = adoption_verdict(snapshot, facts, _wanted(snapshot, facts))
@@ -53,12 +41,12 @@ def decide_newcomer(name: NameState, facts: ClaimFacts, group: NameGroup, moves:
         verdict = earlier_claim_leaves(facts)
     owner = None
     if verdict is None:
-        item = with_permission(snapshot, _wanted(snapshot, facts), moves)
-        lost = entry_conflict(snapshot, item, owners_for(name, item.key, moves))
+        item = with_permission(name, _wanted(snapshot, facts))
+        lost = entry_conflict(snapshot, item, owners_for(name, item.key))
         if lost is None:
-            return _admit(name, facts, item, group)
+            return _admit(name, facts, item)
         verdict, owner = lost.verdict, lost.owner
-    if _had_item(snapshot, facts):
+    if had_item(snapshot, facts):
         return ClaimDecision(facts, verdict, owner=owner, unseen=True)
     return ClaimDecision(facts, verdict, finalizers=without_finalizer(facts), owner=owner)
 
@@ -68,20 +56,20 @@ def _wanted(snapshot: UnitSnapshot, facts: ClaimFacts) -> RecordSetItem:
     return as_permitted(snapshot, facts, desired_item(facts)) if returns_to(facts) else desired_item(facts)
 
 
-def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem, group: NameGroup) -> ClaimDecision:
+def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDecision:
     """Admit a RecordSet: add its finalizer now and its ledger item in the next pass, so it cannot vanish unnoticed.
 
     A claim whose finalizer cannot be written does not block the name for others.
     """
     snapshot = name.snapshot
     is_ending = snapshot.unit is not None and snapshot.unit.metadata.deleting
-    ref = waits_in(group, facts) if is_ending else None  # its namespace may accept no new slice
+    ref = waits_in(name.group, facts) if is_ending else None  # its namespace may accept no new slice
     if is_ending and ref is None and returns_to(facts) is None:
         message = f"ZoneUnit {snapshot.key} is being deleted. New record sets wait."
         return ClaimDecision(facts, undecided(Reason.RECONCILING, message))
     if not name.placement.can_hold(item):
         return ClaimDecision(facts, too_large(), finalizers=without_finalizer(facts))
-    if (full := _over_the_limit(name, item)) is not None and not _had_item(snapshot, facts):
+    if (full := _over_the_limit(name, item)) is not None and not had_item(snapshot, facts):
         return ClaimDecision(facts, full, finalizers=without_finalizer(facts))
     finalizers = with_finalizer(facts)
     if finalizers is not None and item.key in snapshot.unwritable:
@@ -107,28 +95,7 @@ def _place(name: NameState, facts: ClaimFacts, item: RecordSetItem, ref: LedgerR
     return ClaimDecision(facts, accepted_claim(facts), PlacedItem(ref, item, None))
 
 
-def _release(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimDecision:
-    """Release a deleted claim that has no item, unless its ledger object is missing.
-
-    A claim that retains its record set is released in that case too. Before a finalizer is removed, the API server is
-    checked for an item.
-    """
-    if not _had_item(snapshot, facts):
-        return ClaimDecision(facts, None, finalizers=without_finalizer(facts))
-    stays = is_released(facts.claim) or deletion_outcome(snapshot, facts.claim) is Outcome.RETAINED
-    if stays or outlives_namespace(snapshot, facts):
-        event = retained(snapshot, facts.claim)
-        return ClaimDecision(facts, None, finalizers=without_finalizer(facts, events=(event,)))
-    verdict = undecided(
-        Reason.OWNER_STATE_NOT_RESOLVED,
-        "The ledger object with this record set is missing, so its deletion waits. If the object is lost, delete the "
-        f"record at the provider and set the annotation {DELETION_POLICY_ANNOTATION}: {RETAIN} here. The Zone's owner "
-        "may have to permit that.",
-    )
-    return ClaimDecision(facts, verdict, unseen=True)
-
-
-def _had_item(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
+def had_item(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     """Return whether a claim once had an item in a ledger that still exists: then its record set may exist, too."""
     unit = snapshot.unit
     if unit is None or unit.metadata.deleting or RECORDSET_FINALIZER not in facts.claim.metadata.finalizers:

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from heapq import nsmallest
 
-from core_controller.zoneunit.plan.placement import ItemPlacement
-from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
+from core_controller.zoneunit.plan.ownership.name_state import NameState
+from core_controller.zoneunit.snapshot import OwnerState, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.advice import Advice
@@ -12,8 +12,11 @@ from libdnsapi.dns.advice import Advice
 NAMED = 5
 
 
-def note_orphans(group: NameGroup, placement: ItemPlacement) -> None:
+def note_orphans(name: NameState) -> None:
     """Mark the items whose RecordSet is missing, and unmark those whose RecordSet is back."""
+    if name.snapshot.orphans:
+        return  # these end with their ledger
+    group, placement = name.group, name.placement
     for placed in group.items:
         item = placed.item
         if item is None or item.is_delayed or placed.foreign or item.key in group.unreadable:

@@ -6,8 +6,9 @@ core adds a copy to the same ledger object, the provider gives the mark to the c
 
 from hashlib import sha256
 
-from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, NameState, accepted_claim
-from core_controller.zoneunit.plan.ownership.items import newest_places
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, accepted_claim
+from core_controller.zoneunit.plan.ownership.items import newest_place, newest_places
+from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, is_item_of
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import MOVED_SEPARATOR, WITHDRAWAL
@@ -29,7 +30,7 @@ def returns_to(facts: ClaimFacts) -> PlacedItem | None:
     The RecordSet competes for the DNS name like a new one.
     """
     claim = facts.claim
-    place = newest_places(facts.placed).get(claim.key)
+    place = newest_place(facts)
     if place is None or place.item is None or not place.item.is_delayed or claim.metadata.deleting:
         return None
     return place if is_item_of(place.item, claim) and not is_preview(claim.spec.adoption) else None
@@ -69,11 +70,11 @@ def moved_key(item: RecordSetItem) -> ObjectKey:
     return ObjectKey(item.key.namespace, f"{item.key.name[:240]}{MOVED_SEPARATOR}{digest.hexdigest()[:12]}")
 
 
-def free_key(name: NameState, group: NameGroup, place: PlacedItem, item: RecordSetItem) -> bool:
+def free_key(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool:
     """Plan the next step of moving a deleted RecordSet's ledger item to a new key. Return False if it does not move."""
     key = moved_key(item)
-    copy = next((each for each in group.items if each.item is not None and each.item.key == key), None)
-    is_needed = _is_key_needed(group, item) and item.skips_delay != WITHDRAWAL
+    copy = next((each for each in name.group.items if each.item is not None and each.item.key == key), None)
+    is_needed = _is_key_needed(name.group, item) and item.skips_delay != WITHDRAWAL
     if copy is not None:
         if copy.is_marked or not is_needed:
             name.placement.remove(place if copy.is_marked else copy)

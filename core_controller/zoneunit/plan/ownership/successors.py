@@ -1,131 +1,66 @@
-"""Decides whether a deleted claim keeps its item for a successor, so that its name always has an answer.
+"""Says which RecordSets succeed an item. A record stays until its successors can replace it (`readiness.py`).
 
-A successor is a claim of the same namespace and name that conflicts with the deleted one, that the Zone admits and that
-is neither a preview nor being deleted. New members of a group also succeed its deleted members. A successor's
-item must be in the ledger before the old one is marked as deleted: the provider then replaces one record set by the
-other, or keeps the old one.
+A successor is live, is no preview, is admitted by the Zone's rules, and cannot be published beside the item. Its
+content does not matter in the item's own namespace, so a mistake there costs no record. Members of one routing group
+can be published together, and have two rules of their own.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable
 
-from core_controller.zoneunit.plan.acceptance.child_zones import child_ends
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
-from core_controller.zoneunit.plan.acceptance.record_sets import zone_admits
-from core_controller.zoneunit.plan.deletion.revocations import revoke
-from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, name_conflict
-from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, NameState
-from core_controller.zoneunit.plan.ownership.items import desired_item
+from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, zone_admits
+from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, age, name_conflict
+from core_controller.zoneunit.plan.ownership.items import desired_item, has_item, has_same_content, live_place
+from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.wildcard_copies import may_replace
-from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._certificates import is_wildcard_copy
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.externaldns.names import POLICY_ANNOTATION, TAKES_KEPT_ANNOTATION, YIELDS_TO_ANNOTATION
+from libdnsapi.api.reasons import Reason
 from libdnsapi.dns.exclusions import dns_excludes
 
-Refused = Mapping[ObjectKey, ClaimDecision]
+
+def claim_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
+    """Return the successors of an item without a delay."""
+    return [new for new in _candidates(name, old, _in(name, old.successor_namespace)) if _succeeds(name, new, old)]
 
 
-def is_handing_over(
-    name: NameState, facts: ClaimFacts, place: PlacedItem, entering: Sequence[ClaimDecision], group: NameGroup
-) -> bool:
-    """Return True if a deleted RecordSet must wait briefly because a new one is about to enter the ledger.
+def own_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
+    """Return the successors of a waiting record in its own namespace, the oldest first."""
+    near = sorted(_candidates(name, old, _in(name, old.key.namespace)), key=age)
+    conflicting = [new for new in near if _conflicts(name, new, old) and not _is_published_beside(new, old)]
+    return conflicting or [new for new in near if _replaces_waiting_member(name, new, old)]
 
-    That is so while the new claim gets its finalizer, while its item goes into another ledger object, or while an
-    earlier item of its key is still being deleted. `replacedBy` names only one successor, so members in several other
-    ledger objects must be known to the provider first.
+
+def foreign_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
+    """Return the successors in other namespaces, the oldest first.
+
+    Invalid ones keep no record alive. Nor do those that the provider refuses, if the record must go now.
     """
-    if not facts.claim.metadata.deleting or (place.item is not None and place.item.is_leaving):
-        return False
-    namespace = facts.claim.key.namespace
-    if any(_is_recreated(other) and other.claim.key.namespace == namespace for other in group.claims):
-        return True
-    if _has_unseen_members(name, facts, place, group):
-        return True
-    near = [d for d in entering if d.facts.claim.key.namespace == namespace]
-    return any(
-        d.awaits_finalizer or (d.place is not None and d.place.ref != place.ref)
-        for d in near
-        if d.facts.claim.key not in name.snapshot.unwritable
-    )
+    far = _candidates(name, old, (new for new in name.group.claims if new.claim.key.namespace != old.key.namespace))
+    valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, name.zone, new) is None)
+    if name.snapshot.must_go_now(old):
+        valid = (new for new in valid if not _is_refused(new, old))
+    return sorted((new for new in valid if _conflicts(name, new, old) and not _is_published_beside(new, old)), key=age)
 
 
-def refused_entry(entering: Iterable[ClaimDecision], decided: Iterable[ClaimDecision]) -> Refused:
-    """Return the refused RecordSets that have no publishable ledger item, so the provider does not wait for them."""
-    items = ((d, d.place.item) for d in decided if d.place and d.place.item)
-    withheld = (d for d, item in items if is_preview(item.adoption) or not item.is_allowed)
-    outside = (*(d for d in entering if d.place is None), *withheld)
-    return {d.facts.claim.key: d for d in outside if d.verdict and d.verdict.status is not ConditionStatus.TRUE}
+def pipeline_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
+    """Return the successors of a Kept item, or those in the namespace that its deleted RecordSet names.
 
-
-def wait_for_refused(
-    name: NameState, facts: ClaimFacts, place: PlacedItem, refused: Refused, group: NameGroup
-) -> ClaimDecision | None:
-    """Return the decision that a deleted claim stays published because core refuses its successors, or None.
-
-    One refused member is enough: without it, the others would get its traffic. If the deletion was requested for a
-    successor that has dropped out, the request is taken back.
+    One that has an item comes first, then the oldest.
     """
-    item = place.item
-    if item is None or place.is_clean or not facts.claim.metadata.deleting or not _may_wait(name, facts, place, group):
-        return None
-    if item.yields_to or (item.is_leaving and not facts.own_places):
-        return None  # the provider keeps a yielding record by itself; an earlier claim's record is not this one's
-    successors = {other.claim.key for other in _successors(name, item, group)}
-    awaited = successors if successors <= refused.keys() else successors & _faulty_members(refused.values())
-    if awaited:
-        wait = waiting(WaitCause.SUCCESSOR, min(awaited))
-    elif sibling := name.refused_sibling(facts.claim):
-        wait = waiting(WaitCause.MEMBER, sibling)
+    if old.is_delayed or old.reserved:
+        return []
+    own = next((facts for facts in name.group.claims if facts.claim.key == old.key), None)
+    if own is None:
+        asking = [facts for facts in name.group.claims if _may_take(facts, old)] if old.kept else []
     else:
-        return None
-    revoke(name, facts)
-    return ClaimDecision(facts, None, place, programmed=wait)
-
-
-def replaced_by(name: NameState, place: PlacedItem, item: RecordSetItem, group: NameGroup) -> str | None:
-    """Return the name of a successor whose item is in another ledger object. The provider may not have seen it yet."""
-    for other in _successors(name, item, group):
-        if any(each.item is not None and each.ref != place.ref for each in other.placed):
-            return other.claim.key.name
-    return None
-
-
-def _faulty_members(refused: Iterable[ClaimDecision]) -> set[ObjectKey]:
-    """Return the routing group members that are refused for any reason but a conflict with another RecordSet."""
-    return {d.facts.claim.key for d in refused if d.facts.claim.spec.set_identifier and d.owner is None}
-
-
-def _has_unseen_members(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> bool:
-    """Return True if successors are group members in several other ledger objects, and the provider may miss some."""
-    old = place.item
-    if old is None or not _may_wait(name, facts, place, group):
-        return False
-    members = (other for other in _successors(name, old, group) if other.claim.spec.set_identifier)
-    places = [each for other in members for each in other.placed if each.item is not None and each.ref != place.ref]
-    return len({each.ref for each in places}) > 1 and not all(each.is_reported for each in places)
-
-
-def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> bool:
-    """Return True if a deleted claim may wait for a successor.
-
-    It may not if its namespace, Zone or child Zone is being deleted, or if it has no record. A wildcard's copy ends
-    with its ACME token.
-    """
-    snapshot = name.snapshot
-    if is_wildcard_copy(facts.claim.metadata.labels):
-        return False
-    if facts.namespace_deleting or (snapshot.zone is not None and snapshot.zone.metadata.deleting):
-        return False
-    if place.item is not None and child_ends(facts, place.item):
-        return False
-    has_record = place.may_have_record or holds_predecessor(facts, group)
-    return has_record and deletion_outcome(snapshot, facts.claim) is Outcome.DELETED
+        asking = _in(name, namespace) if (namespace := _named_namespace(name, own)) else []
+    found = (new for new in _candidates(name, old, asking) if _conflicts(name, new, old))
+    return sorted(found, key=lambda new: (not has_item(new), age(new)))
 
 
 def holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
@@ -136,24 +71,31 @@ def holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
     return any(item.type is spec.type or dns_excludes(item.type, spec.type) for item in leaving)
 
 
-def _successors(name: NameState, old: RecordSetItem, group: NameGroup) -> Iterator[ClaimFacts]:
-    candidates = [new for new in group.claims if _is_candidate(new.claim, old) and may_replace(new.claim, old)]
-    owner = ItemOwner(transitions.as_staying(old))
-    for new in candidates:
-        if _is_sibling(new.claim, old):
-            succeeds = not any(each.is_marked for each in new.placed)
-        elif name.snapshot.zone is None and not new.placed:
-            succeeds = True  # only the Zone's Provider knows all types that exclude each other
-        else:
-            succeeds = name_conflict(name.snapshot, desired_item(new), [owner]) is not None
-        if succeeds and zone_admits(name.snapshot, name.zone, new):
-            yield new
+def _in(name: NameState, namespace: str) -> list[ClaimFacts]:
+    return [new for new in name.group.claims if new.claim.key.namespace == namespace]
 
 
-def _is_candidate(new: RecordSet, old: RecordSetItem) -> bool:
-    return (
-        not new.metadata.deleting and new.key.namespace == old.successor_namespace and not is_preview(new.spec.adoption)
-    )
+def _candidates(name: NameState, old: RecordSetItem, claims: Iterable[ClaimFacts]) -> list[ClaimFacts]:
+    live = (new for new in claims if not new.claim.metadata.deleting and not is_preview(new.claim.spec.adoption))
+    return [new for new in live if may_replace(new.claim, old) and zone_admits(name.snapshot, name.zone, new)]
+
+
+def _conflicts(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
+    return name_conflict(name.snapshot, desired_item(new), [ItemOwner(transitions.as_staying(old))]) is not None
+
+
+def _is_published_beside(new: ClaimFacts, old: RecordSetItem) -> bool:
+    """Return True if the provider has both records, whatever core knows of its rules."""
+    is_published = any(each.is_marked and not (each.item and each.item.is_delayed) for each in new.own_places)
+    return is_published and new.claim.spec.type is not old.type and new.claim.key.name != old.replaced_by
+
+
+def _succeeds(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
+    if _is_sibling(new.claim, old):
+        return not any(each.is_marked for each in new.placed)
+    if name.snapshot.zone is None and not new.placed:
+        return True  # only the Zone's Provider knows all types that exclude each other
+    return _conflicts(name, new, old)
 
 
 def _is_sibling(new: RecordSet, old: RecordSetItem) -> bool:
@@ -162,7 +104,56 @@ def _is_sibling(new: RecordSet, old: RecordSetItem) -> bool:
     return spec.type is old.type and bool(old.set_identifier) and spec.set_identifier not in (None, old.set_identifier)
 
 
-def _is_recreated(facts: ClaimFacts) -> bool:
-    """Return whether a claim was deleted and created again while the old item is still being deleted."""
-    live = any(placed.item is not None and not placed.item.is_leaving for placed in facts.placed)
-    return not facts.claim.metadata.deleting and bool(facts.placed) and not live
+def _replaces_waiting_member(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
+    """Return True if a new member of a routing group counts as the successor of a deleted member.
+
+    It does if it is the old item with a new set identifier, or if it is refused and may need the old item gone.
+    Any other member is published beside the item. It may be a standby, and the rest of its group may follow.
+    """
+    spec = new.claim.spec
+    if spec.type is not old.type or not (spec.set_identifier and old.set_identifier):
+        return False
+    items = (each.item for each in name.group.items if each.item is not None and not is_preview(each.item.adoption))
+    members = [item for item in items if item.type is spec.type]
+    place, wanted, is_named = live_place(new), desired_item(new), new.claim.key.name == old.replaced_by
+    if is_named and old.is_leaving:
+        return True
+    if place is not None and _is_kept_out(place):
+        # A member with the same settings stood beside the others, so those are not in the way.
+        alike = [each.key for each in members if each.is_delayed and _settings(each) == _settings(wanted)]
+        return old.key in alike or not alike
+    is_new = is_named or all(each.set_identifier != spec.set_identifier for each in members)
+    return is_new and (has_same_content(old, wanted) or new.claim in name.refused_members)
+
+
+def _is_kept_out(place: PlacedItem) -> bool:
+    is_rejected = place.reason == Reason.PROVIDER_INVALID_REQUEST and not place.is_marked
+    return is_rejected or place.reason == Reason.PROVIDER_CONFLICT
+
+
+def _settings(item: RecordSetItem) -> tuple[object, ...]:
+    return item.ttl, item.options
+
+
+def _is_refused(new: ClaimFacts, old: RecordSetItem) -> bool:
+    """Return True if the provider cannot publish a new RecordSet although the old record's deletion is requested."""
+    place = live_place(new)
+    return old.is_leaving and place is not None and not place.may_have_record
+
+
+def _named_namespace(name: NameState, facts: ClaimFacts) -> str | None:
+    meta = facts.claim.metadata
+    goes = (
+        meta.deleting
+        and not facts.namespace_deleting
+        and deletion_outcome(name.snapshot, facts.claim) is Outcome.DELETED
+    )
+    return meta.annotations.get(YIELDS_TO_ANNOTATION) if goes else None
+
+
+def _may_take(facts: ClaimFacts, kept: RecordSetItem) -> bool:
+    """Return True if a claim may replace a kept record. Only the policy of the claim's own pipeline forbids that."""
+    annotations = facts.claim.metadata.annotations
+    may_follow = facts.claim.key.namespace == kept.key.namespace or TAKES_KEPT_ANNOTATION in annotations
+    policy = annotations.get(POLICY_ANNOTATION)
+    return policy is None or (policy == "upsert-only" and may_follow) or has_item(facts)

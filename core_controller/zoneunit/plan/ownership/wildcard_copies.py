@@ -1,6 +1,6 @@
 """The copy of a wildcard, which is published during an ACME challenge, never takes the place of another record."""
 
-from core_controller.zoneunit.plan.ownership.decisions import NameState
+from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api.conditions import Verdict

@@ -1,20 +1,49 @@
-"""The last Event of a deleted RecordSet whose record stays."""
+"""Releases a deleted RecordSet that has no item, and tells its team if the record stays."""
 
+from core_controller.zoneunit.plan.acceptance.deletion_policy import (
+    RETAIN,
+    Outcome,
+    deletion_outcome,
+    outlives_namespace,
+)
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.ownership.conflicts import end_of_wait
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, is_released, without_finalizer
 from core_controller.zoneunit.plan.ownership.items import subject
+from core_controller.zoneunit.plan.ownership.new_claims import had_item
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import reference_to
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import undecided
 from libdnsapi.dns.names import fqdn
 
 RETAINED = "ExternalResourceRetained"
-
-
 MAX_WAITING_EVENTS = 20
 """A namespace with more waiting records gets no Events about them, so that a mass deletion costs no further writes."""
+
+
+def release_without_item(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimDecision:
+    """Release a deleted claim that has no item, unless its ledger object is missing.
+
+    A claim that retains its record set is released in that case too. Before a finalizer is removed, the API server is
+    checked for an item.
+    """
+    if not had_item(snapshot, facts):
+        return ClaimDecision(facts, None, finalizers=without_finalizer(facts))
+    stays = is_released(facts.claim) or deletion_outcome(snapshot, facts.claim) is Outcome.RETAINED
+    if stays or outlives_namespace(snapshot, facts):
+        event = _retained(snapshot, facts.claim)
+        return ClaimDecision(facts, None, finalizers=without_finalizer(facts, events=(event,)))
+    verdict = undecided(
+        Reason.OWNER_STATE_NOT_RESOLVED,
+        "The ledger object with this record set is missing, so its deletion waits. If the object is lost, delete the "
+        f"record at the provider and set the annotation {DELETION_POLICY_ANNOTATION}: {RETAIN} here. The Zone's owner "
+        "may have to permit that.",
+    )
+    return ClaimDecision(facts, verdict, unseen=True)
 
 
 def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) -> tuple[EmitEvent, ...]:
@@ -33,7 +62,7 @@ def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem)
     return (EmitEvent(regarding, warning=False, reason=Reason.PROVIDER_CHANGE_DEFERRED, message=message),)
 
 
-def retained(snapshot: UnitSnapshot, claim: RecordSet) -> EmitEvent:
+def _retained(snapshot: UnitSnapshot, claim: RecordSet) -> EmitEvent:
     """Return the Event for a deleted claim whose record set stays at the provider."""
     message = (
         f"{subject(claim.spec)} was deleted from Zone {claim.zone_key}. Its record stays at the provider, unmanaged."

@@ -1,0 +1,277 @@
+"""Decides about a deleted RecordSet that has an item. `STEPS` lists all reasons for core not to delete its record.
+
+If none applies, core requests the deletion. From then on, the provider's controller says in `waitsFor` why it waits.
+"""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from core_controller.zoneunit.plan.acceptance.child_zones import child_ends
+from core_controller.zoneunit.plan.acceptance.deletion_policy import (
+    Outcome,
+    deletion_outcome,
+    gets_delay,
+    outlives_namespace,
+)
+from core_controller.zoneunit.plan.actions import EmitEvent
+from core_controller.zoneunit.plan.deletion.delays import delayed, delayed_for_claim
+from core_controller.zoneunit.plan.deletion.releases import waiting_events
+from core_controller.zoneunit.plan.deletion.reservations import can_reserve, is_reserved
+from core_controller.zoneunit.plan.deletion.revocations import answer_due_in, revoke
+from core_controller.zoneunit.plan.ownership.decisions import (
+    ClaimDecision,
+    accepted_claim,
+    as_released,
+    is_released,
+    without_finalizer,
+)
+from core_controller.zoneunit.plan.ownership.name_state import NameState
+from core_controller.zoneunit.plan.ownership.readiness import (
+    distant_successor,
+    enters_with,
+    is_entering,
+    is_refused,
+    may_be_missed,
+    refused_successor,
+)
+from core_controller.zoneunit.plan.ownership.successors import claim_successors, holds_predecessor
+from core_controller.zoneunit.plan.waits import waiting
+from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, is_item_of
+from libdnsapi.api import _transitions as transitions
+from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.reasons import Reason
+
+
+class Deletion(NamedTuple):
+    """A deleted RecordSet, and the newest item with its key."""
+
+    name: NameState
+    facts: ClaimFacts
+    place: PlacedItem
+    item: RecordSetItem
+
+    @property
+    def is_own(self) -> bool:
+        """False if the item is left from an earlier RecordSet of this name, for another record set."""
+        return is_item_of(self.item, self.facts.claim)
+
+    def write(self, item: RecordSetItem) -> ClaimDecision:
+        """Change the item. The next pass goes on from there."""
+        self.name.placement.update(self.place, item)
+        return ClaimDecision(self.facts, None)
+
+    def wait(self, cause: WaitCause, about: ObjectKey) -> ClaimDecision:
+        """Say in the status that the record stays for another RecordSet."""
+        return ClaimDecision(self.facts, None, self.place, programmed=waiting(cause, about))
+
+    def release(self, *events: EmitEvent) -> ClaimDecision:
+        """Let the RecordSet go. Its item stays."""
+        return ClaimDecision(self.facts, None, finalizers=without_finalizer(self.facts, unplaced=False, events=events))
+
+
+def decide_deleted(deletion: Deletion) -> ClaimDecision:
+    """Return the decision of the first step that applies."""
+    return next(filter(None, (step(deletion) for step in STEPS)), None) or _delete(deletion)
+
+
+def _pipeline_names_a_successor(deletion: Deletion) -> ClaimDecision | None:
+    """Wait for the namespace in the annotation `yields-to`. Only a refused successor needs a person."""
+    name = deletion.name
+    if (handover := name.handovers.get(deletion.item.key)) is None:
+        return None
+    blocked = next((new for new in handover.successors if is_refused(name, new)), None)
+    cause, new = (WaitCause.SUCCESSOR, blocked) if blocked else (WaitCause.HANDOVER, handover.successors[0])
+    return _successor_is_entering(deletion) or deletion.wait(cause, new.claim.key)
+
+
+def _owner_keeps_the_record(deletion: Deletion) -> ClaimDecision | None:
+    """Reserve a record that a protected Zone lists in `keep-records`."""
+    name, facts, place, item = deletion
+    if deletion.is_own and is_reserved(item):
+        return deletion.release()
+    if deletion.is_own and can_reserve(name.snapshot, facts.claim, place, item):
+        return deletion.write(transitions.reserve(item))
+    return None
+
+
+def _item_is_delayed(deletion: Deletion) -> ClaimDecision | None:
+    """Release the RecordSet, unless it now retains its record. `delayed_items.py` goes on."""
+    name, facts, place, item = deletion
+    if not item.is_delayed:
+        return None
+    if not _record_goes(deletion) and _had_the_item(facts.claim) and not place.is_clean:
+        return deletion.write(transitions.cancel_delay(transitions.revoke(item, name.snapshot.now)))
+    if sum(each.item is not None for each in facts.placed) > 1:
+        return ClaimDecision(facts, None)  # an old copy would outrank a claim that returns
+    return deletion.release(*(waiting_events(name.snapshot, facts, place) if deletion.is_own else ()))
+
+
+def _zone_is_protected(deletion: Deletion) -> ClaimDecision | None:
+    snapshot, item, claim = deletion.name.snapshot, deletion.item, deletion.facts.claim
+    if not (gets_delay(snapshot, item) and _record_goes(deletion)):
+        return None
+    return deletion.write(delayed_for_claim(snapshot, item, claim) if deletion.is_own else delayed(snapshot, item))
+
+
+def _successor_is_entering(deletion: Deletion) -> ClaimDecision | None:
+    """Wait for a moment, until the provider's controller cannot miss a successor."""
+    name, facts, place, item = deletion
+    if item.is_leaving:
+        return None
+    successors = claim_successors(name, item) if _may_wait(deletion) else ()
+    members = (each for new in successors if new.claim.spec.set_identifier for each in new.placed)
+    must_wait = is_entering(name, item.key.namespace, place) or may_be_missed(members, place)
+    return ClaimDecision(facts, None) if must_wait else None
+
+
+def _record_outlives_its_namespace(deletion: Deletion) -> ClaimDecision | None:
+    """Keep the item of a pipeline that never deletes. The record is then still ours, so it can be replaced later."""
+    name, facts, place, item = deletion
+    if not deletion.is_own or is_preview(item.adoption) or not outlives_namespace(name.snapshot, facts):
+        return None
+    if item.kept or item.yields_to:
+        return deletion.release()
+    is_awaited = any(owner.item.yields_to == item.key.namespace for owner in name.owners)
+    if item.is_leaving or not (place.may_have_record or is_awaited):
+        return None
+    return deletion.write(transitions.keep(item))
+
+
+def _record_moves(deletion: Deletion) -> ClaimDecision | None:
+    """Wait until the RecordSet in the namespace of `move-to` has its item."""
+    name, facts, place, _ = deletion
+    copy = next((move.copy for move in name.moves if move.old is facts), None)
+    if copy is None or copy.own_places or enters_with(name, copy, place):
+        return None
+    if facts.namespace_deleting and is_refused(name, copy):
+        return None  # another namespace's claim must not keep this one from ending
+    return deletion.wait(WaitCause.HANDOVER, copy.claim.key)
+
+
+def _successor_is_refused(deletion: Deletion) -> ClaimDecision | None:
+    """Wait for a successor or another member that core refuses. A request to delete is taken back."""
+    name, facts, place, item = deletion
+    if place.is_clean or not _may_wait(deletion):
+        return None
+    if item.yields_to or (item.is_leaving and not facts.own_places):
+        return None  # the provider keeps a yielding record by itself; an earlier claim's record is not this one's
+    if successor := refused_successor(name, claim_successors(name, item)):
+        decision = deletion.wait(WaitCause.SUCCESSOR, successor)
+    elif sibling := name.refused_sibling(facts.claim):
+        decision = deletion.wait(WaitCause.MEMBER, sibling)
+    else:
+        return None
+    revoke(name, facts)
+    return decision
+
+
+def _policy_is_not_delete(deletion: Deletion) -> ClaimDecision | None:
+    """Retain the record, or wait while the deletion policy is misspelt or not permitted."""
+    name, facts, place, item = deletion
+    outcome = deletion_outcome(name.snapshot, facts.claim)
+    if outcome is Outcome.DELETED or place.is_clean or not facts.own_places:
+        return None
+    if item.is_leaving:
+        revoke(name, facts)
+        return ClaimDecision(facts, None)
+    if outcome is Outcome.RETAINED:
+        return _retain(deletion)
+    is_awaited = _is_at_rest(place) and not place.is_programmed and holds_predecessor(facts, name.group)
+    if item.is_allowed and (is_awaited or not place.may_have_record):  # no policy would create its record now
+        name.placement.update(place, transitions.suspend(item))
+    return ClaimDecision(facts, outcome, place)
+
+
+STEPS: tuple[Callable[[Deletion], ClaimDecision | None], ...] = (
+    _pipeline_names_a_successor,
+    _owner_keeps_the_record,
+    _item_is_delayed,
+    _zone_is_protected,
+    _successor_is_entering,
+    _record_outlives_its_namespace,
+    _record_moves,
+    _successor_is_refused,
+    _policy_is_not_delete,
+)
+
+
+def _delete(deletion: Deletion) -> ClaimDecision:
+    """Request the deletion, and release the RecordSet once the provider has deleted the record."""
+    name, facts, place, item = deletion
+    successor = distant_successor(claim_successors(name, item), place)
+    is_another = not place.is_clean and successor not in (None, item.replaced_by)  # the first may be leaving
+    if not item.is_leaving or is_another:
+        name.placement.update(place, transitions.request_deletion(item, successor))
+    is_whole = all(other.item is None or other.ref == place.ref for other in facts.placed)
+    is_over = item.is_leaving and is_whole and place.is_clean
+    finalizers = without_finalizer(facts, unplaced=False) if is_over else None
+    return ClaimDecision(facts, _outcome_is_known(facts), place, finalizers)
+
+
+def _retain(deletion: Deletion) -> ClaimDecision:
+    """Remove the item when no change of it is on its way. Without an ownership mark, nothing is deleted."""
+    name, facts, place, _ = deletion
+    due_in = answer_due_in(place, name.snapshot.now)
+    if due_in is not None or not _is_at_rest(place):
+        return ClaimDecision(facts, _outcome_is_known(facts), place, due_in=due_in)
+    if not is_released(facts.claim):
+        return ClaimDecision(facts, None, finalizers=as_released(facts))
+    for one in facts.own_places:  # the finalizer goes later: an item without its claim would keep the name for ever
+        name.placement.remove(one)
+    return ClaimDecision(facts, None)
+
+
+def _record_goes(deletion: Deletion) -> bool:
+    snapshot, facts = deletion.name.snapshot, deletion.facts
+    is_deleted = deletion_outcome(snapshot, facts.claim) is Outcome.DELETED and not outlives_namespace(snapshot, facts)
+    return is_deleted or not deletion.is_own
+
+
+def _may_wait(deletion: Deletion) -> bool:
+    """Return True if a deleted claim may wait for a successor.
+
+    It may not if its namespace, Zone or child Zone is being deleted, or if it has no record. A wildcard's copy ends
+    with its ACME token.
+    """
+    name, facts, place, item = deletion
+    zone = name.snapshot.zone
+    if facts.namespace_deleting or (zone is not None and zone.metadata.deleting) or child_ends(facts, item):
+        return False
+    has_record = place.may_have_record or holds_predecessor(facts, name.group)
+    is_copy = is_wildcard_copy(facts.claim.metadata.labels)
+    return has_record and not is_copy and deletion_outcome(name.snapshot, facts.claim) is Outcome.DELETED
+
+
+def _had_the_item(claim: RecordSet) -> bool:
+    """Return True if the item belongs to this claim, which must have core's finalizer and a Programmed condition.
+
+    A released claim fails this test, and so does a later claim of the same key that was never admitted.
+    """
+    has_result = find_condition(claim.status.conditions, ConditionType.PROGRAMMED) is not None
+    return has_result and RECORDSET_FINALIZER in claim.metadata.finalizers
+
+
+def _outcome_is_known(facts: ClaimFacts) -> Verdict | None:
+    """Return Accepted=True for a deleted RecordSet whose status still calls the deletion undecided, else None.
+
+    None leaves the condition as it is.
+    """
+    condition = find_condition(facts.claim.status.conditions, ConditionType.ACCEPTED)
+    if condition is None or condition.is_true or condition.observed_generation != facts.claim.metadata.generation:
+        return None  # what was said before the deletion is of an earlier generation
+    return accepted_claim(facts)
+
+
+def _is_at_rest(placed: PlacedItem) -> bool:
+    """Return whether the provider has seen the item and has no change of it pending.
+
+    The provider would keep the pending change of a removed item for a while, and others would wait for it.
+    """
+    return placed.is_reported and placed.reason != Reason.PROVIDER_CHANGE_PENDING

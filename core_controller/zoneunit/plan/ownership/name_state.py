@@ -1,0 +1,74 @@
+"""What the steps of `decide_name` know about one owner name."""
+
+from dataclasses import dataclass, field
+
+from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
+from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
+from core_controller.zoneunit.plan.ownership.items import newest_places
+from core_controller.zoneunit.plan.placement import ItemPlacement
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
+
+
+@dataclass(frozen=True, slots=True)
+class Move:
+    """A deleted claim that owns a record, and the claim that gets it."""
+
+    old: ClaimFacts
+    copy: ClaimFacts
+
+
+@dataclass(frozen=True, slots=True)
+class Handover:
+    """An item that a pipeline gives up, with the oldest successor and the other members of its routing group."""
+
+    place: PlacedItem
+    item: RecordSetItem
+    """The item with its deletion requested."""
+    successors: tuple[ClaimFacts, ...]
+
+
+@dataclass(slots=True)
+class NameState:
+    """The input, and what the steps have found so far. Changes of items go into `placement`."""
+
+    snapshot: UnitSnapshot
+    zone: ZoneVerdicts
+    group: NameGroup
+    placement: ItemPlacement
+    evicted: set[ObjectKey] = field(default_factory=set)
+    """The claims that lose their item to a duplicate."""
+    owners: list[ItemOwner] = field(default_factory=list)
+    """The owners of the name. An admitted claim is added at once, so that the next claims see it."""
+    refused_members: tuple[RecordSet, ...] = ()
+    moves: tuple[Move, ...] = ()
+    handovers: dict[ObjectKey, Handover] = field(default_factory=dict)
+    kept: set[ObjectKey] = field(default_factory=set)
+    """The delayed items that the Zone's owner keeps. None of them becomes due."""
+    awaited: set[ObjectKey] = field(default_factory=set)
+    """The delayed items that a claim of another namespace waits for."""
+    decisions: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
+    entering: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
+    """The part of `decisions` about claims that had no item, whether they are admitted or not."""
+
+    def delayed_items(self) -> list[tuple[PlacedItem, RecordSetItem]]:
+        """Return the items with a delay whose records are neither deleted nor kept."""
+        places = (place for key, place in newest_places(self.group.items).items() if key not in self.kept)
+        return [(place, place.item) for place in places if place.item and place.item.is_delayed and not place.is_clean]
+
+    def refused_sibling(self, claim: RecordSet) -> ObjectKey | None:
+        """Return a member of a claim's group and namespace whose content is refused. None if the claim's own is."""
+        group = claim.key.namespace, claim.spec.type
+        keys = [each.key for each in self.refused_members if (each.key.namespace, each.spec.type) == group]
+        return min(keys) if keys and claim.spec.set_identifier and claim.key not in keys else None
+
+    def owners_but(self, claim: ObjectKey) -> list[ItemOwner]:
+        """Return the owners of the name except one claim."""
+        return [owner for owner in self.owners if owner.key != claim]
+
+    def offer(self, key: ObjectKey, namespace: str) -> None:
+        """Let the claims of a namespace enter in spite of this owner. Its item does not change yet."""
+        self.owners = [one.yielding_to(namespace) if one.key == key else one for one in self.owners]

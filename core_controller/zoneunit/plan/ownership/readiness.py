@@ -1,0 +1,90 @@
+"""Says when the deletion of an item may be requested for its successors.
+
+The provider's controller must not see the request without them. So a successor is ready if its item is stored already,
+or enters with the same write. `replacedBy` makes that controller wait for one item of another ledger object.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
+from core_controller.zoneunit.plan.ownership.items import is_served, live_place
+from core_controller.zoneunit.plan.ownership.name_state import NameState
+from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.meta import ObjectKey
+
+
+def enters_with(name: NameState, new: ClaimFacts, place: PlacedItem) -> bool:
+    """Return True if this pass puts a new claim into the ledger object of an item."""
+    entry = name.entering.get(new.claim.key)
+    return entry is not None and entry.place is not None and entry.place.ref == place.ref
+
+
+def is_entering(name: NameState, namespace: str, place: PlacedItem) -> bool:
+    """Return True if a claim of this namespace is about to enter the ledger, but not with the write of an item.
+
+    That is so while it gets its finalizer, while it goes into another ledger object, or while an earlier item of its
+    key is still being deleted.
+    """
+    if any(_is_recreated(new) and new.claim.key.namespace == namespace for new in name.group.claims):
+        return True
+    return any(
+        entry.awaits_finalizer or (entry.place is not None and entry.place.ref != place.ref)
+        for key, entry in name.entering.items()
+        if key.namespace == namespace and key not in name.snapshot.unwritable
+    )
+
+
+def may_be_missed(successors: Iterable[PlacedItem], place: PlacedItem) -> bool:
+    """Return True if successors are in several other ledger objects, and the provider has not reported on all."""
+    far = [each for each in successors if each.item is not None and each.ref != place.ref]
+    return len({each.ref for each in far}) > 1 and not all(each.is_reported for each in far)
+
+
+def distant_successor(successors: Iterable[ClaimFacts], place: PlacedItem) -> str | None:
+    """Return the name of the first successor whose item is in another ledger object."""
+    far = (new for new in successors if any(each.item is not None and each.ref != place.ref for each in new.placed))
+    return next((new.claim.key.name for new in far), None)
+
+
+def ready_successor(name: NameState, place: PlacedItem, successors: Sequence[ClaimFacts]) -> ObjectKey | None:
+    """Return the successor to name in the request, or None if the request must wait."""
+    ready: dict[ObjectKey, PlacedItem] = {}
+    for new in successors:
+        key, stored = new.claim.key, live_place(new)
+        if stored is not None and is_served(name.placement.planned(stored.ref, key) or stored.item):
+            ready[key] = stored
+        elif is_served(name.placement.planned(place.ref, key)):
+            ready[key] = place
+        elif _is_needed_member(name.decisions[key]):
+            return None
+    far = [key for key, each in ready.items() if each.ref != place.ref]
+    return None if may_be_missed(ready.values(), place) else min(far or ready, default=None)
+
+
+def refused_successor(name: NameState, successors: Sequence[ClaimFacts]) -> ObjectKey | None:
+    """Return a successor to wait for if core refuses all of them, or a member that the others need."""
+    keys = [new.claim.key for new in successors if is_refused(name, new)]
+    needed = keys if len(keys) == len(successors) else [key for key in keys if _is_needed_member(name.decisions[key])]
+    return min(needed, default=None)
+
+
+def is_refused(name: NameState, new: ClaimFacts) -> bool:
+    """Return True if core refuses a claim that has no item to publish. The provider would not wait for it."""
+    decision = name.decisions[new.claim.key]
+    if decision.verdict is None or decision.verdict.is_true:
+        return False
+    if decision.place is None or (item := decision.place.item) is None:
+        return new.claim.key in name.entering
+    return is_preview(item.adoption) or not item.is_allowed
+
+
+def _is_needed_member(decision: ClaimDecision) -> bool:
+    """Return True for a member that has not lost its place to another. Without it, the others would get its traffic."""
+    return bool(decision.facts.claim.spec.set_identifier) and decision.owner is None
+
+
+def _is_recreated(facts: ClaimFacts) -> bool:
+    """Return whether a claim was deleted and created again while the old item is still being deleted."""
+    live = any(placed.item is not None and not placed.item.is_leaving for placed in facts.placed)
+    return not facts.claim.metadata.deleting and bool(facts.placed) and not live
