@@ -2,7 +2,7 @@
 
 import pytest
 
-from core_controller.zoneunit.plan import protection_advice
+from core_controller.zoneunit.plan.deletion import releases
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
@@ -43,7 +43,7 @@ def test_a_zone_reports_kept_records_until_they_come_back() -> None:
 
 
 def test_an_event_tells_the_tenant_of_a_waiting_record_unless_there_are_many(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(protection_advice, "MAX_WAITING_EVENTS", 1)
+    monkeypatch.setattr(releases, "MAX_WAITING_EVENTS", 1)
     with protected() as s:
         publish(s, "www", "api")
         for claim in (WWW, "team-a/api-a"):
