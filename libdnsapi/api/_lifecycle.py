@@ -30,6 +30,57 @@ class ItemState(StrEnum):
     DELETING = "Deleting"
 
 
+class StateRow(NamedTuple):
+    """What a state means, and the states that lead to it. None stands for an item that is not in the ledger."""
+
+    meaning: str
+    sources: tuple[ItemState | None, ...]
+
+
+_S = ItemState
+_CLAIMED = (_S.ACTIVE, _S.SUSPENDED, _S.RESTORED, _S.REVOKED)
+LIFE_CYCLE: Mapping[ItemState | None, StateRow] = {
+    _S.ACTIVE: StateRow(
+        "The RecordSet is accepted. Only in this state is the record created, edited and repaired.",
+        (None, _S.SUSPENDED, _S.RESTORED, _S.REVOKED, _S.ORPHANED, _S.KEPT, _S.RESERVED, _S.DELAYED),
+    ),
+    _S.SUSPENDED: StateRow(
+        "The Zone refuses the RecordSet, its deletion policy is unclear, or core has yet to accept it again.",
+        (_S.ACTIVE, _S.RESTORED, _S.ORPHANED, _S.DELAYED),
+    ),
+    _S.RESTORED: StateRow(
+        "Only a backup asks for the record. A new or edited RecordSet confirms it, or the operator does.",
+        (_S.ACTIVE, _S.SUSPENDED, _S.REVOKED, _S.ORPHANED, _S.KEPT, _S.RESERVED, _S.DELAYED),
+    ),
+    _S.REVOKED: StateRow(
+        "Core has taken back its request to delete. A deletion that was already sent completes.",
+        (_S.ORPHANED, _S.DELAYED, _S.DELETING),
+    ),
+    _S.ORPHANED: StateRow(
+        "The RecordSet is missing, and core saw no deletion. The record stays.", (*_CLAIMED, _S.DELETING)
+    ),
+    _S.KEPT: StateRow(
+        "The RecordSet of a pipeline that never deletes ended with its namespace. The record stays.",
+        (*_CLAIMED, _S.ORPHANED, _S.DELETING),
+    ),
+    _S.RESERVED: StateRow(
+        "The owner of a protected Zone keeps the record for its namespace.",
+        (_S.ACTIVE, _S.SUSPENDED, _S.REVOKED, _S.ORPHANED, _S.KEPT, _S.DELAYED, _S.DELETING),
+    ),
+    _S.DELAYED: StateRow(
+        "The RecordSet was deleted. The record stays until it is due, or until its successor is ready.",
+        (None, *_CLAIMED, _S.ORPHANED, _S.KEPT, _S.RESERVED, _S.DELETING),
+    ),
+    _S.DELETING: StateRow(
+        "Core asks the provider's controller to delete or replace the record. Only in this state may it do so.",
+        (*_CLAIMED, _S.ORPHANED, _S.KEPT, _S.RESERVED, _S.DELAYED),
+    ),
+    None: StateRow("The record is deleted or retained, or the item has moved.", tuple(ItemState)),
+}
+TRANSITIONS = frozenset((source, state) for state, row in LIFE_CYCLE.items() for source in row.sources)
+"""Each change of state that one write of a ledger object can make."""
+
+
 class Delay(NamedTuple):
     """The wait of a Delayed item. The item keeps it when it becomes Deleting."""
 

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.core_controller.zoneunit.objects import platform, zone
+from core_controller.zoneunit.snapshot import UnitSnapshot
+from tests.core_controller.zoneunit.objects import ZONE, platform, zone
 from tests.core_controller.zoneunit.world import World
 
 
@@ -20,3 +21,9 @@ async def served(world: World) -> World:
     world.put(zone())
     await world.settle()
     return world
+
+
+@pytest.fixture
+async def base(served: World) -> UnitSnapshot:
+    """Return the snapshot of that Zone, without names."""
+    return await served.gatherer.snapshot(ZONE, (), served.clock.now())

@@ -40,6 +40,7 @@ class ApiServer(FakeKubernetes):
         self.changes: dict[ResourceType, list[tuple[int, EventType, JsonObject]]] = defaultdict(list)
         self.changed: dict[ResourceType, asyncio.Event] = defaultdict(asyncio.Event)
         self.watchers: list[Watcher] = []
+        self.ledger_written: Callable[[JsonObject | None, JsonObject], None] = lambda _old, _new: None
         self.stops = 0
         self._outage = Fault(UnavailableError(*REFUSED), times=0)
 
@@ -80,8 +81,9 @@ class ApiServer(FakeKubernetes):
         self.changed.pop(resource, asyncio.Event()).set()
 
     def _tell(self, kind: EventType, resource: ResourceType, old: JsonObject | None, new: JsonObject) -> None:
-        del old
         self._send(kind, resource, new)
+        if resource.kind in {"ZoneUnit", "ZoneUnitSlice"}:
+            self.ledger_written(old, new)
         for watcher in self.watchers:
             watcher(resource.kind, kind, new)
 

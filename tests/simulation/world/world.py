@@ -17,6 +17,7 @@ from tests.core_controller.zoneunit.objects import condition, namespace
 from tests.simulation.judge.azure import AzureJudge
 from tests.simulation.judge.bridge import BridgeJudge
 from tests.simulation.judge.judge import Judge
+from tests.simulation.judge.lifecycle import check_ledger
 from tests.simulation.judge.replacements import ReplacementJudge
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.clock import VirtualClock
@@ -59,10 +60,13 @@ class Stage:
         self.clock.loop.run_until_complete(step)
         for line in self._log:
             if line.get("frames"):
-                self.judges[0].broken("It ends", f"{line['event']}: {line['error']} in {line['frames'][-3:]}")
+                self.broken("It ends", f"{line['event']}: {line['error']} in {line['frames'][-3:]}")
         self._log.clear()
         for judge in self.judges:
             judge.check()
+
+    def broken(self, promise: str, what: str) -> None:
+        self.judges[0].broken(promise, what)
 
     def wait(self, seconds: float) -> None:
         """Wait in parts, so that controllers that never rest are caught before they have run for hours."""
@@ -94,6 +98,7 @@ class World:
         self.judge.objects.most_deletions = limit = stage.most_deletions
         stage.judges.append(self.judge)
         self.api.watchers.append(self.judge.object_changed)
+        self.api.ledger_written = partial(check_ledger, stage.broken)
         self._install()
         connect = provider.serve([Calls(zone, self.network) for zone in (self.zone, self.child)], provider.dialect)
         self.connect = self.judge.server = connect
