@@ -4,6 +4,7 @@ The rows are plain data and this module imports no models, so that command line 
 at hand, ask its Provider objects instead: they include the providers of other projects.
 """
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from importlib import import_module
 from types import ModuleType
@@ -46,6 +47,8 @@ class ProviderRow:
     """The pattern for names of its instances, if it has any."""
     keeps_ttls: bool = False
     """True if its RecordSets have `adoption.keepTTL`, because an edit can leave a name empty for a moment."""
+    standby_options: tuple[tuple[str, object], ...] = ()
+    """The options with which a member of a routing group gets clients only if no other member can."""
 
     @property
     def has_instances(self) -> bool:
@@ -98,7 +101,15 @@ class ProviderRow:
 
 
 BUILT_IN = (
-    ProviderRow("route53", "Route 53", "Route53Identity", pipeline_type="aws", adopts_by_name=True, parent_folder=""),
+    ProviderRow(
+        "route53",
+        "Route 53",
+        "Route53Identity",
+        pipeline_type="aws",
+        adopts_by_name=True,
+        parent_folder="",
+        standby_options=(("weight", 0), ("failover", "Secondary")),
+    ),
     ProviderRow("cloudflare", "Cloudflare", "CloudflareIdentity", pipeline_type="cloudflare", adopts_by_name=True),
     ProviderRow("rfc2136", "DNS servers", "Rfc2136Identity", pipeline_type="rfc2136", adopts_by_name=True),
     ProviderRow(
@@ -133,6 +144,12 @@ PIPELINE_PROVIDERS = {
     type_: row for row in BUILT_IN for type_ in (row.pipeline_type, *row.more_pipeline_types) if type_
 }
 """The providers that have a type of pipeline, by that type."""
+
+
+def is_standby(provider: str, options: Mapping[str, object] | None) -> bool:
+    """Return True if a member with these options is a standby. `provider` is the name of the Provider object."""
+    settings = (each for row in BUILT_IN if row.group == provider for each in row.standby_options)
+    return options is not None and any(each in options.items() for each in settings)
 
 
 def own_modules(pattern: str) -> dict[ProviderRow, ModuleType]:

@@ -110,18 +110,6 @@ def test_a_waiting_record_stays_for_another_namespace_while_the_watch_is_behind(
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="core cannot tell that a refused member is a standby")
-def test_a_standby_with_another_ttl_does_not_replace_a_waiting_main_member() -> None:
-    with Simulation("route53", protected=True) as s:
-        s.tenants.join(f"{WWW}-blue", weight=90)
-        s.time.wait(60)
-        s.tenants.delete(f"{WWW}-blue")
-        s.time.wait(20)
-        s.tenants.join(f"{WWW}-green", weight=0, ttl=60)
-        s.time.wait(30)
-        assert "blue" in {each.key.member for each in s.world.zone.records.values()}
-
-
 @pytest.mark.xfail(strict=True, raises=AssertionError, reason="the remains of a broken repair count as ours")
 def test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off() -> None:
     with Simulation("bridge", protected=True) as s:

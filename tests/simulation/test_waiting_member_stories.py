@@ -68,3 +68,36 @@ def test_the_delay_of_a_member_starts_again_when_a_refused_one_goes(routing: dic
         s.tenants.delete(GREEN)
         assert members_after(s, 280) == {"blue"}
         assert members_after(s, 100) == set()
+
+
+@pytest.mark.parametrize("main", [{"weight": 90}, {"failover": "Primary"}, None])
+@pytest.mark.parametrize("standby", [{"weight": 0, "ttl": 60}, {"failover": "Secondary"}])
+def test_a_standby_waits_until_the_main_record_is_due(main: dict | None, standby: dict) -> None:
+    with protected("route53") as s:
+        if main:
+            s.tenants.join(BLUE, **main)
+        else:
+            s.tenants.create("team-a", "www", "A")
+        delete_all(s)
+        s.tenants.join(GREEN, **standby)
+        assert ("blue" if main else "") in members_after(s, 270)
+        assert members_after(s, 30) == {"green"}
+
+
+def test_a_standby_replaces_a_waiting_main_member_together_with_a_new_one() -> None:
+    with protected("route53") as s:
+        s.tenants.join(BLUE, weight=90)
+        delete_all(s)
+        s.tenants.join(GREEN, weight=0, ttl=60)
+        assert members_after(s, 30) == {"blue"}
+        s.tenants.join(RED, weight=50, ttl=60)
+        assert members_after(s, 10) == {"green", "red"}
+
+
+def test_a_secondary_with_another_ttl_leaves_the_waiting_primary() -> None:
+    with protected("route53") as s:
+        s.tenants.join(BLUE, failover="Primary")
+        s.tenants.join(GREEN, failover="Secondary", series=2)
+        delete_all(s)
+        s.tenants.join(RED, failover="Secondary", series=3, ttl=60)
+        assert members_after(s, 30) == {"blue", "red"}

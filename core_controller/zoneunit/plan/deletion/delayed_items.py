@@ -14,7 +14,7 @@ from core_controller.zoneunit.plan.ownership.items import live_place
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.readiness import ready_successor
 from core_controller.zoneunit.plan.ownership.returns import free_key, is_copy
-from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors
+from core_controller.zoneunit.plan.ownership.successors import are_standbys, foreign_successors, own_successors
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import WITHDRAWAL
@@ -66,11 +66,13 @@ def _enters(decision: ClaimDecision) -> bool:
 def _for_successors(
     name: NameState, place: PlacedItem, item: RecordSetItem, successors: Sequence[ClaimFacts]
 ) -> RecordSetItem:
-    if (ready := ready_successor(name, place, successors)) is not None:
-        return transitions.hand_over(item, ready.namespace, ready.name)
-    first = successors[0].claim.key
-    is_coming = first in name.decisions and name.decisions[first].awaits_finalizer  # not worth a write
-    is_noted = first.namespace == item.key.namespace and not is_coming
+    first, ready = successors[0].claim.key, ready_successor(name, place, successors)
+    is_own = first.namespace == item.key.namespace
+    is_early = is_own and are_standbys(name, successors, item)
+    if ready is not None and not is_early:
+        return transitions.hand_over(item, *ready)
+    is_coming = _enters(name.decisions[first]) if is_early else name.decisions[first].awaits_finalizer
+    is_noted = is_own and not is_coming
     return transitions.await_successor(_waiting(name, place, item), first.name if is_noted else item.replaced_by)
 
 

@@ -34,7 +34,7 @@ from core_controller.zoneunit.plan.ownership.readiness import (
     may_be_missed,
     refused_successor,
 )
-from core_controller.zoneunit.plan.ownership.successors import claim_successors, holds_predecessor
+from core_controller.zoneunit.plan.ownership.successors import holds_predecessor, own_successors
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, is_item_of
 from libdnsapi.api import _transitions as transitions
@@ -125,7 +125,7 @@ def _successor_is_entering(deletion: Deletion) -> ClaimDecision | None:
     name, facts, place, item = deletion
     if item.is_leaving:
         return None
-    successors = claim_successors(name, item) if _may_wait(deletion) else ()
+    successors = own_successors(name, item) if _may_wait(deletion) else ()
     members = (each for new in successors if new.claim.spec.set_identifier for each in new.placed)
     must_wait = is_entering(name, item.key.namespace, place) or may_be_missed(members, place)
     return ClaimDecision(facts, None) if must_wait else None
@@ -162,7 +162,7 @@ def _successor_is_refused(deletion: Deletion) -> ClaimDecision | None:
         return None
     if item.yields_to or (item.is_leaving and not facts.own_places):
         return None  # the provider keeps a yielding record by itself; an earlier claim's record is not this one's
-    if successor := refused_successor(name, claim_successors(name, item)):
+    if successor := refused_successor(name, own_successors(name, item)):
         decision = deletion.wait(WaitCause.SUCCESSOR, successor)
     elif sibling := name.refused_sibling(facts.claim):
         decision = deletion.wait(WaitCause.MEMBER, sibling)
@@ -205,7 +205,7 @@ STEPS: tuple[Callable[[Deletion], ClaimDecision | None], ...] = (
 def _delete(deletion: Deletion) -> ClaimDecision:
     """Request the deletion, and release the RecordSet once the provider has deleted the record."""
     name, facts, place, item = deletion
-    successor = distant_successor(claim_successors(name, item), place)
+    successor = distant_successor(own_successors(name, item), place)
     is_another = not place.is_clean and successor not in (None, item.replaced_by)  # the first may be leaving
     if not item.is_leaving or is_another:
         name.placement.update(place, transitions.request_deletion(item, successor))

@@ -5,7 +5,7 @@ content does not matter in the item's own namespace, so a mistake there costs no
 can be published together, and have two rules of their own.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, zone_admits
@@ -15,24 +15,23 @@ from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.wildcard_copies import may_replace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api import _transitions as transitions
+from libdnsapi.api._providers import is_standby
 from libdnsapi.api.dns._adoption import is_preview
-from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.externaldns.names import POLICY_ANNOTATION, TAKES_KEPT_ANNOTATION, YIELDS_TO_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns.exclusions import dns_excludes
 
 
-def claim_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
-    """Return the successors of an item without a delay."""
-    return [new for new in _candidates(name, old, _in(name, old.successor_namespace)) if _succeeds(name, new, old)]
-
-
 def own_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
-    """Return the successors of a waiting record in its own namespace, the oldest first."""
-    near = sorted(_candidates(name, old, _in(name, old.key.namespace)), key=age)
-    conflicting = [new for new in near if _conflicts(name, new, old) and not _is_published_beside(new, old)]
-    return conflicting or [new for new in near if _replaces_waiting_member(name, new, old)]
+    """Return the successors in an item's own namespace, the oldest first."""
+    waits = old.is_delayed or old.reserved
+    near = _candidates(name, old, _in(name, old.key.namespace if waits else old.successor_namespace))
+    if not waits:
+        return [new for new in near if _excludes(name, new, old) or _is_new_member(new, old)]
+    found = [new for new in near if _excludes(name, new, old)]
+    found = found or [new for new in near if _replaces_waiting_member(name, new, old)]
+    return [] if are_standbys(name, found, old) and all(map(live_place, found)) else found
 
 
 def foreign_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
@@ -44,7 +43,7 @@ def foreign_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
     valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, name.zone, new) is None)
     if name.snapshot.must_go_now(old):
         valid = (new for new in valid if not _is_refused(new, old))
-    return sorted((new for new in valid if _conflicts(name, new, old) and not _is_published_beside(new, old)), key=age)
+    return [new for new in valid if _excludes(name, new, old)]
 
 
 def pipeline_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
@@ -59,8 +58,21 @@ def pipeline_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]
         asking = [facts for facts in name.group.claims if _may_take(facts, old)] if old.kept else []
     else:
         asking = _in(name, namespace) if (namespace := _named_namespace(name, own)) else []
-    found = (new for new in _candidates(name, old, asking) if _conflicts(name, new, old))
-    return sorted(found, key=lambda new: (not has_item(new), age(new)))
+    found = (new for new in _candidates(name, old, asking) if _excludes(name, new, old))
+    return sorted(found, key=lambda new: not has_item(new))
+
+
+def are_standbys(name: NameState, successors: Sequence[ClaimFacts], old: RecordSetItem) -> bool:
+    """Return True if only standbys would get the clients of a waiting main record. They wait until it is due.
+
+    A RecordSet with the record's own set identifier is an edit. A reserved record never becomes due.
+    """
+    if not successors or old.reserved or name.snapshot.must_go_now(old):
+        return False
+    provider, items = successors[0].claim.spec.provider.name, map(desired_item, successors)
+    return not is_standby(provider, old.options) and all(
+        is_standby(provider, new.options) and new.set_identifier != old.set_identifier for new in items
+    )
 
 
 def holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
@@ -77,31 +89,30 @@ def _in(name: NameState, namespace: str) -> list[ClaimFacts]:
 
 def _candidates(name: NameState, old: RecordSetItem, claims: Iterable[ClaimFacts]) -> list[ClaimFacts]:
     live = (new for new in claims if not new.claim.metadata.deleting and not is_preview(new.claim.spec.adoption))
-    return [new for new in live if may_replace(new.claim, old) and zone_admits(name.snapshot, name.zone, new)]
+    admitted = (new for new in live if may_replace(new.claim, old) and zone_admits(name.snapshot, name.zone, new))
+    return sorted(admitted, key=age)
 
 
-def _conflicts(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
+def _excludes(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
+    """Return True if a RecordSet cannot be published beside an item."""
+    if name.snapshot.zone is None and not new.placed and not (old.is_delayed or old.kept):
+        return True  # only the Zone's Provider knows all types that exclude each other
+    if _is_published(new) and new.claim.spec.type is not old.type and new.claim.key.name != old.replaced_by:
+        return False  # the provider has both, whatever core knows of its rules
     return name_conflict(name.snapshot, desired_item(new), [ItemOwner(transitions.as_staying(old))]) is not None
 
 
-def _is_published_beside(new: ClaimFacts, old: RecordSetItem) -> bool:
-    """Return True if the provider has both records, whatever core knows of its rules."""
-    is_published = any(each.is_marked and not (each.item and each.item.is_delayed) for each in new.own_places)
-    return is_published and new.claim.spec.type is not old.type and new.claim.key.name != old.replaced_by
+def _is_published(new: ClaimFacts) -> bool:
+    return any(each.is_marked and not (each.item and each.item.is_delayed) for each in new.own_places)
 
 
-def _succeeds(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
-    if _is_sibling(new.claim, old):
-        return not any(each.is_marked for each in new.placed)
-    if name.snapshot.zone is None and not new.placed:
-        return True  # only the Zone's Provider knows all types that exclude each other
-    return _conflicts(name, new, old)
+def _is_new_member(new: ClaimFacts, old: RecordSetItem) -> bool:
+    """Return True if a RecordSet joins an item's group. The members that remain may be standbys, so the item waits."""
+    return _is_member(new, old) and not _is_published(new)
 
 
-def _is_sibling(new: RecordSet, old: RecordSetItem) -> bool:
-    """Return True if a RecordSet and a ledger item are different members of the same routing group."""
-    spec = new.spec
-    return spec.type is old.type and bool(old.set_identifier) and spec.set_identifier not in (None, old.set_identifier)
+def _is_member(new: ClaimFacts, old: RecordSetItem) -> bool:
+    return new.claim.spec.type is old.type and bool(new.claim.spec.set_identifier and old.set_identifier)
 
 
 def _replaces_waiting_member(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
@@ -111,7 +122,7 @@ def _replaces_waiting_member(name: NameState, new: ClaimFacts, old: RecordSetIte
     Any other member is published beside the item. It may be a standby, and the rest of its group may follow.
     """
     spec = new.claim.spec
-    if spec.type is not old.type or not (spec.set_identifier and old.set_identifier):
+    if not _is_member(new, old):
         return False
     items = (each.item for each in name.group.items if each.item is not None and not is_preview(each.item.adoption))
     members = [item for item in items if item.type is spec.type]
