@@ -30,17 +30,6 @@ def test_another_namespace_gets_its_address_without_a_gap_when_a_txt_replaces_a_
         s.time.wait(5)
 
 
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a record set that a stranger has changed is theirs")
-def test_no_values_are_left_over_when_a_stranger_deletes_one_during_a_takeover() -> None:
-    with Simulation("cloudflare", protected=True) as s:
-        s.tenants.create("team-a", "www", "TXT", series=3, size=12)
-        s.time.wait(120)
-        s.machine.kill_at("read", after=False, skip=1, down_for=1)
-        s.stranger.write_at_call("delete-one", "read", after=False, type_="TXT", series=1)
-        s.tenants.replace("team-a/www-txt", "TXT", series=2, pause=1)
-        s.time.wait(130)
-
-
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a repeated deletion does not notice the edit")
 def test_a_record_that_a_stranger_edits_after_a_lost_deletion_stays() -> None:
     with Simulation("cloudflare", protected=True) as s:

@@ -96,3 +96,13 @@ def test_a_member_of_another_namespace_replaces_a_due_record_in_one_write() -> N
         s.tenants.delete(WWW)
         s.time.wait(400)
         assert ([each.key.member for each in s.world.zone.records.values()], writes(s)) == (["blue"], 2)
+
+
+def test_no_values_are_left_over_when_a_stranger_deletes_one_during_a_takeover() -> None:
+    with Simulation("cloudflare", protected=True) as s:
+        s.tenants.create("team-a", "www", "TXT", series=3, size=12)
+        s.time.wait(120)
+        s.machine.kill_at("read", after=False, skip=1, down_for=1)
+        s.stranger.write_at_call("delete-one", "read", after=False, type_="TXT", series=1)
+        s.tenants.replace("team-a/www-txt", "TXT", series=2, pause=1)
+        s.time.wait(130)

@@ -78,11 +78,21 @@ def own_records(state: RecordState) -> RecordSet | None:
 
 
 def _if_published(state: RecordState, own: RecordSet) -> RecordSet | None:
-    """Return None for content that the item has not published, if its RecordSet was deleted in a protected Zone."""
+    """Return None for content that the item has not published, if its record has waited without a RecordSet."""
     if not state.item.was_unattended or state.dialect.digest(own) in state.evidence.all_contents:
         return own
     is_written = 0 < len(record_ids.in_writes(state, own)) == len(own.values)
-    return own if is_written or _is_as_marked(state, own) or _altered_content(state, own) else None
+    is_published = is_written or _is_as_marked(state, own) or _is_rest_of_marked(state, own)
+    return own if is_published or _altered_content(state, own) else None
+
+
+def _is_rest_of_marked(state: RecordState, own: RecordSet) -> bool:
+    """Return True if some records with our ids are gone, and the others are as the item wrote them."""
+    mark, desired = state.item.facts.mark, state.item.desired
+    if mark is None or desired is None or mark.digest != state.item.digest:
+        return False
+    are_ours = 0 < len(record_ids.in_status(state, own)) == len(own.values) and {*own.values} <= {*desired.values}
+    return are_ours and state.dialect.matches(replace(desired, values=own.values), own)
 
 
 def is_marked(state: RecordState) -> bool:
