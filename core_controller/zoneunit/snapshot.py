@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum
 
-from libdnsapi.api._deletion_delay import MAX_WAITING, ended_until
+from libdnsapi.api._deletion_delay import IMMEDIATE, MAX_WAITING, ended_until
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns.bodies import RecordType
@@ -358,6 +358,11 @@ class UnitSnapshot:
         return asked or (self.unit.spec.zone.protection if self.unit is not None else None)
 
     @property
+    def zone_deleting(self) -> bool:
+        """Whether the Zone exists and is being deleted."""
+        return self.zone is not None and self.zone.metadata.deleting
+
+    @property
     def waiting(self) -> int:
         """The number of records that have outlived their claims and are not deleted yet."""
         return sum(usage.delays.summary.count for usage in self.usages if usage.delays.summary is not None)
@@ -380,6 +385,10 @@ class UnitSnapshot:
     def must_go_now(self, item: RecordSetItem) -> bool:
         """Return True if a waiting record has no delay, or the Zone's owner has ended it."""
         return bool(item.skips_delay) or self.ends_wait_of(item)
+
+    def is_unprotected(self, item: RecordSetItem) -> bool:
+        """Return True if a waiting record stays only for a successor, because its Zone has no protection."""
+        return self.protection is None and item.skips_delay == IMMEDIATE
 
     def waiting_in(self, namespace: str) -> int:
         """Return how many records of a namespace wait for their delayed deletion."""

@@ -9,6 +9,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.objects import claims, problems, unclaimed, zone_facts
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.waiting import beside
 from kubectl_dns.terminal import manual, output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
 from libdnsapi.api._waits import WaitCause
@@ -160,7 +161,7 @@ def _record_sets(cluster: Cluster, namespace: str) -> Finding:
     """Return the finding for all RecordSets. It counts the same problems as `records --problems`."""
     found, whole = claims.widest(cluster, "recordsets", namespace)
     left = [one for one in unclaimed.widest(cluster, namespace)[0] if whole or claims.key_of(one)[0] == namespace]
-    listed = claims.records(found + left, {}, claims.zones_of(cluster, found + left))
+    listed = claims.records(found + beside(found, left), {}, claims.zones_of(cluster, found + left))
     listed = [one for one in listed if one.problem or not one.due_at]  # a delay is normal, and can last for days
     states, needing = Counter(one.summary.state for one in listed), sum(bool(one.problem) for one in listed)
     where = "" if whole else f" of {namespace}"

@@ -22,6 +22,7 @@ from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import claims, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.waiting import beside
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, ExitCode, RequestError
 from libdnsapi.api.reasons import WarningReason
@@ -110,7 +111,8 @@ def _read(cluster: Cluster, namespace: str, zone: str | None) -> _View:
     seen = availability.places(list(zones.values()), listed, reader.granted(namespace))
     domains = {one.zone: one.domain for one in seen}
     visible = unclaimed.visible(cluster, "" if whole else namespace, chosen[0] if chosen else namespace)
-    every = [(one, marks.with_full_name(one, claims.record(one, domains, zones))) for one in listed + visible.records]
+    shown = listed + beside(listed, visible.records)
+    every = [(one, marks.with_full_name(one, claims.record(one, domains, zones))) for one in shown]
     around = Surroundings(reader, [*zones.values()], listed, [one for _, one in every], has_all_zones, may_list)
     pairs = [pair for pair in every if chosen in (None, pair[1].zone)]
     return _View(around, zones, pairs, [one for one in seen if chosen in (None, one.zone)], whole, visible.doubt)

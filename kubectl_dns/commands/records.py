@@ -19,6 +19,7 @@ from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import claims, members, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.waiting import beside
 from kubectl_dns.terminal import output
 from libdnsapi.api.states import State
 
@@ -64,7 +65,7 @@ def command(
     with connection.open() as cluster:
         found = claims.requested(cluster, "recordsets", namespace, selector, exact=False)
         left = unclaimed.Visible() if selector else unclaimed.visible(cluster, namespace)
-        found += [one for one in left.records if namespace in ("", one["metadata"]["namespace"])]
+        found += [one for one in beside(found, left.records) if namespace in ("", one["metadata"]["namespace"])]
         if filters["zone"]:
             zone = record_filters.zone(cluster, str(filters["zone"]), namespace, found)
             tests.append(lambda one: record_filters.matches(one.zone, zone))

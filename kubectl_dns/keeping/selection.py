@@ -2,13 +2,14 @@
 
 import time
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from kubectl_dns.client.cluster import Cluster, conditions
 from kubectl_dns.keeping.waiting import Waiting
 from kubectl_dns.keeping.waiting import find as find_waiting
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.waiting import beside
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi.api._waits import WaitCause
@@ -53,7 +54,7 @@ def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
     while True:
         zone = cluster.get("zones", key[1], key[0])
         listed = listed_in(cluster, key)
-        gone = find_waiting(cluster, zone)  # second, so that a RecordSet which goes in between is not missed
+        gone = _gone(cluster, zone, listed)  # second, so that a RecordSet which goes in between is not missed
         count = max(zone_facts.held_deletions(zone) - gone.count, 0)
         blocked = [one for one in listed if _is_blocked(one, zone)]
         if not count and not blocked and not gone.count:
@@ -77,6 +78,14 @@ def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
             output.say("Waiting until the list of held deletions is complete...")
         is_first = False
         time.sleep(PAUSE_SECONDS)
+
+
+def _gone(cluster: Cluster, zone: Document, listed: Sequence[Document]) -> Waiting:
+    """Return the waiting records. Without protection, none has a delay, and some still have their RecordSet."""
+    found = find_waiting(cluster, zone)
+    if zone_facts.is_protected(zone):
+        return found
+    return replace(found, record_sets=beside(listed, found.record_sets), immediate=())
 
 
 def listed_in(cluster: Cluster, key: ZoneKey) -> list[Document]:

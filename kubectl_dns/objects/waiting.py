@@ -1,5 +1,6 @@
-"""Records of a protected Zone that wait for their deletion, from its ledger or from a namespace's ZoneGrant."""
+"""Records that wait for their deletion, from a Zone's ledger or from a namespace's ZoneGrant."""
 
+from collections.abc import Iterable
 from datetime import datetime
 
 from kubectl_dns.objects import claims, members
@@ -36,6 +37,17 @@ def of(ledger: Ledger) -> list[Document]:
 def of_grant(grant: Document) -> list[Document]:
     """Return the waiting records that a ZoneGrant lists, as deleted RecordSets."""
     return [_of_listed(grant, one) for one in (grant["spec"].get("deletions") or {}).get("records") or ()]
+
+
+def beside(record_sets: Iterable[Document], records: Iterable[Document]) -> list[Document]:
+    """Return the records that none of these RecordSets shows. Without protection, one stays during its hand-over."""
+    staying = (one for one in record_sets if "deletionTimestamp" in one["metadata"] and claims.has_finalizer(one))
+    shown = set(map(_identity, staying))
+    return [one for one in records if _identity(one) not in shown]
+
+
+def _identity(claim: Document) -> tuple[object, ...]:
+    return claims.key_of(claim), claim["spec"]["name"], claim["spec"]["type"], members.identifier(claim["spec"])
 
 
 def since(claim: Document) -> datetime:

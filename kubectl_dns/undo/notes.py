@@ -59,7 +59,7 @@ class Remark(Enum):
         "you gave up on purpose. A shared or protected zone may need the annotation dns.appthrust.io/allow-adoption:"
     )
     DUE = (
-        "These records still wait for their deletion in a protected Zone, so their manifests take them over. Labels "
+        "These records still wait for their deletion, so their manifests take them over. Labels "
         "and annotations are not restored:"
     )
     ONLY_WAITING = (

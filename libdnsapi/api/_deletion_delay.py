@@ -13,6 +13,8 @@ DEFAULT_DELAY = timedelta(minutes=5)
 LONGEST_DELAY = timedelta(hours=168)
 SHORTEST_AFTER_GRACE = timedelta(minutes=1)
 """What grace time leaves of the delay, so that the guard counts the deletions of the sources together."""
+REVERT_TIME = timedelta(seconds=10)
+"""Without protection: how long a record outlasts its blocked successor. Some tools prune before they apply."""
 MAX_WAITING = 500
 """A namespace with this many waiting deletions in a Zone gets no new record sets there."""
 IMMEDIATE: Final = "Immediate"

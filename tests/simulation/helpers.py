@@ -2,6 +2,9 @@
 
 import pytest
 
+from libdnsapi.api._lifecycle import successor_of
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from tests.simulation.actors.contents import key
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.providers import PROVIDERS
@@ -25,3 +28,12 @@ def publish(s: Simulation, *names: str, size: int = 1) -> None:
     for name in names:
         s.tenants.create("team-a", name, "A", size=size)
     s.time.wait(90)
+
+
+def successors(s: Simulation) -> dict[str, str]:
+    """Return for which RecordSet each record stays whose own RecordSet is gone."""
+    api = s.world.api
+    ledgers = (api.read(kind, key) for kind in (ZONE_UNITS, ZONE_UNIT_SLICES) for key in api.keys(kind))
+    items = (item for ledger in ledgers for item in ledger["spec"].get("recordSets", ()))
+    named = {f"{item['recordSetNamespace']}/{item['recordSetName']}": successor_of(item) for item in items}
+    return {old: "/".join(new) for old, new in named.items() if new and old not in s.claims}

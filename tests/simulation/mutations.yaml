@@ -1291,7 +1291,7 @@
   provider: challenges
   story: test_a_wave_of_renewals_is_neither_delayed_nor_held
 - rule: ACME tokens at delegated names have no delay
-  function: core.plan.acceptance.deletion_policy:gets_delay
+  function: core.plan.acceptance.deletion_policy:can_be_delayed
   old: ' or item.acme_tokens'
   new: ''
   provider: challenges

@@ -21,7 +21,7 @@ def test_the_old_record_comes_back_when_azure_is_no_longer_busy() -> None:
         s.azure.be_busy(8, skip=1)
         s.tenants.replace(WWW, "CNAME")
         s.time.wait(60)
-        assert (answers(s, "www", "A"), WWW in s.claims) == (["192.0.1.1"], True)
+        assert (answers(s, "www", "A"), WWW in s.waiting) == (["192.0.1.1"], True)
 
 
 def test_a_record_set_that_azure_has_emptied_is_repaired() -> None:

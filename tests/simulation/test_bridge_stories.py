@@ -148,7 +148,7 @@ def test_a_record_whose_successor_fails_is_put_back(silently: bool) -> None:
         s.bridge.reject_successors(400, silently=silently)
         s.tenants.replace(WWW, "CNAME")
         s.time.wait(390)
-        assert (answers(s, "www", "A"), WWW in s.claims) == (["192.0.1.1"], True)
+        assert (answers(s, "www", "A"), WWW in s.waiting) == (["192.0.1.1"], True)
         s.time.wait(600)
         assert (bool(answers(s, "www", "CNAME")), WWW in s.claims) == (True, False)
 

@@ -17,6 +17,7 @@ from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.simulation.helpers import answers, publish
 from tests.simulation.simulation import Simulation
+from tests.simulation.test_handover_stories import block_a_change, contest
 from tests.simulation.test_kept_record_stories import WEB
 from tests.simulation.test_protected_source_stories import published
 from tests.simulation.world.records import DOMAIN
@@ -112,3 +113,22 @@ def test_a_restore_deletes_no_record_that_waited_in_the_backup() -> None:
         assert "1 to release" in dns(s, "restore --yes --timeout=0")
         s.time.wait(60)
         assert (states(s), bool(s.answer("www"))) == ([], True)
+
+
+def test_a_record_that_stays_for_a_blocked_successor_is_listed_with_its_cause() -> None:
+    with Simulation("rfc2136") as s:
+        block_a_change(s)
+        s.time.wait(20)
+        assert "stays until RecordSet team-a/www-cname can replace it" in dns(s, "records -A -o=json")
+
+
+def test_a_held_record_that_another_namespace_wants_is_listed_once() -> None:
+    with Simulation("rfc2136", most_deletions=1) as s:
+        publish(s, "api")
+        contest(s)
+        s.tenants.delete_namespace("team-a")
+        s.time.wait(200)
+        assert states(s).count("Held") == 2
+        s.tenants.delete("team-b/www-a")
+        s.time.wait(20)
+        assert len([*yaml.safe_load_all(dns(s, "keep example.com --dry-run"))]) == 2

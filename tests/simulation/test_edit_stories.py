@@ -62,7 +62,7 @@ def test_a_record_stays_for_a_second_successor_when_the_one_that_the_provider_re
         s.time.wait(15)
         s.tenants.abandon("team-a/shop-txt")
         s.time.wait(15)
-        assert s.claims == ["team-a/shop-cname", "team-a/shop-cname-b"]
+        assert (s.waiting, s.claims) == (["team-a/shop-cname"], ["team-a/shop-cname-b"])
 
 
 def test_a_strangers_value_that_replaces_the_last_of_ours_during_an_edit_is_drift() -> None:

@@ -36,21 +36,6 @@ def test_an_old_record_set_that_had_no_item_publishes_nothing_without_a_review()
     restore_a_record_set_that_core_had_not_seen("velero-all")
 
 
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="applying to a terminating object revives nothing")
-def test_the_revert_of_a_blocked_change_keeps_the_record() -> None:
-    with Simulation("route53") as s:
-        s.gitops.commit({WWW: ("www", "A", 1)})
-        s.gitops.sync(pause=60)
-        s.stranger.write("put", "www", "TXT")
-        s.gitops.commit({WWW: None, "team-a/www-cname": ("www", "CNAME", 1)})
-        s.gitops.sync()
-        s.time.wait(60)
-        s.gitops.revert()
-        s.gitops.sync()
-        s.time.wait(60)
-        assert answers(s, "www", "A") == ["192.0.1.1"]
-
-
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the delegation is not read again before a deletion")
 def test_a_name_stays_in_the_parent_if_a_stranger_has_just_removed_the_delegation() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:

@@ -34,7 +34,7 @@ def test_a_record_comes_back_after_a_crash_and_several_refused_put_backs(provide
     with Simulation(provider) as s:
         crash_in_a_refused_change_of_type(s)
         s.time.wait(400)
-        assert (answers(s, "www", "A"), WWW in s.claims) == (OLD, True)
+        assert (answers(s, "www", "A"), WWW in s.waiting) == (OLD, True)
 
 
 def test_a_record_comes_back_after_a_crash_although_its_edit_is_refused_for_long() -> None:
@@ -64,7 +64,7 @@ def test_a_record_comes_back_although_lists_still_showed_it() -> None:
         s.provider.refuse("www", 400)
         s.tenants.replace(WWW, "CNAME")
         s.time.wait(170)
-        assert (answers(s, "www", "A"), WWW in s.claims) == (OLD, True)
+        assert (answers(s, "www", "A"), WWW in s.waiting) == (OLD, True)
 
 
 def test_nothing_is_put_back_over_a_strangers_record() -> None:

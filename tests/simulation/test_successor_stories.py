@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.simulation.helpers import WWW, answers, everywhere, publish, status, with_ids
+from tests.simulation.helpers import WWW, answers, everywhere, publish, status, successors, with_ids
 from tests.simulation.simulation import Simulation
 
 
@@ -23,7 +23,7 @@ def test_a_record_stays_while_its_successor_cannot_be_created(provider: str, obs
         s.time.wait(20)
         if obstacle != "a refusal" or s.world.provider.dialect.traits.atomic:
             assert answers(s) == ["192.0.1.1"]
-            assert status(s).startswith("ProviderChangeDeferred: The record stays until RecordSet team-a/www-cname")
+            assert successors(s) == {WWW: "team-a/www-cname"}
         s.time.wait(200)
         s.stranger.write("delete", "www", "AAAA")
         s.tenants.delete("team-b/www-aaaa")

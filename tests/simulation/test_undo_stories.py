@@ -64,9 +64,13 @@ def test_undo_since_returns_to_what_was_wanted_or_names_the_difference() -> None
     assert ends["doubts"] < STORIES / 5, ends
 
 
-@pytest.mark.parametrize("seed", [38, 95, 261, 423])
+@pytest.mark.parametrize("seed", [38, 261, 423])
 def test_a_change_that_has_left_no_write_is_named(seed: int) -> None:
     assert play(seed, edits_back=False) == "doubts"
+
+
+def test_a_handover_to_another_namespace_leaves_no_doubt() -> None:
+    assert play(95, edits_back=False) == "nothing"
 
 
 @pytest.mark.parametrize("seed", [10053, 10095], ids=["a successor that was handed over", "drift that is not repaired"])

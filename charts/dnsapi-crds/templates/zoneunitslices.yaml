@@ -347,7 +347,7 @@ spec:
                     deletionDueAt:
                       format: date-time
                       type: string
-                      description: 'The claim was deleted in a protected Zone: when core will request the deletion.
+                      description: 'The claim was deleted, and its record waits: when core will request the deletion.
                         The item is not allowed.'
                     waitingSince:
                       format: date-time
@@ -358,8 +358,8 @@ spec:
                       - Immediate
                       - Withdrawal
                       type: string
-                      description: 'Why a deletion in a protected Zone has no delay: the claim''s policy, or the
-                        end of the delegated zone.'
+                      description: 'Why a deletion has no delay. Immediate: the claim''s policy, or no protection.
+                        Withdrawal: the child zone ends.'
                     movedFrom:
                       maxLength: 253
                       minLength: 1

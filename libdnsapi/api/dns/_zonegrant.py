@@ -39,7 +39,7 @@ class DeletedRecord(RecordContent):
 
 
 class GrantDeletions(WireModel):
-    """The namespace's deleted records that wait in a protected Zone."""
+    """The namespace's deleted records that are still published."""
 
     provider: ProviderRef
     """The Provider version that the records' options are written for."""

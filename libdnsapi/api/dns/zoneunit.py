@@ -93,11 +93,11 @@ class RecordSetItem(RecordContent):
     deletion_revoked_at: datetime | None = None
     """When core took back deletionRequested. The item is then not allowed. A deletion that was sent completes."""
     deletion_due_at: datetime | None = None
-    """The claim was deleted in a protected Zone: when core will request the deletion. The item is not allowed."""
+    """The claim was deleted, and its record waits: when core will request the deletion. The item is not allowed."""
     waiting_since: datetime | None = None
     """With deletionDueAt: when the delay began."""
     skips_delay: Literal["Immediate", "Withdrawal"] | None = None
-    """Why a deletion in a protected Zone has no delay: the claim's policy, or the end of the delegated zone."""
+    """Why a deletion has no delay. Immediate: the claim's policy, or no protection. Withdrawal: the child zone ends."""
     moved_from: str | None = Field(default=None, min_length=1, max_length=253)
     """With deletionDueAt: the deleted claim's name, if a claim for another record set has needed that key."""
     returned: bool | None = None
@@ -127,7 +127,7 @@ class RecordSetItem(RecordContent):
 
     @property
     def is_delayed(self) -> bool:
-        """True if the ledger item outlives its deleted RecordSet in a protected Zone, even if its deletion is due."""
+        """True if the ledger item can outlive its deleted RecordSet, even if its deletion is due."""
         return self.deletion_due_at is not None
 
     @property

@@ -13,7 +13,7 @@ Identity = tuple[str, str, Key]
 
 
 class WaitingClaims:
-    """Follows the ledger objects of a Zone that is or was protected."""
+    """Follows the ledger objects of a Zone."""
 
     def __init__(self, objects: Objects) -> None:
         self._objects = objects
@@ -34,7 +34,7 @@ class WaitingClaims:
 
     def is_left_behind(self, item: Document) -> bool:
         """Return True for the item of a deleted RecordSet whose record waits, or is kept by the Zone's owner."""
-        return self._objects.was_protected and bool("deletionDueAt" in item or item.get("reserved"))
+        return bool("deletionDueAt" in item or item.get("reserved"))
 
     def outlives_its_object(self, claim: Claim) -> bool:
         return bool(self._items_of(claim))

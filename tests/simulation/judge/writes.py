@@ -240,10 +240,8 @@ class KeyWrite:
         objects = self.objects
         is_open = not olds or not all(is_protected(old, objects) for old in olds)
         is_ending = objects.zone_deleted_at < inf or new.namespace in objects.terminating
-        return (
-            Excuse.GAP_BETWEEN_NAMESPACES.covers(is_open and any(old.namespace != new.namespace for old in olds))
-            or Excuse.GAP_AT_THE_END.covers(is_open and is_ending)
-            or Excuse.MEMBERS_DELETED_UNSEEN.covers(self.key.member and self._had_other_members())
+        return Excuse.GAP_AT_THE_END.covers(is_open and is_ending) or Excuse.MEMBERS_DELETED_UNSEEN.covers(
+            self.key.member and self._had_other_members()
         )
 
     def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
@@ -253,15 +251,16 @@ class KeyWrite:
         is_admitted = all(self.objects.admissions(new, since)) and all(self.objects.permits(new, since))
         if is_protected(old, self.objects):
             came_in_time = came_in_time or came_back_in_time(old, new, self.objects, sent_at)
-            if new.namespace != old.namespace:
-                is_refused = new.condition("Accepted")["reason"] == "InvalidProvider" or self._has_rival(new, old)
-                is_admitted = is_admitted and not is_refused and not self._must_go(old, new)
+        if new.namespace != old.namespace:
+            is_refused = new.condition("Accepted")["reason"] == "InvalidProvider" or self._has_rival(new, old)
+            is_admitted = is_admitted and not (is_refused or old.is_challenge or self._must_go(old, new))
         return came_in_time and is_admitted
 
     def _must_go(self, old: Claim, new: Claim) -> bool:
         """A team's blocked claim cannot keep up another team's record that a person wants to be gone now."""
         is_blocked = new.condition("Programmed")["reason"] in {"ProviderConflict", "ProviderInvalidRequest"}
-        return is_blocked and (old.may_be_immediate or old.wait_ended_at <= self.write.sent_at)
+        has_no_delay = old.may_be_immediate or not is_protected(old, self.objects)
+        return is_blocked and (has_no_delay or old.wait_ended_at <= self.write.sent_at)
 
     def _has_rival(self, new: Claim, old: Claim) -> bool:
         """Return True if a third claim still had the name when the old one was due, so that the new one was refused."""

@@ -83,9 +83,12 @@ def _permission(key: ObjectKey, zone: Zone | None) -> Outcome | Verdict:
 
 def gets_delay(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if the Zone's protection would delay the deletion of this ledger item's record."""
-    if snapshot.protection is None or item.is_leaving or item.acme_tokens:
-        return False
-    return not is_preview(item.adoption) and not is_acme_challenge(item.name, item.type.value)
+    return snapshot.protection is not None and not item.is_leaving and can_be_delayed(item)
+
+
+def can_be_delayed(item: RecordSetItem) -> bool:
+    """Return False for a preview, which has no record, and for the records of ACME challenges."""
+    return not (is_preview(item.adoption) or item.acme_tokens or is_acme_challenge(item.name, item.type.value))
 
 
 def assumed_namespaces(groups: Iterable[NameGroup]) -> tuple[str, ...]:

@@ -38,7 +38,7 @@ def _next(name: NameState, place: PlacedItem, item: RecordSetItem) -> RecordSetI
     if item.skips_delay == WITHDRAWAL or any(delegates_to(item, one, name.snapshot.key) for one in name.group.ending):
         return withdrawn(name.snapshot, item)
     if successors := _successors(name, item):
-        return _for_successors(name, place, item, successors)
+        return for_successors(name, place, item, successors)
     return _without_successor(name, place, item)
 
 
@@ -63,9 +63,10 @@ def _enters(decision: ClaimDecision) -> bool:
     return decision.awaits_finalizer or (decision.verdict is not None and decision.verdict.is_true)
 
 
-def _for_successors(
+def for_successors(
     name: NameState, place: PlacedItem, item: RecordSetItem, successors: Sequence[ClaimFacts]
 ) -> RecordSetItem:
+    """Hand a waiting record over if its successors are ready. Otherwise note that it stays for them."""
     first, ready = successors[0].claim.key, ready_successor(name, place, successors)
     is_own = first.namespace == item.key.namespace
     is_early = is_own and are_standbys(name, successors, item)
@@ -94,8 +95,8 @@ def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem) 
 
 def _is_awaited(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool:
     """Return True if a record stays for another namespace whose RecordSet is not admitted yet."""
-    is_judged = place.cause == WaitCause.DELETION_DELAY and not name.snapshot.holds_deletions()
-    return item.key in name.awaited and not (item.skips_delay and is_judged) and not item.is_unconfirmed
+    knows_no_delays = name.snapshot.is_unprotected(item) and place.has_answer and not place.cause  # an older provider
+    return item.key in name.awaited and not (item.is_unconfirmed or knows_no_delays)
 
 
 def _has_refused_sibling(name: NameState, item: RecordSetItem) -> bool:

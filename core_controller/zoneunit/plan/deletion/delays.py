@@ -8,6 +8,7 @@ from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import (
     DEFAULT_DELAY,
     IMMEDIATE,
+    REVERT_TIME,
     delay_for,
     ended_waits,
 )
@@ -26,9 +27,8 @@ def after_its_claim(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetIte
 
 def delayed(snapshot: UnitSnapshot, item: RecordSetItem, delay: timedelta | None = None) -> RecordSetItem:
     """Return a ledger item with a deletion delay that begins now. The default is the Zone's delay."""
-    if delay is None:
-        delay = timedelta() if item.skips_delay else _zone_delay(snapshot)
-    if snapshot.protection is None and (earlier := delay_in(item)):
+    delay = _usual_delay(snapshot, item) if delay is None else delay
+    if snapshot.protection is None and not item.skips_delay and (earlier := delay_in(item)):
         delay = max(delay, earlier.due_at - earlier.since)  # the end of protection shortens nothing
     due_at = snapshot.now + delay + (timedelta(seconds=1) - timedelta.resolution if delay else timedelta())
     due_at = max(due_at, item.deletion_due_at or due_at)
@@ -43,6 +43,17 @@ def delayed_for_claim(snapshot: UnitSnapshot, item: RecordSetItem, claim: Record
     if annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE:
         item = transitions.skip_delay(item)
     return delayed(snapshot, item, delay_for(_zone_delay(snapshot), annotations))
+
+
+def delayed_for_successor(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
+    """Return an item that is due at once, so that only a successor keeps its record."""
+    return delayed(snapshot, transitions.skip_delay(item), timedelta())
+
+
+def _usual_delay(snapshot: UnitSnapshot, item: RecordSetItem) -> timedelta:
+    if not item.skips_delay:
+        return _zone_delay(snapshot)
+    return REVERT_TIME if snapshot.is_unprotected(item) else timedelta()
 
 
 def _zone_delay(snapshot: UnitSnapshot) -> timedelta:

@@ -9,12 +9,15 @@ from typing import NamedTuple
 from core_controller.zoneunit.plan.acceptance.child_zones import child_ends
 from core_controller.zoneunit.plan.acceptance.deletion_policy import (
     Outcome,
+    can_be_delayed,
     deletion_outcome,
     gets_delay,
     outlives_namespace,
 )
 from core_controller.zoneunit.plan.actions import EmitEvent
-from core_controller.zoneunit.plan.deletion.delays import delayed, delayed_for_claim
+from core_controller.zoneunit.plan.deletion.delayed_items import for_successors
+from core_controller.zoneunit.plan.deletion.delays import delayed, delayed_for_claim, delayed_for_successor
+from core_controller.zoneunit.plan.deletion.due import is_paused
 from core_controller.zoneunit.plan.deletion.releases import waiting_events
 from core_controller.zoneunit.plan.deletion.reservations import can_reserve, is_reserved
 from core_controller.zoneunit.plan.deletion.revocations import answer_due_in, revoke
@@ -22,6 +25,7 @@ from core_controller.zoneunit.plan.ownership.decisions import (
     ClaimDecision,
     accepted_claim,
     as_released,
+    is_generated,
     is_released,
     without_finalizer,
 )
@@ -34,13 +38,19 @@ from core_controller.zoneunit.plan.ownership.readiness import (
     may_be_missed,
     refused_successor,
 )
-from core_controller.zoneunit.plan.ownership.successors import holds_predecessor, own_successors
+from core_controller.zoneunit.plan.ownership.successors import (
+    foreign_successors,
+    holds_predecessor,
+    is_blocked,
+    own_successors,
+)
 from core_controller.zoneunit.plan.waits import waiting
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, is_item_of
+from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot, is_item_of
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
+from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict, find_condition
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -102,7 +112,10 @@ def _owner_keeps_the_record(deletion: Deletion) -> ClaimDecision | None:
 
 
 def _item_is_delayed(deletion: Deletion) -> ClaimDecision | None:
-    """Release the RecordSet, unless it now retains its record. `delayed_items.py` goes on."""
+    """Release the RecordSet, unless it now retains its record. `delayed_items.py` goes on.
+
+    Without protection, the end of a RecordSet tells scripts that its record is gone. So it stays if it can.
+    """
     name, facts, place, item = deletion
     if not item.is_delayed:
         return None
@@ -110,6 +123,12 @@ def _item_is_delayed(deletion: Deletion) -> ClaimDecision | None:
         return deletion.write(transitions.cancel_delay(transitions.revoke(item, name.snapshot.now)))
     if sum(each.item is not None for each in facts.placed) > 1:
         return ClaimDecision(facts, None)  # an old copy would outrank a claim that returns
+    if (
+        name.snapshot.is_unprotected(item)
+        and _had_the_item(facts.claim)
+        and not (place.is_clean or _is_blocked(deletion))
+    ):
+        return ClaimDecision(facts, _outcome_is_known(facts), place, programmed=_progress(name.snapshot, place))
     return deletion.release(*(waiting_events(name.snapshot, facts, place) if deletion.is_own else ()))
 
 
@@ -118,6 +137,25 @@ def _zone_is_protected(deletion: Deletion) -> ClaimDecision | None:
     if not (gets_delay(snapshot, item) and _record_goes(deletion)):
         return None
     return deletion.write(delayed_for_claim(snapshot, item, claim) if deletion.is_own else delayed(snapshot, item))
+
+
+def _another_namespace_waits(deletion: Deletion) -> ClaimDecision | None:
+    """Let the record wait until the guard has counted it, and the other namespace's RecordSet can replace it."""
+    name, facts, place, item = deletion
+    if item.is_leaving or name.snapshot.zone_deleting or child_ends(facts, item) or not _can_be_delayed(deletion):
+        return None
+    if place.may_have_record and foreign_successors(name, item) and not own_successors(name, item):
+        return deletion.write(delayed_for_successor(name.snapshot, item))
+    return None
+
+
+def _replacement_is_blocked(deletion: Deletion) -> ClaimDecision | None:
+    """Let the record wait without its RecordSet. A revert must create that again, and cannot while it terminates."""
+    name, _, place, item = deletion
+    if item.yields_to or not (_can_be_delayed(deletion) and _is_blocked(deletion)):
+        return None
+    waiting_item = delayed_for_successor(name.snapshot, item)
+    return deletion.write(for_successors(name, place, waiting_item, own_successors(name, item)))
 
 
 def _successor_is_entering(deletion: Deletion) -> ClaimDecision | None:
@@ -195,6 +233,8 @@ STEPS: tuple[Callable[[Deletion], ClaimDecision | None], ...] = (
     _item_is_delayed,
     _zone_is_protected,
     _successor_is_entering,
+    _replacement_is_blocked,
+    _another_namespace_waits,
     _record_outlives_its_namespace,
     _record_moves,
     _successor_is_refused,
@@ -234,6 +274,36 @@ def _record_goes(deletion: Deletion) -> bool:
     return is_deleted or not deletion.is_own
 
 
+def _can_be_delayed(deletion: Deletion) -> bool:
+    is_plain = deletion.is_own and can_be_delayed(deletion.item) and not deletion.item.is_unconfirmed
+    return is_plain and deletion.name.snapshot.protection is None and _record_goes(deletion)
+
+
+def _is_blocked(deletion: Deletion) -> bool:
+    """Return True if a published record stays for a successor that core or the provider refuses.
+
+    The sources take a change back under another object name, so their RecordSets need not make way.
+    """
+    name, facts, place, item = deletion
+    if is_generated(facts.claim) or not place.is_marked or place.is_clean or not _may_wait(deletion):
+        return False
+    successors = own_successors(name, item)
+    if refused := refused_successor(name, successors):
+        return (verdict := name.decisions[refused].verdict) is not None and verdict.status is ConditionStatus.FALSE
+    return place.cause == WaitCause.SUCCESSOR and any(map(is_blocked, successors))
+
+
+def _progress(snapshot: UnitSnapshot, place: PlacedItem) -> Verdict | None:
+    """Return Programmed for a RecordSet whose record waits, unless the provider knows the cause."""
+    if place.cause != WaitCause.DELETION_DELAY:
+        return None
+    if place.item is not None and (successor := successor_of(place.item)) and not place.item.is_leaving:
+        return waiting(WaitCause.SUCCESSOR, ObjectKey(*successor))
+    if is_paused(snapshot):
+        return waiting(WaitCause.RESUME)
+    return waiting(WaitCause.CONFIRMATION if snapshot.holds_deletions() else WaitCause.CONTROLLER)
+
+
 def _may_wait(deletion: Deletion) -> bool:
     """Return True if a deleted claim may wait for a successor.
 
@@ -241,8 +311,7 @@ def _may_wait(deletion: Deletion) -> bool:
     with its ACME token.
     """
     name, facts, place, item = deletion
-    zone = name.snapshot.zone
-    if facts.namespace_deleting or (zone is not None and zone.metadata.deleting) or child_ends(facts, item):
+    if facts.namespace_deleting or name.snapshot.zone_deleting or child_ends(facts, item):
         return False
     has_record = place.may_have_record or holds_predecessor(facts, name.group)
     is_copy = is_wildcard_copy(facts.claim.metadata.labels)

@@ -4,7 +4,7 @@ The old owner is first offered to that namespace, so that its claims can enter t
 only when they are there. The provider then replaces the record in one change.
 """
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Sequence
 
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict
 from core_controller.zoneunit.plan.acceptance.record_sets import rules_verdict
@@ -34,21 +34,44 @@ def offer_due_records(name: NameState) -> None:
         return
     free = {item.key: (place, item) for place, item in name.delayed_items() if not own_successors(name, item)}
     asking = {new.claim.key: new for key in free for new in wanted_by[key]}
+    passing = free.keys() | _ending(name)
     offers: dict[ObjectKey, str] = {}
     awaited: set[ObjectKey] = set()
     for new in sorted(asking.values(), key=lambda new: (live_place(new) is None, age(new))):
         namespace = new.claim.key.namespace
-        blocking = {key for key, (_, item) in free.items() if _blocks(item, new, wanted_by[key])}
+        blocking = {key for key, (_, item) in free.items() if _blocks(name, item, new, wanted_by[key])}
         way = {key for key in blocking if offers.get(key) != namespace}
-        if way & (awaited | offers.keys()) or not _can_enter(name, new, free):
+        if way & (awaited | offers.keys()) or not _can_enter(name, new, passing):
             continue
-        if live_place(new) is not None or all(_is_given_up(name, *free[key]) for key in way):
+        is_free = all(_is_given_up(name, *free[key]) for key in way) and _can_enter(name, new, free)
+        if is_free or live_place(new) is not None:
             offers |= dict.fromkeys(way, namespace)
         else:
             awaited |= way
+            name.awaited |= {item.key for item in _patient(name, [free[key] for key in way]) if wanted_by[item.key]}
     for key, namespace in offers.items():
         name.offer(key, namespace)
-    name.awaited = {key for key in awaited if wanted_by[key]}
+
+
+def _ending(name: NameState) -> set[ObjectKey]:
+    """Return the owners that are about to leave the ledger or to get a delay, and that no successor holds up."""
+    places = newest_places(name.group.items)
+    leaving = (one for one in name.owners if one.leaving)
+    return {
+        one.key
+        for one in leaving
+        if places[one.key].is_clean or not (one.item.is_delayed or own_successors(name, one.item))
+    }
+
+
+def _patient(name: NameState, way: Sequence[tuple[PlacedItem, RecordSetItem]]) -> list[RecordSetItem]:
+    """Return the items that wait until all are free. One without a delay does not sit out the delay of another."""
+    is_soon = all(item.skips_delay and not item.is_unconfirmed for _, item in way)
+    return [item for place, item in way if is_soon or not (item.skips_delay and _has_passed_guard(name, place))]
+
+
+def _has_passed_guard(name: NameState, place: PlacedItem) -> bool:
+    return place.cause == WaitCause.DELETION_DELAY and not name.snapshot.holds_deletions()
 
 
 def _can_enter(name: NameState, new: ClaimFacts, free: Container[ObjectKey]) -> bool:
@@ -60,9 +83,10 @@ def _can_enter(name: NameState, new: ClaimFacts, free: Container[ObjectKey]) -> 
     return not (lost or rules_verdict(snapshot, new) or adoption_verdict(snapshot, new, item))
 
 
-def _blocks(item: RecordSetItem, new: ClaimFacts, conflicting: Iterable[ClaimFacts]) -> bool:
+def _blocks(name: NameState, item: RecordSetItem, new: ClaimFacts, conflicting: Iterable[ClaimFacts]) -> bool:
     are_addresses = item.type in ADDRESS_TYPES and new.claim.spec.type in ADDRESS_TYPES
-    return (are_addresses and live_place(new) is None) or any(one is new for one in conflicting)
+    is_shared = name.snapshot.is_unprotected(item) or live_place(new) is not None
+    return (are_addresses and not is_shared) or any(one is new for one in conflicting)
 
 
 def _is_given_up(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool:
@@ -71,8 +95,7 @@ def _is_given_up(name: NameState, place: PlacedItem, item: RecordSetItem) -> boo
         return False  # its claim may have come back since the backup
     if item.is_leaving:
         return not foreign_successors(name, item)
-    is_judged = place.cause == WaitCause.DELETION_DELAY and not item.is_revoked and not name.snapshot.holds_deletions()
-    return is_judged and not item.replaced_by and is_due(name.snapshot, item)
+    return _has_passed_guard(name, place) and not (item.is_revoked or item.replaced_by) and is_due(name.snapshot, item)
 
 
 def offer_pipeline_records(name: NameState) -> None:

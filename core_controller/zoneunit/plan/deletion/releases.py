@@ -12,9 +12,11 @@ from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, is_
 from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.plan.ownership.new_claims import had_item
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
+from libdnsapi.api._lifecycle import successor_of
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.meta import reference_to
+from libdnsapi.api.meta import ObjectKey, reference_to
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
@@ -49,6 +51,10 @@ def release_without_item(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimDeci
 def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) -> tuple[EmitEvent, ...]:
     """Return the Event that says until when a deleted RecordSet's record stays published."""
     claim, zone, item = facts.claim, snapshot.zone, place.item
+    regarding = reference_to(RECORD_SETS, claim)
+    if item and snapshot.is_unprotected(item) and not place.is_clean and (successor := successor_of(item)):
+        message = WAITS[WaitCause.SUCCESSOR].message.format(ObjectKey(*successor))
+        return (EmitEvent(regarding, warning=True, reason=Reason.PROVIDER_CHANGE_DEFERRED, message=message),)
     due_at = item.deletion_due_at if item and item.is_waiting and place.is_marked else None
     if zone is None or due_at is None or due_at <= snapshot.now:
         return ()
@@ -58,7 +64,6 @@ def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem)
         f"The {claim.spec.type.value} record of {fqdn(claim.spec.name, zone.spec.domain_name)} stays "
         f"{end_of_wait(snapshot, due_at)}. A RecordSet of this namespace can take it over at once."
     )
-    regarding = reference_to(RECORD_SETS, claim)
     return (EmitEvent(regarding, warning=False, reason=Reason.PROVIDER_CHANGE_DEFERRED, message=message),)
 
 

@@ -46,9 +46,14 @@ def with_finalizer(facts: ClaimFacts) -> SetFinalizers | None:
     metadata = facts.claim.metadata
     if RECORDSET_FINALIZER in metadata.finalizers:
         return None
-    is_generated = metadata.labels.get(MANAGED_BY_LABEL) == MANAGED_BY  # the sources use no server-side apply
     is_new = not facts.claim.status.conditions  # others may have applied fields to one that waited
-    return replace(_set(facts, (*metadata.finalizers, RECORDSET_FINALIZER)), untracked=is_generated and is_new)
+    untracked = is_new and is_generated(facts.claim)  # the sources use no server-side apply
+    return replace(_set(facts, (*metadata.finalizers, RECORDSET_FINALIZER)), untracked=untracked)
+
+
+def is_generated(claim: RecordSet) -> bool:
+    """Return True if the sources made a RecordSet."""
+    return claim.metadata.labels.get(MANAGED_BY_LABEL) == MANAGED_BY
 
 
 def without_finalizer(

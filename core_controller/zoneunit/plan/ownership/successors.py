@@ -10,12 +10,19 @@ from collections.abc import Iterable, Sequence
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, zone_admits
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, age, name_conflict
-from core_controller.zoneunit.plan.ownership.items import desired_item, has_item, has_same_content, live_place
+from core_controller.zoneunit.plan.ownership.items import (
+    desired_item,
+    has_item,
+    has_same_content,
+    live_place,
+    newest_places,
+)
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.wildcard_copies import may_replace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._providers import is_standby
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.externaldns.names import POLICY_ANNOTATION, TAKES_KEPT_ANNOTATION, YIELDS_TO_ANNOTATION
@@ -27,7 +34,7 @@ def own_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
     """Return the successors in an item's own namespace, the oldest first."""
     waits = old.is_delayed or old.reserved
     near = _candidates(name, old, _in(name, old.key.namespace if waits else old.successor_namespace))
-    if not waits:
+    if not waits or name.snapshot.is_unprotected(old):
         return [new for new in near if _excludes(name, new, old) or _is_new_member(new, old)]
     found = [new for new in near if _excludes(name, new, old)]
     found = found or [new for new in near if _replaces_waiting_member(name, new, old)]
@@ -41,8 +48,8 @@ def foreign_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
     """
     far = _candidates(name, old, (new for new in name.group.claims if new.claim.key.namespace != old.key.namespace))
     valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, name.zone, new) is None)
-    if name.snapshot.must_go_now(old):
-        valid = (new for new in valid if not _is_refused(new, old))
+    if name.snapshot.must_go_now(old) and _has_made_way(name, old):
+        valid = (new for new in valid if not is_blocked(new))
     return [new for new in valid if _excludes(name, new, old)]
 
 
@@ -75,6 +82,12 @@ def are_standbys(name: NameState, successors: Sequence[ClaimFacts], old: RecordS
     )
 
 
+def is_blocked(new: ClaimFacts) -> bool:
+    """Return True if a RecordSet is in the ledger, and the provider cannot publish it without a person's help."""
+    place = live_place(new)
+    return place is not None and (not place.may_have_record or place.cause in {WaitCause.DELEGATION, WaitCause.MEMBER})
+
+
 def holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
     """Return True if a deleted record stays published only while this RecordSet's ledger item waits to replace it."""
     spec, namespace = facts.claim.spec, facts.claim.key.namespace
@@ -83,11 +96,19 @@ def holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
     return any(item.type is spec.type or dns_excludes(item.type, spec.type) for item in leaving)
 
 
+def _has_made_way(name: NameState, old: RecordSetItem) -> bool:
+    """Return True if the provider has weighed a request to delete. Until then, the record itself blocks successors."""
+    cause = newest_places(name.group.items)[old.key].cause
+    return old.is_leaving and not (old.yields_to and cause in {WaitCause.DELETION_DELAY, WaitCause.DELETION})
+
+
 def _in(name: NameState, namespace: str) -> list[ClaimFacts]:
     return [new for new in name.group.claims if new.claim.key.namespace == namespace]
 
 
 def _candidates(name: NameState, old: RecordSetItem, claims: Iterable[ClaimFacts]) -> list[ClaimFacts]:
+    if name.snapshot.zone_deleting and name.snapshot.is_unprotected(old):
+        return []
     live = (new for new in claims if not new.claim.metadata.deleting and not is_preview(new.claim.spec.adoption))
     admitted = (new for new in live if may_replace(new.claim, old) and zone_admits(name.snapshot, name.zone, new))
     return sorted(admitted, key=age)
@@ -144,12 +165,6 @@ def _is_kept_out(place: PlacedItem) -> bool:
 
 def _settings(item: RecordSetItem) -> tuple[object, ...]:
     return item.ttl, item.options
-
-
-def _is_refused(new: ClaimFacts, old: RecordSetItem) -> bool:
-    """Return True if the provider cannot publish a new RecordSet although the old record's deletion is requested."""
-    place = live_place(new)
-    return old.is_leaving and place is not None and not place.may_have_record
 
 
 def _named_namespace(name: NameState, facts: ClaimFacts) -> str | None:

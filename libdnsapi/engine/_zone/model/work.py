@@ -80,7 +80,12 @@ def is_shared(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
 def is_protected(snapshot: ZoneSnapshot) -> bool:
     """Return True if the Zone is protected, or was when a deletion began that is not over."""
     has_field = snapshot.unit.spec.zone.protection is not None
-    return has_field or any(item.due_at for item in snapshot.restless.values())
+    return has_field or any(item.due_at and not item.skips_delay for item in snapshot.restless.values())
+
+
+def may_have_delays(snapshot: ZoneSnapshot) -> bool:
+    """Return True if core may keep deletions back. Without protection, it does so only for a successor."""
+    return snapshot.unit.spec.zone.protection is not None or any(item.due_at for item in snapshot.restless.values())
 
 
 def managed_count(snapshot: ZoneSnapshot) -> int:

@@ -17,7 +17,7 @@ from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.ledger import at_names, share
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine._zone.model.work import is_protected
+from libdnsapi.engine._zone.model.work import may_have_delays
 from libdnsapi.engine._zone.observe.needs import change_waits, is_settled, priority_of
 from libdnsapi.engine._zone.observe.polling import is_behind, see_changes
 from libdnsapi.engine._zone.observe.zone import see_networks, see_sharing
@@ -286,5 +286,5 @@ async def _look_up(
     if names <= found.keys() and (names := content.doubtful.difference(found)):
         found.update(await service.look_up(memory.zone_id, names, size, look.goes_on, priority))
     if found:
-        content.read_stopped(names.difference(found) if is_protected(snapshot) else ())
+        content.read_stopped(names.difference(found) if may_have_delays(snapshot) else ())
     return found

@@ -53,7 +53,8 @@ def _is_refused_with(old: RecordState, new: RecordState, draft: NameDraft) -> bo
 def succeeds(new: Item, old: Item, draft: NameDraft, context: ZoneContext) -> bool:
     """Return True if item `new` replaces `old`: their record sets conflict, or `new` is joining the same group."""
     namespace = old.yields_to or old.key.namespace
-    if new.key.namespace != namespace or (context.zone_deleting and old.due_at is None):
+    ends_with_zone = old.due_at is None or (old.skips_delay and not old.yields_to)
+    if new.key.namespace != namespace or (context.zone_deleting and ends_with_zone):
         return False
     if not old.yields_to and (namespace in context.terminating or not (new.allowed and context.serving)):
         return False

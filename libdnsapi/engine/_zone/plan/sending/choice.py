@@ -16,7 +16,7 @@ from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.outcomes import outcome
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import STORED_ITEM, PendingChange, Stage
-from libdnsapi.engine._zone.model.work import ZoneWork, is_protected, managed_count, paused
+from libdnsapi.engine._zone.model.work import ZoneWork, managed_count, may_have_delays, paused
 from libdnsapi.engine._zone.plan.evidence.fingerprints import with_fingerprints
 from libdnsapi.engine._zone.plan.names import restores
 from libdnsapi.engine._zone.plan.names.events import overwrite_notices
@@ -55,7 +55,7 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
         return
     records = observation.records or {}
     if paused(snapshot):
-        if is_protected(snapshot):  # core must know of a hold before the pause ends
+        if may_have_delays(snapshot):  # core must know of a hold before the pause ends
             guarded(snapshot, plan, work, records, exempt=exempt)
         report_waiting(plan.groups, snapshot, work, WaitCause.RESUME)
         return

@@ -45,7 +45,7 @@ class GuardCase:
     doomed: frozenset[str] = frozenset()
     restored: frozenset[str] = frozenset()
     protected: bool = False
-    """True in a protected Zone. `waiting`, `endangered`, `urgent` and `uncounted` are set only there."""
+    """True in a protected Zone. `endangered` and `urgent` are set only there."""
     waiting: frozenset[str] = frozenset()
     """The items whose deletion will be planned later. They count and are held at once."""
     endangered: bool = False
@@ -121,7 +121,7 @@ def _still_held(guard: DeletionGuard, wanted: set[str], case: GuardCase) -> set[
         return set()
     if guard.held:
         held = set(guard.held) & (wanted | case.leaving) - case.uncounted
-        return held | wanted if case.protected else held  # a waiting item can move to another key
+        return held | wanted if case.protected or case.waiting else held  # a waiting item can move to another key
     return wanted or set(case.leaving) - set(guard.confirmed)  # earlier releases did not store the items
 
 

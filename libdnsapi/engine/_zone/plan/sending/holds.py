@@ -18,7 +18,7 @@ from libdnsapi.engine._zone.model.state import DeletionGuard
 from libdnsapi.engine._zone.model.work import ZoneWork, is_deleted, is_protected, managed_count
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine._zone.plan.sending import deletions
-from libdnsapi.engine._zone.plan.sending.protection import with_protection
+from libdnsapi.engine._zone.plan.sending.protection import waiting_deletions, with_protection
 from libdnsapi.engine._zone.plan.sending.zone_size import without_ended_ages
 from libdnsapi.ledger._zone_size import short_hash
 
@@ -39,7 +39,8 @@ def guarded(
     else:
         guard = guard.model_copy(update={"young": (), "sizes": ()})
         tokens = frozenset(item.short_hash for item in items_of((*removals, *later), snapshot) if item.acme_tokens)
-        case = replace(case, uncounted=tokens - case.restored)
+        waiting = frozenset(item.short_hash for item in waiting_deletions(snapshot, work))
+        case = replace(case, waiting=waiting, uncounted=tokens - case.restored)
     removals = [part for removal in removals for part in _parts(removal, case)]
     verdict = deletions.judge((*removals, *later), guard, case, snapshot.settings)
     guard = verdict.guard

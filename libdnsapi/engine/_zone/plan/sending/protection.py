@@ -25,7 +25,7 @@ def with_protection(
     guard = work.state.deletion_guard
     ending = [item for item in snapshot.restless.values() if _ends(item, snapshot)]
     sent, confirmed = snapshot.state.deleting if ending else (), frozenset(guard.confirmed)
-    waiting = [item for item in ending if item.due_at and item.hash not in sent and not is_deleted(item, work)]
+    waiting = waiting_deletions(snapshot, work)
     going = {item.short_hash: item for item in (*ending, *removed)}
     unstoppable = (item for key, item in going.items() if item.skips_delay or item.hash in sent or key in confirmed)
     urgent = _hashes(_urgent(list(unstoppable), records))
@@ -43,6 +43,13 @@ def with_protection(
         uncounted=challenges,
         endangered=guard.held_since is None and _is_endangered(asked, (*going.values(), *doomed), snapshot, guard),
     )
+
+
+def waiting_deletions(snapshot: ZoneSnapshot, work: ZoneWork) -> list[Item]:
+    """Return the items with a delay whose deletion was not sent yet. They count for the guard at once."""
+    ending = [item for item in snapshot.restless.values() if item.due_at and _ends(item, snapshot)]
+    sent = snapshot.state.deleting if ending else ()
+    return [item for item in ending if item.hash not in sent and not is_deleted(item, work)]
 
 
 def _ends(item: Item, snapshot: ZoneSnapshot) -> bool:

@@ -1,0 +1,141 @@
+"""Without protection, a name goes to another namespace without a gap, and a blocked change can be reverted."""
+
+import pytest
+
+from tests.simulation.helpers import WWW, answers, everywhere, publish, status
+from tests.simulation.simulation import Simulation
+from tests.simulation.sources.simulation import SourcesSimulation
+from tests.simulation.world.process import MOST_DELETIONS
+
+OLD, NEW = ["192.0.1.1"], ["192.0.2.1"]
+CNAME = "team-a/www-cname"
+
+
+def contest(s: Simulation, type_: str = "A", series: int = 2) -> None:
+    publish(s, "www")
+    s.tenants.create("team-b", "www", type_, series=series)
+    s.time.wait(20)
+
+
+def writes(s: Simulation) -> int:
+    return sum(map(len, s.world.judge.ownership.written_at.values()))
+
+
+@everywhere
+@pytest.mark.parametrize("type_", ["A", "CNAME"])
+def test_another_namespace_replaces_a_deleted_record_at_once(provider: str, type_: str) -> None:
+    with Simulation(provider) as s:
+        contest(s, type_)
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        assert answers(s, type_=type_) == (NEW if type_ == "A" else ["host-2-1.example.net"])
+        s.time.wait(90)
+        assert (s.claims, s.waiting) == ([f"team-b/www-{type_.lower()}"], [])
+
+
+def test_equal_content_goes_to_another_namespace_without_a_write() -> None:
+    with Simulation("rfc2136") as s:
+        contest(s, series=1)
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        assert (status(s, "team-b/www-a").startswith("Programmed"), writes(s)) == (True, 1)
+
+
+def test_the_host_of_a_deleted_ingress_goes_to_another_namespace_without_a_write() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        for source in ("Ingress/team-a/web", "Ingress/team-b/api"):
+            s.teams.apply(source, balancer="dual")
+            s.time.wait(90)
+        before = dict(s.world.zone.records)
+        s.teams.delete("Ingress/team-a/web")
+        s.time.wait(400)
+        assert ({claim.partition("/")[0] for claim in s.claims}, s.world.zone.records) == ({"team-b"}, before)
+
+
+@pytest.mark.parametrize("pace", [0, 0.02, 0.1, 0.4])
+def test_a_cname_of_another_namespace_replaces_two_records(pace: float) -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("team-a", "www", "AAAA")
+        contest(s, "CNAME")
+        s.tenants.delete_namespace("team-a", pace=pace)
+        s.time.wait(10)
+        assert (s.claims, answers(s, type_="CNAME")) == (["team-b/www-cname"], ["host-2-1.example.net"])
+
+
+@pytest.mark.parametrize("obstacle", ["a stranger's record", "another RecordSet"])
+def test_a_blocked_successor_in_another_namespace_keeps_nothing_alive(obstacle: str) -> None:
+    with Simulation("rfc2136") as s:
+        if obstacle == "another RecordSet":
+            s.tenants.create("dns", "www", "TXT")
+        else:
+            s.stranger.write("put", "www", "TXT")
+        contest(s, "CNAME")
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        assert (WWW in s.claims, s.waiting, answers(s)) == (False, [], [])
+
+
+def test_a_record_set_stays_during_a_paused_handover_and_can_still_retain() -> None:
+    with Simulation("rfc2136") as s:
+        contest(s)
+        s.owner.pause()
+        s.time.wait(15)
+        s.tenants.delete(WWW)
+        s.time.wait(15)
+        assert "paused" in status(s)
+        s.tenants.retain(WWW)
+        s.time.wait(15)
+        s.owner.resume()
+        s.time.wait(60)
+        assert (WWW in s.claims, answers(s)) == (False, OLD)
+
+
+def test_a_held_record_goes_to_another_namespace_only_after_the_confirmation() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s, *(f"n{number}" for number in range(MOST_DELETIONS)))
+        contest(s)
+        s.tenants.delete_namespace("team-a")
+        s.time.wait(400)
+        assert (answers(s), "Deletion held" in status(s)) == (OLD, True)
+        s.owner.confirm()
+        s.time.wait(10)
+        assert (answers(s), s.claims) == (NEW, ["team-b/www-a"])
+
+
+def block_a_change(s: Simulation, obstacle: str = "a stranger's record") -> None:
+    s.gitops.commit({WWW: ("www", "A", 1)})
+    s.gitops.sync(pause=60)
+    if obstacle == "another RecordSet":
+        s.tenants.create("team-b", "www", "AAAA")
+    else:
+        s.stranger.write("put", "www", "AAAA")
+        s.owner.ask_for_comparison()
+    s.time.wait(90)
+    s.gitops.commit({WWW: None, CNAME: ("www", "CNAME", 1)})
+    s.gitops.sync()
+
+
+@pytest.mark.parametrize("provider", ["route53", "cloudflare", "azure"])
+@pytest.mark.parametrize("obstacle", ["a stranger's record", "another RecordSet"])
+@pytest.mark.parametrize(("prunes_first", "seconds"), [(False, 5), (True, 1000)])
+def test_the_revert_of_a_blocked_change_keeps_the_record(
+    provider: str, obstacle: str, seconds: int, *, prunes_first: bool
+) -> None:
+    with Simulation(provider) as s:
+        block_a_change(s, obstacle)
+        before = writes(s)
+        s.time.wait(seconds)
+        s.gitops.revert()
+        s.gitops.sync(prunes_first=prunes_first, pause=5)
+        s.time.wait(1000)
+        assert (answers(s), status(s).startswith("Programmed"), writes(s)) == (OLD, True, before)
+
+
+def test_a_record_goes_soon_after_its_blocked_successor() -> None:
+    with Simulation("rfc2136") as s:
+        block_a_change(s)
+        s.time.wait(60)
+        assert (s.claims, s.waiting) == ([CNAME], [WWW])
+        s.gitops.uninstall()
+        s.time.wait(20)
+        assert (s.claims, s.waiting, answers(s)) == ([], [], [])
