@@ -1,6 +1,7 @@
 """Short ways to read what a world has come to."""
 
 from libdnsapi.api._kstatus import KSTATUS_TYPES
+from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.meta import ObjectKey
 from tests.core_controller.zoneunit.objects import ZONE
 from tests.core_controller.zoneunit.world import World
@@ -8,6 +9,7 @@ from tests.core_controller.zoneunit.world import World
 WWW = ObjectKey("platform", "www")
 TEAM_WWW = ObjectKey("team", "www")
 PROGRAMMED = {"Accepted": ("True", "Accepted"), "Programmed": ("True", "Programmed")}
+_WORDS = {ItemState.ACTIVE: "live", ItemState.DELAYED: "waiting", ItemState.DELETING: "leaving"}
 
 
 def words(world: World, key: ObjectKey = WWW) -> dict[str, tuple[str, str]]:
@@ -35,10 +37,10 @@ def zone_message(world: World, type_: str = "Accepted") -> str:
 
 
 def items(world: World, unit: ObjectKey = ZONE) -> dict[str, str]:
-    """Return every item of a unit and its slices by claim name: "live", "leaving" or "not allowed"."""
+    """Return every item of a unit and its slices by claim name: "live", "waiting", "leaving" or "not allowed"."""
     ledgers = [world.unit(unit), *(piece for piece in world.slices() if piece.unit_key == unit)]
     return {
-        item.record_set_name: "leaving" if item.is_leaving else "live" if item.is_allowed else "not allowed"
+        item.record_set_name: _WORDS.get(state_of(item), "not allowed")
         for ledger in ledgers
         for item in ledger.spec.record_sets
     }

@@ -57,8 +57,8 @@ async def test_a_member_stays_while_a_new_one_is_refused(limits: LedgerLimits | 
     world.put(red)
     await world.delete(RECORD_SETS, BLUE)
     await world.settle()
-    assert items(world) == {"blue": "live", "green": "live"}
-    assert "RecordSet platform/red " in message(world, BLUE, "Programmed")
+    assert items(world) == {"blue": "waiting", "green": "live"}
+    assert any("until RecordSet platform/red can replace it" in one.note for one in world.recorder.events)
 
     await world.delete(RECORD_SETS, RED)
     await world.settle()
@@ -136,7 +136,7 @@ async def test_all_members_are_in_the_ledger_before_the_simple_record_goes_and_t
         world.put(*bodies)
         await world.settle()
         for key in old:
-            assert items(world) == {each.name: "live" for each in old}
+            assert items(world) == {each.name: "waiting" if each in old[: old.index(key)] else "live" for each in old}
             await world.delete(RECORD_SETS, key)
             for _ in range(8):
                 if restarts:
@@ -168,8 +168,8 @@ async def test_the_simple_record_stays_while_one_member_is_wrong() -> None:
     world.put(member("blue", a={"addresses": ["no address"]}), member("green"), renamed(member("green"), "twin"))
     await world.delete(RECORD_SETS, WWW)
     await world.settle()
-    assert items(world)["www"] == "live"
-    assert "until RecordSet platform/blue can replace it" in message(world, WWW, "Programmed")
+    assert items(world)["www"] == "waiting"
+    assert any("until RecordSet platform/blue can replace it" in one.note for one in world.recorder.events)
 
     await world.delete(RECORD_SETS, BLUE)
     await world.settle()
@@ -181,7 +181,7 @@ async def test_the_last_member_stays_until_a_new_one_is_in_the_ledger() -> None:
     world.put(member("green", a={"addresses": ["no address"]}))
     await world.delete(RECORD_SETS, BLUE)
     await world.settle()
-    assert items(world) == {"blue": "live"}
+    assert items(world) == {"blue": "waiting"}
 
     world.put(member("red"))
     await world.delete(RECORD_SETS, GREEN)

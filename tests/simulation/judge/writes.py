@@ -240,9 +240,18 @@ class KeyWrite:
         objects = self.objects
         is_open = not olds or not all(is_protected(old, objects) for old in olds)
         is_ending = objects.zone_deleted_at < inf or new.namespace in objects.terminating
-        return Excuse.GAP_AT_THE_END.covers(is_open and is_ending) or Excuse.MEMBERS_DELETED_UNSEEN.covers(
-            self.key.member and self._had_other_members()
+        is_passed_over = is_open and any(self._passes_over(old, new) for old in olds if old.namespace != new.namespace)
+        return (
+            Excuse.GAP_AT_THE_END.covers(is_open and is_ending)
+            or Excuse.GAP_BETWEEN_NAMESPACES.covers(is_passed_over)
+            or Excuse.MEMBERS_DELETED_UNSEEN.covers(self.key.member and self._had_other_members())
         )
+
+    def _passes_over(self, old: Claim, new: Claim) -> bool:
+        is_unchecked = new.placed_at == inf and new.condition("Accepted")["status"] == "Unknown"
+        claims = (*self.objects.claims.values(), *self.objects.former)
+        own = (each for each in claims if each.namespace == old.namespace and each.deleted_at > old.deleted_at)
+        return is_unchecked or any(each.key == old.key or self.provider.excludes(each.key, old.key) for each in own)
 
     def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
         """Return True if the successor was admitted all the time, and came early enough."""

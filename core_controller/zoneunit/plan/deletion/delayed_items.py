@@ -12,7 +12,7 @@ from core_controller.zoneunit.plan.deletion.withdrawals import delegates_to, wit
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import live_place
 from core_controller.zoneunit.plan.ownership.name_state import NameState
-from core_controller.zoneunit.plan.ownership.readiness import ready_successor
+from core_controller.zoneunit.plan.ownership.readiness import ready_successor, refused_successor
 from core_controller.zoneunit.plan.ownership.returns import free_key, is_copy
 from core_controller.zoneunit.plan.ownership.successors import are_standbys, foreign_successors, own_successors
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
@@ -67,7 +67,8 @@ def for_successors(
     name: NameState, place: PlacedItem, item: RecordSetItem, successors: Sequence[ClaimFacts]
 ) -> RecordSetItem:
     """Hand a waiting record over if its successors are ready. Otherwise note that it stays for them."""
-    first, ready = successors[0].claim.key, ready_successor(name, place, successors)
+    first = refused_successor(name, successors) or successors[0].claim.key
+    ready = ready_successor(name, place, successors)
     is_own = first.namespace == item.key.namespace
     is_early = is_own and are_standbys(name, successors, item)
     if ready is not None and not is_early:
