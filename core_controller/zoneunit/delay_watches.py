@@ -1,10 +1,12 @@
 """Queues the names of delayed deletions when a change outside their own status entries affects them."""
 
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Iterable
 
 from core_controller.zoneunit.caches import BY_CLAIM, CoreCaches
 from core_controller.zoneunit.neighbours import Mark
-from core_controller.zoneunit.snapshot import full_namespaces
+from core_controller.zoneunit.snapshot import ObjectUsage
+from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -71,7 +73,7 @@ class DelayWatches:
             self._note_full(unit)
 
     def _note_full(self, unit: ObjectKey) -> None:
-        full = full_namespaces(self._caches.usages.of(unit))
+        full = _full_namespaces(self._caches.usages.of(unit))
         if self._full.pop(unit, frozenset()) - full:
             self._mark_all(unit)
         if full:
@@ -106,3 +108,11 @@ def _observed(ledger: ZoneUnit | ZoneUnitSlice | None) -> int:
     """Return a ledger object's generation if the provider controller has observed it, or 0."""
     generation = ledger.metadata.generation if ledger is not None else 0
     return generation if ledger is not None and ledger.status.observed_generation == generation else 0
+
+
+def _full_namespaces(usages: Iterable[ObjectUsage]) -> frozenset[str]:
+    """Return the namespaces that have reached the limit of waiting deletions."""
+    counts = Counter[str]()
+    for usage in usages:
+        counts.update(usage.delays.namespaces)
+    return frozenset(namespace for namespace, count in counts.items() if count >= MAX_WAITING)

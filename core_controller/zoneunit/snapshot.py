@@ -1,12 +1,11 @@
 """The immutable input of one pass over one unit: everything that the planner may use, including the time."""
 
-from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum
 
-from libdnsapi.api._deletion_delay import IMMEDIATE, MAX_WAITING, ended_until
+from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns.bodies import RecordType
@@ -233,7 +232,7 @@ class NameGroup:
 
 @dataclass(frozen=True, slots=True)
 class DelayedItems:
-    """The items of one ledger object that outlive their claims in a protected Zone."""
+    """The items of one ledger object whose deletion is delayed."""
 
     names: Mapping[ObjectKey, str] = field(default_factory=dict)
     """The owner name of each delayed item."""
@@ -267,14 +266,6 @@ class ObjectUsage:
     delays: DelayedItems = field(default_factory=DelayedItems)
     has_reserved: bool = False
     """True if the ledger object has records that the Zone's owner has kept for their namespaces."""
-
-
-def full_namespaces(usages: Iterable[ObjectUsage]) -> frozenset[str]:
-    """Return the namespaces that have reached the limit of waiting deletions."""
-    counts = Counter[str]()
-    for usage in usages:
-        counts.update(usage.delays.namespaces)
-    return frozenset(namespace for namespace, count in counts.items() if count >= MAX_WAITING)
 
 
 @dataclass(frozen=True, slots=True)

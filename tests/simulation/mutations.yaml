@@ -367,6 +367,11 @@
   old: len(edits) > 1
   new: 'False'
   provider: rfc2136
+- rule: A record stays for the RecordSet of another namespace
+  function: core.plan.deletion.deleted_claims:_another_namespace_waits
+  old: if place.may_have_record and
+  new: if False and
+  provider: rfc2136
 - rule: A successor enters the ledger first
   function: core.plan.deletion.deleted_claims:_successor_is_entering
   old: 'if item.is_leaving:'

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core_controller.zoneunit import snapshot
+from core_controller.zoneunit import delay_watches
 from core_controller.zoneunit.plan.ownership import new_claims
 from tests.simulation.actors.contents import key
 from tests.simulation.helpers import WWW, answers, publish, status
@@ -182,7 +182,7 @@ def test_a_waiting_delegation_is_withdrawn_before_its_zone_is_deleted() -> None:
 
 
 def test_a_namespace_at_the_limit_gets_its_records_back_but_no_new_names(monkeypatch: pytest.MonkeyPatch) -> None:
-    for module in (snapshot, new_claims):
+    for module in (delay_watches, new_claims):
         monkeypatch.setattr(module, "MAX_WAITING", 1)
     with protected() as s:
         delete_www(s)

@@ -1,4 +1,4 @@
-"""Decides about the items that outlive their claims in a protected Zone.
+"""Decides about the items with a delay: the deletions of a protected Zone, and those that wait for a successor.
 
 Such an item is left alone until it is due, or until its successor is in the ledger. `replacedBy` remembers a successor:
 if that goes before it has replaced the record, the delay starts again.
@@ -74,7 +74,7 @@ def for_successors(
     if ready is not None and not is_early:
         return transitions.hand_over(item, *ready)
     is_coming = _enters(name.decisions[first]) if is_early else name.decisions[first].awaits_finalizer
-    is_noted = is_own and not is_coming
+    is_noted = is_own and not is_coming  # a note costs a write, and restarts the delay when it ends
     return transitions.await_successor(_waiting(name, place, item), first.name if is_noted else item.replaced_by)
 
 

@@ -19,6 +19,7 @@ def is_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if a waiting record is due for deletion. Only a successor can still delay that."""
     if (snapshot.webhook.unreachable or snapshot.webhook.is_unknown) and _needs_webhook(snapshot, item):
         return False
+    # Until the cache is compared with the API server, it may lack the RecordSet that has come back.
     return item.key.namespace in snapshot.current_namespaces and _seems_due(snapshot, item)
 
 

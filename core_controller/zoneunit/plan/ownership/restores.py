@@ -4,6 +4,10 @@
 2. The provider reports on generation 0, which replaces the results from the backup.
 3. The item follows its RecordSet again. It is confirmed, unless that RecordSet may be from the backup too.
 4. When a confirmed item is programmed, its record is proven again, and it becomes an ordinary item.
+
+Until it is confirmed, an item keeps its name, and creates and edits nothing. Its deletion needs the confirmation of the
+Zone's owner, even for a successor. Its record is not moved or offered to another namespace, and stays at the provider
+if its ledger is deleted. Until step 4, it owns only the content that it last wrote, had in the backup, or wants now.
 """
 
 from collections.abc import Iterator
