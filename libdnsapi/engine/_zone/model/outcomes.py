@@ -52,6 +52,8 @@ def held_message(held: HeldDeletions, *, protected: bool = False) -> str:
             "again. To delete them, run `kubectl dns confirm`, which annotates the Zone with "
             f"{CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
         )
+    if (held.already_deleted or 0) > held.count:  # so few held deletions do not explain the hold
+        gone += " They count toward the limit for ten minutes, even after a confirmation."
     why = "it was one of unusually many, or follows" if held.count == 1 else "they are unusually many, or follow"
     return (
         f"{subject} held because {why} a restore. To keep the "
