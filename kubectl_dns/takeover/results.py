@@ -50,9 +50,6 @@ WORDS = {
 CHANGING = frozenset({Result.OVERWRITTEN, Result.CREATED, Result.HELD})
 """The results that change an answer."""
 _UNDECIDED = frozenset({Result.UNKNOWN, Result.PENDING})
-_CONTESTED = (
-    "Objects of several namespaces ask for different answers, and either may get the name. Keep it in one of them."
-)
 _BY_REASON: Mapping[str, Result] = {
     Reason.WOULD_ADOPT: Result.ADOPTED,
     Reason.WOULD_CORRECT: Result.CORRECTED,
@@ -103,8 +100,7 @@ def rows(
     reports: Mapping[ZoneKey, Document],
 ) -> list[Row]:
     """Return the rows of a pipeline's RecordSets and of its Zones' reports about markers, sorted as zones are read."""
-    listed = list(record_sets)
-    found = _with_contests([_row(one, domains, zones) for one in listed], listed)
+    found = [_row(one, domains, zones) for one in record_sets]
     asked = {row.key for row in found}
     # An AAAA alias gets its RecordSet only after its A alias was compared.
     asked |= {replace(row, type="AAAA").key for row in found if row.type == "A" and row.result in _UNDECIDED}
@@ -127,28 +123,6 @@ def with_unmarked(found: Iterable[Row], takeovers: Iterable[Takeover]) -> list[R
 
 def _unmanaged(marked: Document, zone: ZoneKey) -> Row:
     return Row(marked["name"], marked["type"], Result.UNMANAGED, zone, set_identifier=marked.get("setIdentifier", ""))
-
-
-def _with_contests(found: list[Row], record_sets: list[Document]) -> list[Row]:
-    """Mark as unknown each preview that loses its name to one with other values. At the switch, either can win."""
-    winners: dict[tuple[ZoneKey, str], list[object]] = {}
-    previews = [(row, one) for row, one in zip(found, record_sets, strict=True) if claims.is_preview(one)]
-    for row, one in previews:
-        if claims.accepted(one):
-            winners.setdefault((row.zone, row.name), []).append(_answers(one["spec"]))
-    contested = {
-        row.owner
-        for row, one in previews
-        if row.reason == Reason.RECORD_SET_CONFLICT and (row.zone, row.name) in winners
-        if _answers(one["spec"]) not in winners[row.zone, row.name]
-    }
-    return [replace(row, result=Result.UNKNOWN, message=_CONTESTED) if row.owner in contested else row for row in found]
-
-
-def _answers(spec: Document) -> object:
-    """Return what decides the answers of a RecordSet. The options of a member are its routing policy."""
-    routing = (spec["setIdentifier"], spec.get("options")) if spec.get("setIdentifier") else None
-    return spec["type"], set(claims.values(spec)), routing
 
 
 def _row(claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document]) -> Row:

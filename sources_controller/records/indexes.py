@@ -8,6 +8,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
 from sources_controller.records.outcomes import is_refused
+from sources_controller.records.previews import is_preview_owner
 from sources_controller.records.published import contributors_of, group_of, is_ours
 from sources_controller.records.reconciler import (
     BY_CONTRIBUTOR,
@@ -15,6 +16,7 @@ from sources_controller.records.reconciler import (
     BY_HOST,
     BY_PIPELINE,
     KEPT_BY_HOSTNAME,
+    PREVIEW_OWNERS,
     REFUSED_BY_PIPELINE,
 )
 from sources_controller.records.recordsets import HostKey
@@ -47,6 +49,11 @@ def _kept(record_set: RecordSet) -> Iterable[str]:
     return () if host is None else (host.hostname,)
 
 
+def _preview_owner(record_set: RecordSet) -> Iterable[str]:
+    host = host_of(record_set) if is_preview_owner(record_set) else None
+    return () if host is None else (host.hostname,)
+
+
 def _contributors(record_set: RecordSet) -> Iterable[str]:
     return contributors_of(record_set) if is_ours(record_set) else ()
 
@@ -59,6 +66,7 @@ def _pipeline(record_set: RecordSet) -> Iterable[str]:
 RECORD_SET_INDEXES: Indexers[RecordSet] = {
     BY_HOST: _hosts,
     KEPT_BY_HOSTNAME: _kept,
+    PREVIEW_OWNERS: _preview_owner,
     BY_CONTRIBUTOR: _contributors,
     BY_GROUP: group_of,
     BY_PIPELINE: _pipeline,

@@ -75,6 +75,8 @@ class HostSnapshot:
     """True if protected Zones keep the last address of a load balancer."""
     written_members: tuple[RecordSet, ...] = ()
     """The members of this name that people wrote."""
+    preview_owners: tuple[RecordSet, ...] = ()
+    """Our RecordSets of this name, in any namespace, that core may have accepted only as previews so far."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,6 +154,8 @@ class HostPlan:
     """The pipelines that keep an address which no load balancer reports."""
     kept_for: dict[ObjectKey, set[SourceKey]] = field(default_factory=dict)
     """The RecordSets that keep such an address, with the objects that lack one."""
+    awaits_switch: bool = False
+    """True if a preview cannot end before that of another namespace has."""
 
 
 def plan_desired(snapshot: HostSnapshot, wanted: Desired) -> HostPlan:

@@ -2,12 +2,17 @@
 
 A preview must change nothing. So the other pipelines are planned as if it did not exist, and it never touches a
 RecordSet that is not a preview. Its own RecordSets have no record, so no policy and no grace time keeps them.
+
+A preview blocks only other previews. So at the switch, the accepted previews of a name end first. If a refused one
+ended with them, it would take the name from the owner that the preview has shown.
 """
 
 from dataclasses import replace
 
+from libdnsapi.api.conditions import ConditionType, find_condition, is_current
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.meta import ObjectKey
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.pipelines.model import Pipeline, PipelineTable
@@ -64,9 +69,34 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
         _onto(action, previews.pop(action.desired.key, None)) if isinstance(action, Create) else action
         for action in asked
     ]
+    waiting = _waiting_for_owner(snapshot)
+    plan.awaits_switch = bool(waiting)
+    actions = [action for action in actions if not (isinstance(action, Update) and action.key in waiting)]
     actions += [_deletion(one, snapshot) for one in previews.values() if snapshot.complete]
     plan.actions = in_order(action for action in actions if action is not None)
     return plan
+
+
+def is_preview_owner(record_set: RecordSet) -> bool:
+    """Return True for an accepted preview. After an edit, which may have ended one, it is True until core answers."""
+    accepted, metadata = find_condition(record_set.status.conditions, ConditionType.ACCEPTED), record_set.metadata
+    if accepted is None or not accepted.is_true or metadata.deleting:
+        return False
+    return is_preview(record_set.spec.adoption) or not is_current(accepted, metadata.generation)
+
+
+def _waiting_for_owner(snapshot: HostSnapshot) -> set[ObjectKey]:
+    """Return the previews that must not end yet, because their name's owner in another namespace is being switched."""
+    others = (one for one in snapshot.preview_owners if one.key.namespace != snapshot.host.namespace)
+    zones = {one.zone_key for one in others if _is_switched(one, snapshot.table)}
+    previews = (one for one in snapshot.existing if one.zone_key in zones and is_preview(one.spec.adoption))
+    return {one.key for one in previews if not is_preview_owner(one)}
+
+
+def _is_switched(record_set: RecordSet, table: PipelineTable) -> bool:
+    key = pipeline_key(record_set)
+    pipeline = table.get(key) if key is not None else None
+    return pipeline is not None and not pipeline.preview
 
 
 def _stuck(wanted: DesiredRecordSet) -> list[tuple[SourceKey, SourceFinding]]:

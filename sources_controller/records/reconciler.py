@@ -33,12 +33,15 @@ from sources_controller.records.withholding import Held
 BY_HOST = "host"
 KEPT_BY_HOSTNAME = "kept"
 """The RecordSets of upsert-only pipelines, by their host name without the namespace."""
+PREVIEW_OWNERS = "preview-owner"
+"""The accepted previews, by their host name without the namespace."""
 BY_CONTRIBUTOR = "contributor"
 BY_GROUP = "group"
 """The members of routing groups, whoever wrote them."""
 BY_PIPELINE = "pipeline"
 REFUSED_BY_PIPELINE = "refused"
 AGAIN_AFTER_REFUSAL = timedelta(minutes=5)
+AGAIN_DURING_SWITCH = timedelta(seconds=5)
 _INHERITED = WithheldCause("KeptForSuccessor", "the object that published it is gone, and this one cannot yet")
 
 
@@ -105,7 +108,9 @@ class HostReconciler:
             return Result(requeue_after=AGAIN_AFTER_REFUSAL)
         if snapshot.existing and not snapshot.complete:
             self._wait(key)
-        left = (end.left for end in ends if not end.is_over)
+        left = [end.left for end in ends if not end.is_over]
+        if plan.awaits_switch:
+            left.append(AGAIN_DURING_SWITCH)
         return Result(requeue_after=min(left, default=None))
 
     async def _confirm_absences(self, snapshot: HostSnapshot) -> None:
@@ -180,7 +185,11 @@ class HostReconciler:
             rivals=self._rivals(key),
             keeps_addresses=self._keeps_addresses,
             written_members=self._written_members(existing),
+            preview_owners=self._preview_owners(key) if len(published) < len(existing) else (),
         )
+
+    def _preview_owners(self, key: HostKey) -> tuple[RecordSet, ...]:
+        return tuple(filter(None, map(self._record_sets.get, self._record_sets.by_index(PREVIEW_OWNERS, key.hostname))))
 
     def _written_members(self, existing: tuple[RecordSet, ...]) -> tuple[RecordSet, ...]:
         groups = {group for one in existing for group in group_of(one)}

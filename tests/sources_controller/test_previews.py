@@ -12,6 +12,7 @@ from sources_controller.pipelines.model import Pipeline
 from sources_controller.records.plan import Create, Delete, HostSnapshot, Update
 from sources_controller.records.previews import plan_host
 from sources_controller.records.recordsets import desired
+from tests.core_controller.zoneunit.objects import condition
 from tests.sources_controller.test_plan import HOST, MAIN, OLD, endpoint, existing, kinds, plan
 from tests.sources_controller.test_routing import pipeline, table, zone
 
@@ -93,3 +94,18 @@ def test_matching_tells_only_of_an_alias_that_is_there(status: dict[str, object]
 
     assert planned.actions == []
     assert [finding.reason for _, finding in planned.findings] == told
+
+
+@pytest.mark.parametrize(
+    ("accepted", "is_switched", "waits"), [("False", True, True), ("True", True, False), ("False", False, False)]
+)
+def test_only_a_refused_preview_waits_and_only_for_an_owner_whose_pipeline_is_switched(
+    accepted: str, is_switched: bool, waits: bool
+) -> None:
+    theirs = pipeline("theirs", zone("example.com"), preview=True)
+    owner = made_by(PREVIEW if is_switched else theirs, conditions=[condition("Accepted", "True", "Accepted")])
+    owner = owner.model_copy(update={"metadata": owner.metadata.model_copy(update={"namespace": "other"})})
+    mine = made_by(PREVIEW, conditions=[condition("Accepted", accepted, "Any")])
+    planned = plan_host(HostSnapshot(HOST, (OLD,), table(TAKES, theirs), (mine,), preview_owners=(owner,)))
+
+    assert (kinds(planned.actions), planned.awaits_switch) == ([] if waits else [Update], waits)

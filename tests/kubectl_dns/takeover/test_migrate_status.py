@@ -319,17 +319,15 @@ def test_markers_that_stay_are_named(world: World, reason: str, status: int) -> 
     assert (ended.status, document["markers"], document["left"], document["kept"]) == (status, 2, 1, kept)
 
 
-@pytest.mark.parametrize(("address", "result"), [("192.0.2.1", Result.BLOCKED), ("192.0.2.2", Result.UNKNOWN)])
-def test_a_name_that_two_namespaces_want_is_uncertain_only_if_their_answers_differ(
-    address: str, result: Result
-) -> None:
+@pytest.mark.parametrize("address", ["192.0.2.1", "192.0.2.2"])
+def test_the_second_namespace_that_wants_a_name_is_blocked_whatever_its_answers(address: str) -> None:
     first, second = record_set("www", "WouldAdopt"), record_set("www", "RecordSetConflict")
     second["metadata"]["namespace"] = "other"
     for one, value in ((first, "192.0.2.1"), (second, address)):
         one["spec"] |= {"a": {"addresses": [value]}, "adoption": {"preview": True}}
 
     found = rows([first, second], {("dns", "z"): "example.com"}, {}, {})
-    assert [row.result for row in found] == [Result.ADOPTED, result]
+    assert [row.result for row in found] == [Result.ADOPTED, Result.BLOCKED]
 
 
 def test_a_wrong_owner_id_is_named_after_the_switch_too(world: World) -> None:
@@ -369,16 +367,12 @@ def test_each_member_has_its_own_row(world: World) -> None:
     assert [one["setIdentifier"] for one in items] == ["blue", "canary", "green"]
 
 
-@pytest.mark.parametrize(
-    ("identifier", "weight", "result"), [("blue", 1, "Blocked"), ("blue", 2, "Unknown"), ("green", 1, "Unknown")]
-)
-def test_namespaces_that_ask_for_different_members_of_one_name_make_the_result_unknown(
-    world: World, identifier: str, weight: int, result: str
-) -> None:
+@pytest.mark.parametrize(("identifier", "weight"), [("blue", 1), ("blue", 2), ("green", 1)])
+def test_the_members_of_a_second_namespace_are_blocked(world: World, identifier: str, weight: int) -> None:
     world.record_sets = [member("blue", "WouldAdopt"), member(identifier, "RecordSetConflict", weight)]
     world.record_sets[1]["metadata"]["namespace"] = "other"
 
-    assert [one["result"] for one in json.loads(migrate("status", "-o=json").out)["items"]] == ["TakenOver", result]
+    assert [one["result"] for one in json.loads(migrate("status", "-o=json").out)["items"]] == ["TakenOver", "Blocked"]
 
 
 def test_the_removal_names_the_members_that_nobody_manages_and_the_markers_that_stay(world: World) -> None:
