@@ -45,4 +45,4 @@ two-namespaces:
   external-dns: $ A 192.0.2.1 192.0.2.2
   dnsapi: $ A 192.0.2.1; $ A 192.0.2.2
   difference: shared-name
-  preview: Unknown  # for the other RecordSet, with a message about the two namespaces
+  preview: Blocked  # for the other RecordSet
