@@ -67,6 +67,16 @@ class PlannedChange:
     """True if a note says that the change is accepted but not published, or sends traffic to standbys."""
     entry: str = ""
     """The field path of the entry, if this is one record set of a DNSEndpoint."""
+    is_refused_by_core: bool = False
+    """True if the API server stores the change, but its Zone or ZoneClass does not allow it."""
+    lacks_permission: bool = False
+    """True if only its adoption is refused."""
+    waits_for: tuple[tuple[Key, Document], ...] = ()
+    """The keys and specs of the waiting and reserved records that keep it from its name."""
+    is_unpublished: bool = False
+    """True for the deletion of a RecordSet that has no record."""
+    is_replaced: bool = False
+    """True for a deletion whose record a successor replaces."""
 
     @property
     def place(self) -> Place | None:

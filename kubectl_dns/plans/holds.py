@@ -4,25 +4,51 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime
 
+from kubectl_dns.client.cluster import conditions
 from kubectl_dns.objects import claims, members, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import forms
-from kubectl_dns.plans.changes import PlannedChange
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.surroundings import Surroundings
 from kubectl_dns.restores.ledgers import Ledger
 from kubectl_dns.terminal.output import count
+from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
+from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, ZoneUnit
+from libdnsapi.api.reasons import Reason
 from libdnsapi.ledger._zone_size import is_too_small, would_hold
+
+
+def is_owner(stored: Document) -> bool:
+    """Return True if a stored RecordSet owns its name. If core refuses the end of a preview, it is still one."""
+    reasons = {type_: one.get("reason") for type_, one in conditions(stored).items()}
+    is_refused = reasons.get(ConditionType.ACCEPTED) not in {None, Reason.ACCEPTED, Reason.RECONCILING}
+    was_preview = "adoption" in stored["spec"] and reasons.get(ConditionType.PROGRAMMED) == Reason.RECONCILING
+    return claims.has_name(stored) and not (is_refused and was_preview)
 
 
 def has_record(change: PlannedChange, around: Surroundings) -> bool:
     """Return True if a RecordSet owns a record before the plan. Without a cluster, each valid old manifest does."""
-    if change.stored is None:
+    if change.stored is None or change.is_unpublished:
         return False
     if around.is_online:
-        return claims.has_name(change.stored)
+        return is_owner(change.stored)
     return not forms.problems("RecordSet", change.stored) and not claims.is_preview(change.stored)
+
+
+def is_settled(change: PlannedChange, around: Surroundings) -> bool:
+    """Return True if a RecordSet is accepted, has its record, and the plan leaves it alone."""
+    is_accepted = not around.is_online or claims.accepted(change.stored or {})
+    return change.action is PlannedAction.NONE and is_accepted and has_record(change, around)
+
+
+def is_delayed(change: PlannedChange, around: Surroundings) -> bool:
+    """Return True for a deletion whose record waits if the Zone is protected."""
+    if change.action is not PlannedAction.DELETE or not change.place or not has_record(change, around):
+        return False
+    is_deleted = claims.deletion_policy(change.stored or {}) in ("Delete", IMMEDIATE)
+    return is_deleted and not is_acme_challenge(*change.place[1:])
 
 
 def notes(

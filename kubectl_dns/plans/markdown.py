@@ -45,9 +45,9 @@ def _pieces(changes: Sequence[PlannedChange], domains: Domains, notes: Sequence[
     yield from ((f"\n\n{_code(note)}", "") for note in notes)
     shown = told(changes)
     yield from _list("Refused", [one for one in shown if one.verdict is PlanVerdict.REFUSED], domains)
-    for action in (PlannedAction.DELETE, PlannedAction.CHANGE, PlannedAction.CREATE):
+    for action in (PlannedAction.DELETE, PlannedAction.CHANGE, PlannedAction.CREATE, PlannedAction.NONE):
         listed = [one for one in shown if one.action is action and one.verdict is not PlanVerdict.REFUSED]
-        yield from _list(TITLES[action], listed, domains)
+        yield from _list(TITLES.get(action, "Unchanged"), listed, domains)
 
 
 def _list(title: str, changes: Sequence[PlannedChange], domains: Domains) -> Iterator[tuple[str, str]]:

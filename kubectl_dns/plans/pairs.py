@@ -29,7 +29,7 @@ class PairRules:
 
     def has_rules(self, spec: Document) -> bool:
         """Return True if a RecordSet's Provider refuses pairs that DNS allows."""
-        contract = self._contract(_provider_field(spec, "name"))
+        contract = self._contract(provider_field(spec, "name"))
         return contract is not None and bool(contract.pair_rules)
 
     def exclude(self, zone_key: ZoneKey, one: RecordSet, other: RecordSet) -> bool:
@@ -37,7 +37,7 @@ class PairRules:
         mine, theirs = (RecordSetKey(str(spec.get("type")), members.identifier(spec)) for _, spec in (one, other))
         if mine.type == theirs.type and (mine.conflicts_with(theirs) or one[0][1] != other[0][1]):
             return True  # a group belongs to one namespace
-        contract = self._contract(_provider_field(other[1], "name"))
+        contract = self._contract(provider_field(other[1], "name"))
         zone = self._zones.get(zone_key)
         if contract is None or (zone is None and _needs_zone(contract)):
             return mine.cname_excludes(theirs)
@@ -45,7 +45,7 @@ class PairRules:
         if mine.cname_excludes(theirs) and not contract.coexistence_allowed(first, second, zone or {}):
             return True
         # The rules are written for the storage version, and only core converts to it.
-        comparable = all(_provider_field(spec, "version") == contract.name for _, spec in (one, other))
+        comparable = all(provider_field(spec, "version") == contract.name for _, spec in (one, other))
         return comparable and bool(contract.pair_problems(first, second, zone or {}))
 
     def _contract(self, name: str) -> VersionContract | None:
@@ -65,7 +65,8 @@ def _needs_zone(contract: VersionContract) -> bool:
     return any(_USES_ZONE.search(text) for text in texts)
 
 
-def _provider_field(spec: Document, name: str) -> str:
+def provider_field(spec: Document, name: str) -> str:
+    """Return a field of `spec.provider`, or "". The manifest may be invalid."""
     reference = spec.get("provider")
     return str(reference.get(name, "")) if isinstance(reference, Mapping) else ""
 

@@ -1,19 +1,18 @@
-"""Says what a plan does in protected Zones: which deletions wait, and who takes their records over."""
+"""Says which deletions wait, and who takes their records over. Without protection, few records wait."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from kubectl_dns.objects import claims, members, sharing, unclaimed
+from kubectl_dns.objects import claims, members, sharing, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import differences, holds
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, place_of
-from kubectl_dns.plans.contests import address_rival
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.pairs import PairRules, RecordSet
 from kubectl_dns.plans.surroundings import Absent, Surroundings
-from libdnsapi.api._deletion_delay import IMMEDIATE, delay_for, delay_of, is_acme_challenge
+from libdnsapi.api._deletion_delay import delay_for, delay_of
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.dns.references import is_object_name
@@ -33,10 +32,10 @@ def noted(
         if one.place and not one.is_refused:
             by_zone[one.place[0]].append(one)
     for key, own in by_zone.items():
-        if (zone := around.protected_zone(key)) and any(one.action is not PlannedAction.NONE for one in own):
+        zone = around.zone(key) if any(one.action is not PlannedAction.NONE or one.waits_for for one in own) else None
+        if zone and (zone_facts.is_protected(zone) or zone_facts.waiting_deletions(zone)):
             found = _ProtectedZone(zone, rules, result)
             lost = found.follow(own, around)
-            found.note_reservations(own, around)
             notes += holds.notes(zone, own, lost, around)
         elif any(one.action is PlannedAction.CREATE for one in own) and _is_forbidden(key, around):
             notes.append(UNSEEN.format(zone="/".join(key)))
@@ -53,45 +52,40 @@ class _ProtectedZone:
 
     def follow(self, own: Sequence[PlannedChange], around: Surroundings) -> list[Document]:
         """Add notes on delays and takeovers. Return the deleted RecordSets and waiting records with no successor."""
-        deleted = [one.stored for one in own if one.stored and _is_delayed(one, around)]
+        is_protected = zone_facts.is_protected(self.zone)
+        deleted = [one.stored for one in own if is_protected and one.stored and holds.is_delayed(one, around)]
         leaving = [*deleted, *around.waiting(claims.key_of(self.zone))]
         by_name = defaultdict[str, list[Document]](list)
         for old in leaving:
             by_name[place_of(*_pair(old))[1]].append(old)
-        taken = set[int]()
+        taken = {id(one.stored) for one in own if one.is_replaced}
         for one in own:
+            for blocker in one.waits_for:
+                self._note_wait(one.key, blocker, by_name[place_of(*blocker)[1]])
             if one.place and one.after and _is_new(one, around):
-                taken.update(map(id, self._enter((one.key, one.after), by_name[one.place[1]])))
+                olds = () if one.waits_for else by_name[one.place[1]]
+                taken.update(id(old) for old in self._enter((one.key, one.after), olds) if DUE_AT in old)
             elif one.after and one.after.get("adoption") != (one.before or {}).get("adoption"):
                 self._note_adoption((one.key, one.after))
         for old in deleted:
             self._note(_pair(old)[0], "Another RecordSet takes its place." if id(old) in taken else self._delay(old))
         return [old for old in leaving if id(old) not in taken]
 
-    def note_reservations(self, own: Sequence[PlannedChange], around: Surroundings) -> None:
-        """Add a note to each new RecordSet whose name is kept for another namespace."""
-        key, by_name = claims.key_of(self.zone), defaultdict[str, list[RecordSet]](list)
-        for kept in map(_pair, unclaimed.reserved(around.ledger(key))):
-            by_name[place_of(*kept)[1]].append(kept)
-        for one in own:
-            if one.place and one.after and one.place[1] in by_name and _is_new(one, around):
-                new, olds = (one.key, one.after), by_name[one.place[1]]
-                rivals = (old for old in olds if old[0][1] != one.key[1] and self.rules.exclude(key, old, new))
-                if rival := next(rivals, None) or address_rival(new, olds):
-                    self._warn(one.key, f"It is not published while the name is kept for namespace {rival[0][1]}.")
+    def _note_wait(self, key: Key, blocker: RecordSet, leaving: Sequence[Document]) -> None:
+        old = next((one for one in leaving if _pair(one) == blocker), None)
+        if old is None:
+            self._warn(key, f"It is not published while the name is kept for namespace {blocker[0][1]}.")
+        else:
+            self._warn(key, f"It waits for {_record(old)}. {self._delay(old)}")
 
     def _enter(self, new: RecordSet, leaving: Sequence[Document]) -> Iterator[Document]:
-        """Note which deleted records a new RecordSet replaces or waits for. Yield those it takes over at once."""
-        replaced = [old for old in leaving if self.rules.exclude(claims.key_of(self.zone), _pair(old), new)]
-        rival = address_rival(new, map(_pair, leaving))
-        for old in (old for old in leaving if old in replaced or _pair(old) == rival):
-            record = f"the {old['spec']['type']} record of {'/'.join(claims.key_of(old))}"
-            if claims.key_of(old)[0] != new[0][1]:
-                self._warn(new[0], f"It waits for {record}. {self._delay(old)}")
-            else:
-                verb, cost = ("takes over", " without a write") if _is_equal(old, new[1]) else ("replaces", "")
-                self._note(new[0], f"It {verb} {record}{cost}.")
-                yield old
+        """Note and yield the deleted records that a new RecordSet takes over."""
+        own = (old for old in leaving if claims.key_of(old)[0] == new[0][1])
+        replaced = [old for old in own if self.rules.exclude(claims.key_of(self.zone), _pair(old), new)]
+        for old in replaced:
+            verb, cost = ("takes over", " without a write") if _is_equal(old, new[1]) else ("replaces", "")
+            self._note(new[0], f"It {verb} {_record(old)}{cost}.")
+            yield old
         if not replaced:
             self._note_adoption(new)
 
@@ -128,15 +122,12 @@ def _pair(claim: Document) -> RecordSet:
     return ("RecordSet", *claims.key_of(claim)), claim["spec"]
 
 
+def _record(old: Document) -> str:
+    return f"the {old['spec']['type']} record of {'/'.join(claims.key_of(old))}"
+
+
 def _is_forbidden(key: ZoneKey, around: Surroundings) -> bool:
     return around.is_online and all(map(is_object_name, key)) and around.stored(("Zone", *key)) is Absent.UNKNOWN
-
-
-def _is_delayed(change: PlannedChange, around: Surroundings) -> bool:
-    if change.action is not PlannedAction.DELETE or not change.place or not holds.has_record(change, around):
-        return False
-    is_deleted = claims.deletion_policy(change.stored or {}) in ("Delete", IMMEDIATE)
-    return is_deleted and not is_acme_challenge(*change.place[1:])
 
 
 def _is_new(change: PlannedChange, around: Surroundings) -> bool:

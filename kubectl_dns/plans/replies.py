@@ -39,7 +39,7 @@ def previewed(change: PlannedChange, warnings: Sequence[str], *, webhook: bool) 
     missing = f"Zone {'/'.join(change.place[0])} does not exist"
     against = {text: _without_zone(text) if text.startswith(missing) else refusal(text) for text in warnings}
     found = [reason for reason in against.values() if reason]
-    stored = _stored(change)
+    stored = stored_verdict(change)
     if change.action is PlannedAction.NONE or (stored and stored.refusals[:1] and missing in stored.refusals[0]):
         preview = stored
     else:
@@ -53,7 +53,7 @@ def _without_zone(warning: str) -> str:
     return f"spec.zoneRef: {warning.partition(' spec.zoneRef cannot be changed')[0]}"
 
 
-def _stored(change: PlannedChange) -> Preview | None:
+def stored_verdict(change: PlannedChange) -> Preview | None:
     """Return core's verdict on the stored spec, or None while it has none."""
     stored = change.stored or {}
     accepted = conditions(stored).get(ConditionType.ACCEPTED)

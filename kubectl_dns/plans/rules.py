@@ -4,13 +4,19 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
+from kubectl_dns.client.cluster import conditions
+from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.plans import holds
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict, place_of
 from kubectl_dns.plans.references import References
 from kubectl_dns.plans.surroundings import NamespaceLabels, Surroundings
+from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, ZoneSpec
 from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.contract._provider_rules import payload_advice
 from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
@@ -20,6 +26,10 @@ from libdnsapi.dns.policy import policy_refusal
 from libdnsapi.dns.problems import Problem
 
 UNSEEN = "The cluster cannot check it against its Zone, and you may not read the Zone or the namespace's labels."
+NO_ADOPTION = (
+    "spec.adoption: Zone {zone} does not let other namespaces take over records that differ or have an ExternalDNS "
+    f"marker. Its owner can permit that with the annotation {ALLOW_ADOPTION_ANNOTATION}=true."
+)
 
 
 def judged(changes: Sequence[PlannedChange], around: Surroundings) -> list[PlannedChange]:
@@ -30,7 +40,8 @@ def judged(changes: Sequence[PlannedChange], around: Surroundings) -> list[Plann
         for number, one in enumerate(result):
             if one.key[0] == kind and one.after is not None and one.verdict is PlanVerdict.ACCEPTED:
                 with suppress(ValueError):  # a later release has stored what these models cannot read
-                    result[number] = judge(one, one.after, references, around)
+                    found = judge(one, one.after, references, around)
+                    result[number] = replace(found, is_refused_by_core=True) if found.is_refused else found
             elif one.key[0] == kind == "RecordSet" and one.is_refused:
                 with suppress(ValueError):  # it may be refused for its form
                     result[number] = _respelt(one, references)
@@ -56,6 +67,31 @@ def _zone(change: PlannedChange, spec: Document, references: References, around:
 
 
 def _record_set(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
+    """Check the Zone's policy, then its permission to adopt, which the webhook does not check."""
+    is_asked = around.is_online and needs_permission(spec.get("adoption"))
+    zone = around.zone(change.place[0]) if change.place and is_asked else None
+    if zone is None or zone["metadata"]["namespace"] == change.key[1]:
+        return _by_policy(change, spec, references, around)
+    if change.preview and change.preview.refusals:  # the same plan may give the permission
+        others = tuple(one for one in change.preview.refusals if ALLOW_ADOPTION_ANNOTATION not in one)
+        change = replace(change, preview=replace(change.preview, refusals=others) if others else None)
+    change = _by_policy(change, spec, references, around)
+    if change.is_refused or zone_facts.allows(zone, ALLOW_ADOPTION_ANNOTATION) or _has_adopted(change, around):
+        return change
+    return replace(change, lacks_permission=True).refused(NO_ADOPTION.format(zone="/".join(claims.key_of(zone))))
+
+
+def _has_adopted(change: PlannedChange, around: Surroundings) -> bool:
+    """Return True if a RecordSet has its record already, or gets its own deleted one back."""
+    assert change.place is not None  # noqa: S101 — only RecordSets come here
+    if holds.has_record(change, around):
+        said = conditions(change.stored or {}).get(ConditionType.ACCEPTED, {})
+        return ALLOW_ADOPTION_ANNOTATION not in said.get("message", "")
+    own = (one for one in around.deleted(change.place[0]) if claims.key_of(one) == change.key[1:])
+    return any(place_of(change.key, one["spec"]) == change.place for one in own)
+
+
+def _by_policy(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
     assert change.place is not None  # noqa: S101 — only RecordSets come here
     key, namespace = ("Zone", *change.place[0]), change.key[1]
     relabelled = around.has_manifest(namespace) and around.labels(namespace).changed

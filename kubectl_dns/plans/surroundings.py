@@ -7,7 +7,7 @@ from enum import Enum, auto
 from functools import cache
 
 from kubectl_dns.client.cluster import DNS, Cluster
-from kubectl_dns.objects import claims, waiting, zone_facts
+from kubectl_dns.objects import claims, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import forms
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
@@ -43,9 +43,10 @@ class Surroundings:
         self._new, self._old, self._cluster = new, old, cluster
         self._objects: dict[tuple[str, str, str], Document | Absent] = {}
         self._listed: dict[str, dict[tuple[ZoneKey, str], list[Document]]] = {}
-        self.protected_zone = cache(self._protected_zone)
+        self.zone = cache(self._zone)
         self.ledger = cache(self._ledger)
         self.waiting = cache(self._waiting)
+        self.deleted = cache(self._deleted)
         self.sees_all = True
         """False once a list of RecordSets had only one namespace."""
 
@@ -93,8 +94,13 @@ class Surroundings:
             if self.sees_all:
                 return
 
-    def _protected_zone(self, key: ZoneKey) -> Document | None:
+    def protected_zone(self, key: ZoneKey) -> Document | None:
         """Return a Zone as it is after the plan, if it is known to be protected then."""
+        zone = self.zone(key)
+        return zone if zone and zone_facts.is_protected(zone) else None
+
+    def _zone(self, key: ZoneKey) -> Document | None:
+        """Return a Zone as it is after the plan, if it is known."""
         if not all(map(is_object_name, key)):
             return None
         stored, given = self.stored(("Zone", *key)), self._new.objects.get(("Zone", *key))
@@ -102,15 +108,24 @@ class Surroundings:
         if given is not None and not forms.problems("Zone", given):
             annotations = ledgers.annotations(zone or given) | ledgers.annotations(given)
             zone = (zone or {}) | {"metadata": given["metadata"] | {"annotations": annotations}, "spec": given["spec"]}
-        return zone if zone and zone_facts.is_protected(zone) else None
+        return zone
 
     def _ledger(self, key: ZoneKey) -> ledgers.Ledger | None:
-        """Return the ledger of a protected Zone, if it may be read."""
-        return ledgers.readable(self._cluster, key) if self._cluster and self.protected_zone(key) else None
+        """Return a ledger that can have records of deleted RecordSets, if it may be read."""
+        zone = self.zone(key) if self._cluster else None
+        is_needed = zone is not None and (zone_facts.is_protected(zone) or zone_facts.waiting_deletions(zone))
+        return ledgers.readable(self._cluster, key) if self._cluster and is_needed else None
 
     def _waiting(self, key: ZoneKey) -> Sequence[Document]:
         """Return the records that are known to wait for their deletion in a Zone."""
         return waiting.of(ledger) if (ledger := self.ledger(key)) else ()
+
+    def _deleted(self, key: ZoneKey) -> Sequence[Document]:
+        """Return the records that outlive their deleted RecordSets: those that wait, and reserved ones."""
+        if (ledger := self.ledger(key)) is None:
+            return ()
+        provider = {"provider": ledger.unit["spec"]["provider"]}
+        return (*self.waiting(key), *(one | {"spec": one["spec"] | provider} for one in unclaimed.reserved(ledger)))
 
     def _list(self, namespace: str) -> Mapping[tuple[ZoneKey, str], Sequence[Document]]:
         if self._cluster is None:

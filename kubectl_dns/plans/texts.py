@@ -52,8 +52,8 @@ def _actions(changes: Sequence[PlannedChange]) -> Counter[PlannedAction]:
 
 
 def told(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
-    """Return the changes and refusals, sorted by object."""
-    shown = (one for one in changes if one.action is not PlannedAction.NONE or one.verdict is PlanVerdict.REFUSED)
+    """Return the changes, refusals and warnings, sorted by object."""
+    shown = (one for one in changes if one.action is not PlannedAction.NONE or one.is_refused or one.needs_care)
     return sorted(shown, key=lambda one: (one.key[0] != "Zone", one.place or ((), "", ""), one.key))
 
 

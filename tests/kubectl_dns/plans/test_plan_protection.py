@@ -8,11 +8,11 @@ import yaml
 from kubectl_dns.client.cluster import DNS
 from kubectl_dns.plans import dry_run
 from kubectl_dns.terminal.errors import RequestError
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.testing.items import a
 from tests.apiserver.manifests import ABSENT, Document, changed
-from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.memory_cluster import MemoryCluster, claim
+from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.memory_cluster import SHARED_CLASS, MemoryCluster, claim, member
 from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
 from tests.kubectl_dns.plans.test_plan_groups import AS_CNAME
 from tests.kubectl_dns.plans.test_plan_offline import planned
@@ -44,6 +44,9 @@ def with_policy(policy: str) -> Document:
         ([WWW, IPV6], [WWW], 1, "belong to one namespace", "waits"),
         ([RENAMED, IPV6], [WWW, IPV6], 0, "without a write", "!"),
         ([changed(WWW, spec__adoption={"enabled": True})], [], 0, "allow-adoption", "!"),
+        ([THEIRS, RENAMED], [WWW], 1, "belongs to RecordSet team-a/next", "waits"),
+        ([member("spare", weight=0)], [WWW], 0, "It waits for the A record", "takes its place"),
+        ([member("spare", weight=0), member("main", weight=1)], [WWW], 0, "takes its place", "waits"),
         ([], MANY, 0, "may hold 6 deletions", "!"),
         (MANY[:2], MANY, 0, "5m", "hold"),
         ([changed(one, metadata__name=f"x{n}") for n, one in enumerate(MANY)], MANY, 0, "without a write", "hold"),
@@ -104,6 +107,28 @@ def test_a_plan_uses_the_ledger_if_it_may(
     done = called("plan", "-f", tmp_path / "new.yaml", "--old", tmp_path / "old.yaml", "-n=dns")
 
     assert (done.status, said in done.out, "hold" in done.out) == (0, True, "hold" in said), done.out
+
+
+def online(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, new: list, *stored: Document) -> Ended:
+    cluster = MemoryCluster(monkeypatch, *stored)
+    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    (tmp_path / "new.yaml").write_text(yaml.safe_dump_all(new))
+    return called("plan", "-f", tmp_path / "new.yaml", "-n=dns")
+
+
+def test_a_manifest_does_not_stop_a_deletion_that_has_begun(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    done = online(tmp_path, monkeypatch, [WWW], ZONE, changed(WWW, metadata__deletionTimestamp=DUE))
+    comment = called("plan", "-f", tmp_path / "new.yaml", "-n=dns", "-o=markdown")
+    assert all("Apply it again when it is gone" in one.out for one in (done, comment))
+
+
+def test_the_permission_to_overwrite_can_come_with_the_same_plan(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    adopting = changed(WWW, spec__adoption={"enabled": True, "whenDifferent": "Overwrite"})
+    allowing = changed(ZONE, metadata__annotations={ALLOW_ADOPTION_ANNOTATION: "true"})
+    plans = (online(tmp_path, monkeypatch, new, ZONE, SHARED_CLASS) for new in ([adopting], [allowing, adopting]))
+    assert [(done.status, "allow-adoption" in done.out) for done in plans] == [(1, True), (0, False)]
 
 
 class WithoutZones(WithoutLedgers):
