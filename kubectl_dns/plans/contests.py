@@ -31,6 +31,8 @@ class Claim:
     """The cluster's message about who has the name."""
     is_delayed: bool = False
     """True for a deleted record that a protected Zone keeps, unless a successor replaces it."""
+    can_wait: bool = False
+    """True for a deleted record that can stay until a RecordSet of another namespace replaces it."""
     is_immediate: bool = False
     """True if its deletion policy skips that delay."""
     is_held: bool = False

@@ -59,9 +59,12 @@ def _belongs_to(name: Contest, one: Claim, owner: Claim) -> str:
 
 
 def _moved(name: Contest, one: Claim, change: PlannedChange) -> PlannedChange:
-    foreign = (old for old in name.gone if old.key.namespace != one.key.namespace)
-    if name.is_protected or (old := name.blocker(one, foreign)) is None:
+    olds = [old for old in name.gone if old.key.namespace != one.key.namespace and name.excludes(one, old)]
+    if name.is_protected or not olds:
         return change
+    old = next((old for old in olds if not old.can_wait or old in name.replaced), None)
+    if old is None:
+        return change.noted(f"The name moves here from {olds[0].key} without a gap.")
     end = ": use kubectl dns move" if old.type == one.type else "."
     return change.noted(f"The name moves here from {old.key}. DNS has no answer in between{end}")
 

@@ -68,7 +68,7 @@ def _deleted_records(changes: Sequence[PlannedChange], around: Surroundings) -> 
         for old in around.deleted(zone):
             is_due = DUE_AT in old and datetime.fromisoformat(old[DUE_AT]) <= around.now()
             is_delayed = not is_due or around.protected_zone(zone) is not None
-            claim = Claim(ObjectKey(*claims.key_of(old)), old["spec"], is_delayed=is_delayed)
+            claim = Claim(ObjectKey(*claims.key_of(old)), old["spec"], is_delayed=is_delayed, can_wait=True)
             found[zone, old["spec"]["name"]].append(claim)
     return found
 
@@ -122,6 +122,7 @@ def _enter(name: Contest, change: PlannedChange, position: int, around: Surround
         spec=old.spec if change.after is None or (is_owner and change.is_refused) else change.after,
         conflict=change.preview.conflict if change.preview else "",
         is_delayed=name.is_protected and holds.is_delayed(change, around),
+        can_wait=holds.is_delayed(change, around),
         is_immediate=is_pruned and claims.deletion_policy(stored) == IMMEDIATE,
         is_held=is_deleted and not is_pruned and not _waits_for_successor(stored),
     )

@@ -16,7 +16,7 @@ from kubectl_dns.plans.providers import ProviderContracts
 from kubectl_dns.plans.surroundings import Surroundings
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.admission_warnings import refusal
-from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from tests.apiserver.manifests import PROVIDER, RECORD_SET, ZONE, changed
 from tests.kubectl_dns.name_server import serving
 
@@ -104,12 +104,15 @@ def test_the_provider_decides_which_types_share_a_name(
     assert together(pair)[1].verdict is verdict
 
 
-def test_a_name_that_moves_to_another_namespace_is_not_refused_but_has_a_gap() -> None:
+@pytest.mark.parametrize(("policy", "said"), [("Delete", " without a gap."), ("Retain", ": use kubectl dns move")])
+def test_a_name_that_moves_to_another_namespace_is_not_refused(policy: str, said: str) -> None:
+    stored = changed(HOLDER, metadata__annotations={DELETION_POLICY_ANNOTATION: policy})
     moved = taken(change(PlannedAction.CREATE, "mine", "team-b"))
-    _, judged = together([change(PlannedAction.DELETE), moved])
+    _, judged = together([replace(change(PlannedAction.DELETE), stored=stored), moved])
 
     assert judged.verdict is PlanVerdict.ACCEPTED
-    assert "moves here from team-a/www. DNS has no answer in between" in judged.notes[0]
+    assert "moves here from team-a/www" in judged.notes[0]
+    assert judged.notes[0].endswith(said)
 
 
 def test_a_rename_within_a_namespace_has_no_gap() -> None:
