@@ -34,7 +34,7 @@ class Claim:
     can_wait: bool = False
     """True for a deleted record that can stay until a RecordSet of another namespace replaces it."""
     is_immediate: bool = False
-    """True if its deletion policy skips that delay."""
+    """True if its deletion policy or the Zone's owner skips the delay."""
     is_held: bool = False
     """True for a deletion that waits for something that no plan changes, such as a confirmation."""
     leaving = False

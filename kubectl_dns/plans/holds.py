@@ -20,12 +20,13 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.ledger._zone_size import is_too_small, would_hold
 
 
-def is_owner(stored: Document) -> bool:
+def is_owner(stored: Document, around: Surroundings) -> bool:
     """Return True if a stored RecordSet owns its name. If core refuses the end of a preview, it is still one."""
-    reasons = {type_: one.get("reason") for type_, one in conditions(stored).items()}
-    is_refused = reasons.get(ConditionType.ACCEPTED) not in {None, Reason.ACCEPTED, Reason.RECONCILING}
-    was_preview = "adoption" in stored["spec"] and reasons.get(ConditionType.PROGRAMMED) == Reason.RECONCILING
-    return claims.has_name(stored) and not (is_refused and was_preview)
+    reason = conditions(stored).get(ConditionType.ACCEPTED, {}).get("reason", Reason.ACCEPTED)
+    if not claims.has_name(stored) or reason == Reason.ACCEPTED or "adoption" not in stored["spec"]:
+        return claims.has_name(stored)
+    previews = around.previews(claims.zone_of(stored))
+    return reason != Reason.RECORD_SET_CONFLICT if previews is None else claims.key_of(stored) not in previews
 
 
 def has_record(change: PlannedChange, around: Surroundings) -> bool:
@@ -33,7 +34,7 @@ def has_record(change: PlannedChange, around: Surroundings) -> bool:
     if change.stored is None or change.is_unpublished:
         return False
     if around.is_online:
-        return is_owner(change.stored)
+        return is_owner(change.stored, around)
     return not forms.problems("RecordSet", change.stored) and not claims.is_preview(change.stored)
 
 

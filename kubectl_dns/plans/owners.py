@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, waiting, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import holds, replies, rules
@@ -16,10 +16,11 @@ from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.outcomes import outcome
 from kubectl_dns.plans.pairs import PairRules
 from kubectl_dns.plans.surroundings import Surroundings
-from libdnsapi.api._deletion_delay import IMMEDIATE
+from kubectl_dns.restores import ledgers
+from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, END_DELAY_ANNOTATION
 
 UNSEEN = "You may not list all RecordSets. A RecordSet with this name in another namespace can still block it."
 RETAINED = f"Its record stays in DNS, because {DELETION_POLICY_ANNOTATION} is Retain."
@@ -66,11 +67,18 @@ def _deleted_records(changes: Sequence[PlannedChange], around: Surroundings) -> 
     found = defaultdict[tuple[ZoneKey, str], list[Claim]](list)
     for zone in {one.place[0] for one in changes if one.place and not holds.is_settled(one, around)}:
         for old in around.deleted(zone):
-            is_due = DUE_AT in old and datetime.fromisoformat(old[DUE_AT]) <= around.now()
-            is_delayed = not is_due or around.protected_zone(zone) is not None
-            claim = Claim(ObjectKey(*claims.key_of(old)), old["spec"], is_delayed=is_delayed, can_wait=True)
-            found[zone, old["spec"]["name"]].append(claim)
+            found[zone, old["spec"]["name"]].append(_deleted_record(old, around.zone(zone) or {}, around.now()))
     return found
+
+
+def _deleted_record(old: Document, zone: Document, now: datetime) -> Claim:
+    claim = Claim(ObjectKey(*claims.key_of(old)), old["spec"], is_delayed=True, can_wait=True)
+    if DUE_AT not in old:
+        return claim
+    since, due_at = waiting.since(old), datetime.fromisoformat(old[DUE_AT])
+    until = ended_until(ledgers.annotations(zone).get(END_DELAY_ANNOTATION, ""), old["spec"]["name"])
+    is_immediate = due_at <= since or (until is not None and since <= until)
+    return replace(claim, is_delayed=due_at > now or zone_facts.is_protected(zone), is_immediate=is_immediate)
 
 
 def _others(name: Contest, own: Sequence[PlannedChange], around: Surroundings) -> Iterator[PlannedChange]:
@@ -147,7 +155,7 @@ def _waits_for_successor(stored: Document) -> bool:
 def _is_owner(name: Contest, old: Claim, stored: Document, around: Surroundings) -> bool:
     """Return True if a RecordSet owns its name. Without a cluster, it does unless an earlier one conflicts."""
     if around.is_online:
-        return holds.is_owner(stored)
+        return holds.is_owner(stored, around)
     return not old.is_preview and not any(name.excludes(old, other) for other in name.owners)
 
 

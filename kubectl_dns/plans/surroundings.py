@@ -47,6 +47,7 @@ class Surroundings:
         self.ledger = cache(self._ledger)
         self.waiting = cache(self._waiting)
         self.deleted = cache(self._deleted)
+        self.previews = cache(self._previews)
         self.sees_all = True
         """False once a list of RecordSets had only one namespace."""
 
@@ -126,6 +127,13 @@ class Surroundings:
             return ()
         provider = {"provider": ledger.unit["spec"]["provider"]}
         return (*self.waiting(key), *(one | {"spec": one["spec"] | provider} for one in unclaimed.reserved(ledger)))
+
+    def _previews(self, key: ZoneKey) -> set[tuple[str, str]] | None:
+        """Return the RecordSets that a Zone's ledger has as previews, or None if it may not be read."""
+        ledger = self.ledger(key) or (ledgers.readable(self._cluster, key) if self._cluster else None)
+        if ledger is None:
+            return None
+        return {ledgers.owner(item) for item, _ in ledger.pairs() if claims.is_preview({"spec": item})}
 
     def _list(self, namespace: str) -> Mapping[tuple[ZoneKey, str], Sequence[Document]]:
         if self._cluster is None:

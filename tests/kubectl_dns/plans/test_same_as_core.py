@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 from random import Random
+from unittest import mock
 
 import pytest
 
@@ -24,6 +25,7 @@ from tests.core_controller.zoneunit.objects import namespace
 from tests.kubectl_dns.plans.live_cluster import LiveCluster
 from tests.kubectl_dns.plans.repository import TEAMS, Repository
 from tests.simulation.simulation import Simulation
+from tests.simulation.world.records import full_name
 from tests.simulation.world.world import ZONE
 
 SEED = int(os.environ.get("PLAN_SEED", "0"))
@@ -43,6 +45,7 @@ PLAN_SAYS = {
     "waits for a deleted record": r"accepted: .*It waits for the",
     "reserved": r"accepted: .*is kept for namespace",
     "waits for a member": r"accepted: .*moves traffic in its group",
+    "moves": r"accepted: .*moves here from \S+ without a gap",
     "accepted": r"accepted: ",
     "stays": r"deleted: .*stays (until|at least)",
     "goes": r"deleted: ",
@@ -57,6 +60,8 @@ CORE_SAYS = {
     "waits for a member": r"OwnerStateNotResolved: .*moves traffic in its group",
     "accepted": r"Accepted: ",
 }
+OUTLIVED = {"deletionDueAt", "reserved"}
+"""An item with one of these fields has outlived its RecordSet."""
 WAITS = ("waits for a deleted record", "reserved")
 
 
@@ -109,25 +114,33 @@ def agrees(key: ObjectKey, plan: dict[ObjectKey, str], core: dict[ObjectKey, str
     said, found = outcome(plan[key], PLAN_SAYS), outcome(core[key], CORE_SAYS)
     if (said, found) == ("waits for a deleted record", "accepted"):
         return core[key].endswith("Programmed=False")  # the record is of its own namespace
+    if said == "moves":
+        return found == "accepted"
     if said != "conflict":
         return said == found or (found in WAITS and bool(re.match(PLAN_SAYS[found], plan[key])))
     owner = named(plan[key])
     if (item := ledger.get(owner)) is None:
         lasts = outcome(core[owner], CORE_SAYS) in WAITS  # it is the next to get the name
     else:
-        lasts = "replacedBy" in item or not item.keys() & {"deletionDueAt", "reserved"}
+        lasts = "replacedBy" in item or not item.keys() & OUTLIVED
     return lasts and found in {"conflict", *WAITS}
 
 
 def compare(s: Simulation, cluster: LiveCluster, plan: dict[ObjectKey, str], new: Files, old: Files) -> Files:
     """Apply, prune, and check the plan. Return the manifests that the cluster has now."""
     before = items(s)
+    pruned = [key for key in old if key not in new]
+    if new[ZONE] != old[ZONE]:  # whether core publishes a newly allowed RecordSet before it is pruned is a race
+        s.tenants.delete(*(str(key) for key in pruned if not before.get(key, {}).get("mark")))
     invalid = {key for key, one in new.items() if not cluster.apply(one)}
-    s.tenants.delete(*(str(key) for key in old if key not in new))
-    s.time.wait(SETTLED)
+    s.tenants.delete(*map(str, pruned))
+    with mock.patch.object(s.world.judge, "written", wraps=s.world.judge.written) as written:
+        s.time.wait(SETTLED)
     ledger = items(s)
     specs = before | {key: one["spec"] for key, one in (old | new).items()}
     core = {key: decided(s, key, ledger) for key in specs}
+    earlier = (key for key in pruned if OUTLIVED & before.get(key, {}).keys())
+    core |= dict.fromkeys(earlier, "goes")  # a refused revert has no record: the item is that of the first deletion
 
     def described(key: ObjectKey) -> str:
         sign = " " if old.get(key) == new.get(key) else "+" if key not in old else "-" if key not in new else "~"
@@ -138,6 +151,10 @@ def compare(s: Simulation, cluster: LiveCluster, plan: dict[ObjectKey, str], new
 
     for key, said in plan.items():
         is_right = outcome(said, PLAN_SAYS) == "invalid" if key in invalid else agrees(key, plan, core, ledger)
+        if move := re.search(r"moves here from (\S+) without a gap", said):
+            either = {(full_name(specs[one]["name"]), specs[one]["type"]) for one in (key, ObjectKey.parse(move[1]))}
+            zones = (call.args[0].after.values() for call in written.call_args_list)
+            is_right &= all(any((one.key.name, one.key.type) in either for one in records) for records in zones)
         at_name = (other for other in specs if specs[other].get("name") == specs[key].get("name"))
         assert is_right, "\n".join([f"the plan is wrong about {key}", *map(described, at_name)])
     return {key: (old if key in invalid else new)[key] for key in new if key in old or key not in invalid}
