@@ -179,4 +179,6 @@ def end_of_wait(snapshot: UnitSnapshot, due_at: datetime) -> str:
     """Return text that says until when a deleted record stays. While deletions are held, `due_at` does not apply."""
     if snapshot.holds_deletions():
         return "until the Zone's owner confirms the held deletions"
+    if due_at <= snapshot.now and snapshot.protection is None:
+        return "until it is replaced or deleted"
     return f"until {due_at:%Y-%m-%dT%H:%M:%SZ}, or longer if the Zone holds its deletion"
