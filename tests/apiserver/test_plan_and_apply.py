@@ -16,6 +16,7 @@ from e2e.controlplane import ControlPlane
 from e2e.kube import Document, Kube, KubeError
 from e2e.polling import eventually
 from kubectl_dns.client.cluster import conditions
+from libdnsapi.api._lifecycle import ItemState, delay_in, state_of, successor_of
 from tests.apiserver import ledger_provider
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import API
@@ -60,9 +61,16 @@ def cluster(control_plane: ControlPlane, kube: Kube, tmp_path_factory: pytest.Te
 
 
 def verdicts(kube: Kube) -> Verdicts:
-    """Let the provider do a step, and return core's verdict on each object."""
+    """Let the provider do a step, and return core's verdict on each object and on each record that waits."""
     ledger_provider.step(kube, OWNER)
-    return {key_of(one): verdict(one) for kind in ("Zone", "RecordSet") for one in kube.list(API, kind)}
+    found = {key_of(one): verdict(one) for kind in ("Zone", "RecordSet") for one in kube.list(API, kind)}
+    ledgers = (one for kind in ledger_provider.KINDS for one in kube.list(API, kind, OWNER))
+    for item in (item for one in ledgers for item in one["spec"].get("recordSets", ()) if delay_in(item)):
+        waits = state_of(item) is ItemState.DELAYED and successor_of(item)
+        found.setdefault(
+            ("RecordSet", item["recordSetNamespace"], item["recordSetName"]), "waits" if waits else "unknown"
+        )
+    return found
 
 
 def verdict(stored: Document) -> str:

@@ -1,10 +1,16 @@
 """Steps and questions that many kept stories share."""
 
+from collections.abc import Callable
+from functools import wraps
+from unittest.mock import patch
+
 import pytest
 
 from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
+from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
+from tests.simulation.actors import tenants
 from tests.simulation.actors.contents import key
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.providers import PROVIDERS
@@ -37,3 +43,15 @@ def successors(s: Simulation) -> dict[str, str]:
     items = (item for ledger in ledgers for item in ledger["spec"].get("recordSets", ()))
     named = {f"{item['recordSetNamespace']}/{item['recordSetName']}": successor_of(item) for item in items}
     return {old: "/".join(new) for old, new in named.items() if new and old not in s.claims}
+
+
+def by_hand_and_by_sources(story: Callable[[], None]) -> Callable[[], None]:
+    """Play a story again with the sources' label. Their RecordSets stay while a replacement is blocked."""
+
+    @wraps(story)
+    def both() -> None:
+        story()
+        with patch.dict(tenants.LABELS, {MANAGED_BY_LABEL: MANAGED_BY}):
+            story()
+
+    return both

@@ -345,9 +345,9 @@
   provider: route53
 - rule: Core keeps a record for a successor that it refuses
   seed: 9
-  function: core.plan.deletion.deleted_claims:_successor_is_refused
-  old: 'if successor := refused'
-  new: 'if successor := None and refused'
+  function: core.plan.ownership.readiness:refused_successor
+  old: 'min(needed, default=None)'
+  new: 'None'
   provider: rfc2136
 - rule: Core takes back a deletion when only refused successors are left
   story: test_a_record_stays_when_the_zone_bars_the_successor_that_blocks_a_second_one

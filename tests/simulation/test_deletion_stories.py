@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
-from tests.simulation.helpers import WWW, answers, status
+from tests.simulation.helpers import WWW, answers, by_hand_and_by_sources, status
 from tests.simulation.simulation import Simulation
 
 
@@ -49,6 +49,7 @@ def test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_ow
         assert status(s, "dns/shop-ns-b").startswith("Programmed:")
 
 
+@by_hand_and_by_sources
 def test_a_record_stays_when_the_zone_bars_the_successor_that_blocks_a_second_one() -> None:
     with Simulation("no-promises", deletes_zones=True) as s:
         s.owner.allow_adoption(allowed=True)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.simulation.helpers import WWW, publish, status
+from tests.simulation.helpers import WWW, by_hand_and_by_sources, publish, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.records import MISSING_CHECK
 
@@ -110,6 +110,7 @@ def test_no_weight_changes_while_the_other_half_of_the_shift_is_refused() -> Non
         assert members(s) == {"blue": (300, 90), "green": (300, 10)}
 
 
+@by_hand_and_by_sources
 def test_a_member_that_stays_and_blocks_a_cname_keeps_the_text_that_the_cname_would_replace() -> None:
     with Simulation("route53") as s:
         s.tenants.join(BLUE, weight=1)

@@ -5,7 +5,7 @@ from unittest.mock import Mock
 import pytest
 
 from core_controller.zoneunit import reconciler
-from tests.simulation.helpers import WWW, answers, status
+from tests.simulation.helpers import WWW, answers, by_hand_and_by_sources, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_put_back_stories import crash_in_a_refused_change_of_type
 from tests.simulation.world.process import ITEMS_PER_OBJECT, MOST_DELETIONS
@@ -149,6 +149,7 @@ def test_a_record_stays_for_a_second_successor_when_the_first_is_retained_withou
         assert (answers(s), WWW in s.claims) == (["192.0.2.1"], False)
 
 
+@by_hand_and_by_sources
 def test_no_deletion_waits_for_a_successor_that_is_deleted_with_an_unclear_policy() -> None:
     with Simulation("rfc2136") as s:
         s.tenants.create("team-a", "www", "CNAME")
@@ -159,6 +160,7 @@ def test_no_deletion_waits_for_a_successor_that_is_deleted_with_an_unclear_polic
         s.tenants.delete("team-a/www-ds")
 
 
+@by_hand_and_by_sources
 def test_a_successor_in_another_ledger_object_is_barred_only_after_the_revocation_is_stored() -> None:
     with Simulation("rfc2136") as s:
         publish(s)

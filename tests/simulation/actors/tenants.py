@@ -11,6 +11,8 @@ from tests.simulation.actors import contents
 from tests.simulation.world.records import at
 from tests.simulation.world.world import ZONE, World
 
+LABELS: dict[str, str] = {}
+"""Those of each new RecordSet."""
 NAMESPACE_GRACE = 5
 """Seconds after which Kubernetes begins to empty a deleted namespace."""
 
@@ -203,7 +205,7 @@ class Tenants:
         elif "deletionTimestamp" in found["metadata"]:
             return
         if self._api.read(RECORD_SETS, key) is None:
-            document = {"metadata": {"name": key.name}, "spec": spec}
+            document = {"metadata": {"name": key.name} | ({"labels": dict(LABELS)} if LABELS else {}), "spec": spec}
             self._world.run(self._api.create(RECORD_SETS, key.namespace, document))
 
     def _spec(self, claim: str) -> JsonObject | None:
