@@ -14,6 +14,7 @@ from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Mark
 from core_controller.zoneunit.plan.status.undelegated import current_reports
 from core_controller.zoneunit.snapshot import ParentClaim
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import ZoneUnit
@@ -29,7 +30,7 @@ def parent_zones(caches: CoreCaches, child: Zone) -> Iterator[tuple[Zone, str]]:
     domain = child.spec.domain_name
     for above in ancestors(domain):
         for parent in filter(None, map(caches.zones.fitting, caches.zones.by_index(BY_DOMAIN, above))):
-            yield parent, domain.removesuffix(f".{above}")
+            yield parent, relative_name(domain, above)
 
 
 def parent_claims(caches: CoreCaches, child: Zone) -> Iterator[ParentClaim]:

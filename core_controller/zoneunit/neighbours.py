@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 
 from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
 from core_controller.zoneunit.snapshot import PublishedClaim
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
@@ -56,7 +57,7 @@ class Neighbours:
         for domain in {zone.spec.domain_name for zone in (old, new) if zone is not None}:
             for above in ancestors(domain):
                 for key in self._caches.zones.by_index(BY_DOMAIN, above):
-                    self._below(key, domain.removesuffix(f".{above}"))
+                    self._below(key, relative_name(domain, above))
 
     def _below(self, zone: ObjectKey, name: str) -> None:
         self._mark(zone, {name, *self._caches.published.of(zone).below(name)})

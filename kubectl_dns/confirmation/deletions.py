@@ -14,6 +14,7 @@ from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.ledgers import Ledger
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api._deletion_delay import ALL_NAMES, end_wait
+from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api._lifecycle import ItemState, delay_in, state_of
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION
 from libdnsapi.api.reasons import WarningReason
@@ -85,6 +86,6 @@ def _requested(ledger: Ledger) -> Iterator[Document]:
 
 def _relative(text: str, zone: Document) -> str:
     name, domain = typed_names.dns_name(text), zone["spec"]["domainName"]
-    if name.startswith(".") or not f".{name}".endswith(f".{domain}"):
+    if name.startswith(".") or not is_subdomain(name, domain):
         raise CommandError(f"{name} is no name in {domain}", f"Write a full name, such as www.{domain}.")
-    return "@" if name == domain else name.removesuffix(f".{domain}")
+    return relative_name(name, domain)

@@ -4,11 +4,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.explain.availability import SHOWN, Place, is_in, places, places_of
+from kubectl_dns.explain.availability import SHOWN, Place, places, places_of
 from kubectl_dns.imports.target import given_provider
 from kubectl_dns.objects import claims, grants
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
+from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.dns.references import is_object_name
 
 _ASK = "If the installation has no ZoneGrants, add: --zone NAMESPACE/ZONE --domain DOMAIN --provider PROVIDER"
@@ -66,7 +67,7 @@ def choose(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:
     provider = _provider(given.provider) if given.provider else place.provider
     if provider["name"] != place.provider["name"]:
         raise CommandError(f"--provider {given.provider}: {place} has the provider {place.provider['name']}")
-    if not is_in(name, place.domain):
+    if not is_subdomain(name, place.domain):
         raise CommandError(f"{name} is not in {place.domain}, the domain of {place}", "Write the full name.")
     return place._replace(provider=provider)
 

@@ -16,10 +16,11 @@ from kubectl_dns.objects import claims, grants
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
+from libdnsapi.api._domains import APEX, relative_name
 from libdnsapi.api.admission_warnings import ZONE_MISSING, refusal
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns._rdata import body_field
-from libdnsapi.dns.names import APEX, fqdn_problem
+from libdnsapi.dns.names import fqdn_problem
 
 NOTHING = "Nothing was created."
 _DENIED = re.compile(r'admission webhook "[^"]*" denied the request:\s*')
@@ -45,7 +46,7 @@ def manifest(found: Found, place: Place, namespace: str, name: str, own: Sequenc
 
 
 def _spec(name: str, type_: str, place: Place) -> Document:
-    relative = APEX if name == place.domain else name.removesuffix(f".{place.domain}")
+    relative = relative_name(name, place.domain)
     zone = {"namespace": place.zone[0], "name": place.zone[1]}
     return {"zoneRef": zone, "provider": place.provider, "type": type_, "name": relative}
 

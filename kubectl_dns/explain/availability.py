@@ -6,6 +6,7 @@ from typing import NamedTuple
 from kubectl_dns.objects import claims, grants, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from libdnsapi.api._domains import is_subdomain, relative_name
 
 SHOWN = 5
 """The maximum number of domains in a message."""
@@ -26,7 +27,7 @@ class Place(NamedTuple):
 
     def relative(self, name: str) -> str:
         """Return a full name as `spec.name` has it."""
-        return "@" if name == self.domain else name.removesuffix(f".{self.domain}")
+        return relative_name(name, self.domain)
 
 
 def places(zones: Sequence[Document], listed: Sequence[Document], granted: Sequence[Document] = ()) -> list[Place]:
@@ -45,14 +46,11 @@ def places(zones: Sequence[Document], listed: Sequence[Document], granted: Seque
     return list(found.values())
 
 
-def is_in(name: str, domain: str) -> bool:
-    """Return True if a name is a domain or below it."""
-    return name == domain or name.endswith(f".{domain}")
-
-
 def places_of(name: str, known: Sequence[Place]) -> list[Place]:
     """Return the closest public and the closest private Zones that a name can be in."""
-    fitting = sorted((one for one in known if is_in(name, one.domain)), key=lambda one: (one.private, len(one.domain)))
+    fitting = sorted(
+        (one for one in known if is_subdomain(name, one.domain)), key=lambda one: (one.private, len(one.domain))
+    )
     closest = {one.private: one.domain for one in fitting}
     return [one for one in fitting if one.domain == closest[one.private]]
 

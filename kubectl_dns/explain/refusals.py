@@ -4,12 +4,13 @@ from collections.abc import Sequence
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
-from kubectl_dns.explain.availability import SHOWN, Place, is_in
+from kubectl_dns.explain.availability import SHOWN, Place
 from kubectl_dns.explain.explanation import Action, ExplanationResult, Step
 from kubectl_dns.explain.sources.kinds import CERTIFICATE, SourceName
 from kubectl_dns.objects import claims, grants
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.advice import AUTHOR, OPERATOR, ZONE_OWNER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State
@@ -102,7 +103,7 @@ def _own(namespace: str, known: Sequence[Place]) -> list[Place]:
 
 
 def _not_allowed(claim: Document, wanted: Wanted, place: Place | None) -> Action:
-    if place is not None and wanted.source is None and is_in(wanted.name, place.domain):
+    if place is not None and wanted.source is None and is_subdomain(wanted.name, place.domain):
         return relative_name(wanted.name, place)
     grant = place.grant if place else None
     if claim["spec"].get("adoption") and not (grant and grants.refusal(grant, wanted.name, wanted.type)):

@@ -2,12 +2,13 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from kubectl_dns.explain.availability import instead, is_in
+from kubectl_dns.explain.availability import instead
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.objects import claims, members, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.output import count
+from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, summarise
 
@@ -49,7 +50,7 @@ def undelegated(name: str, zones: Iterable[Document]) -> Iterator[str]:
     """Yield the warning of each Zone that contains a name and is not delegated."""
     for zone in zones:
         message = zone_facts.warnings(zone).get(WarningReason.NOT_DELEGATED)
-        if message and is_in(name, zone["spec"]["domainName"]):
+        if message and is_subdomain(name, zone["spec"]["domainName"]):
             yield f"{zone_facts.title(zone)} has the warning {WarningReason.NOT_DELEGATED}: {message}"
 
 
@@ -61,7 +62,7 @@ def covering(
     if own is None or zone_facts.is_private(own):
         return
     for zone in zones.values():
-        if zone_facts.is_private(zone) and is_in(record.name, zone["spec"]["domainName"]):
+        if zone_facts.is_private(zone) and is_subdomain(record.name, zone["spec"]["domainName"]):
             inside = [one for one in records if one.zone == claims.key_of(zone)]
             message = f"{zone_facts.title(zone)} covers this name in its networks: {_answer(record, inside)}"
             yield Step("private", ExplanationResult.INFO, message)

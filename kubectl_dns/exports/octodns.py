@@ -12,7 +12,7 @@ from kubectl_dns.exports import octodns_values, values
 from kubectl_dns.exports.files import Entry, ExportedZone, Written
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import yaml_output
-from libdnsapi.dns.names import is_subdomain
+from libdnsapi.api._domains import is_subdomain, relative_name
 
 AUTO_SECONDS = 300
 """The TTL that octodns-cloudflare writes beside `auto-ttl`."""
@@ -29,7 +29,7 @@ def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
     crowded = {one.record.name for one in entries if one.record.type == "CNAME" and sets[one.record.name] > 1}
     names: dict[str, list[Document]] = {}
     for one in entries:
-        name = _relative(one.record.name, zone)
+        name = relative_name(one.record.name, zone.domain, apex="")
         if one.obstacle:
             file.as_comment(one, one.obstacle)
             continue
@@ -44,10 +44,6 @@ def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
             _add(names.setdefault(name, []), made)
     file.lines += yaml_output.text(_in_order(names), width=1000).rstrip().split("\n")
     return file
-
-
-def _relative(name: str, zone: ExportedZone) -> str:
-    return name.removesuffix(zone.domain).removesuffix(".")
 
 
 def _add(records: list[Document], made: Document) -> None:
@@ -65,7 +61,7 @@ def _alias(one: Entry, zone: ExportedZone) -> Document:
     if any(service in target for service in _SERVICES):
         value |= {"name": target, "hosted-zone-id": hosted_zone}
     elif hosted_zone == zone.id and is_subdomain(target.rstrip("."), zone.domain):
-        value |= {"name": _relative(target.rstrip("."), zone)}
+        value |= {"name": relative_name(target.rstrip("."), zone.domain, apex="")}
     else:
         raise octodns_values.InexpressibleError("octodns-route53 does not know the service of this alias")
     return {"type": ROUTE53_ALIAS, "values": [value]}

@@ -10,6 +10,7 @@ from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims, unclaimed
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
+from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.dns._history_pages import history_selector
 
 
@@ -75,7 +76,7 @@ def _candidates(
 ) -> list[ZoneKey]:
     if subject == Subject():
         return sorted(map(claims.key_of, claims.requested(cluster, "zones", "")))
-    above = [key for key, domain in claims.domains(zones.values()).items() if f".{subject.name}".endswith(f".{domain}")]
+    above = [key for key, domain in claims.domains(zones.values()).items() if is_subdomain(subject.name, domain)]
     if above and whole:
         return above
     own = claims.readable(cluster, "recordsets", sorted({found.home, (subject.owner or [found.home])[0]}))

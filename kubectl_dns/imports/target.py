@@ -8,10 +8,10 @@ from typing import Any
 from kubectl_dns.generated.built_in import PROVIDERS
 from kubectl_dns.imports.found import Provider, Read
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, VERSION
-from libdnsapi.dns.names import APEX
 
 _BY_NAME = {name: row for row in BUILT_IN for name in (row.name, row.group)}
 
@@ -52,7 +52,7 @@ class ImportTarget:
 
     def relative(self, name: str) -> str:
         """Return a full name relative to the zone."""
-        return APEX if name == self.domain else name.removesuffix(f".{self.domain}")
+        return relative_name(name, self.domain)
 
     def namespace_of(self, relative: str, earlier: str = "") -> str:
         """Return the namespace of the first --owner that matches a name. `*.apps` matches all names below apps.

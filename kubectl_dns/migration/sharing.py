@@ -8,7 +8,7 @@ from kubectl_dns.migration.providers.aws import IRSA
 from kubectl_dns.migration.reading.shapes import at, mapping, texts
 from kubectl_dns.migration.table.lookup import VARIABLES
 from kubectl_dns.migration.zone_types import types_of
-from kubectl_dns.migration.zones import ACCOUNT, ANYWAY, domains_of, finds_parents, is_below, label_of, reach_of, use
+from kubectl_dns.migration.zones import ACCOUNT, ANYWAY, domains_of, finds_parents, is_in_any, label_of, reach_of, use
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.externaldns.rfc2136 import zones_of
@@ -70,7 +70,7 @@ def _overlap(one: Draft, other: Draft) -> bool:
 
 
 def _finds(draft: Draft, domain: str) -> bool:
-    return is_below(domain, domains_of(draft)) and not is_below(domain, texts(draft.spec, "domainFilter.exclude"))
+    return is_in_any(domain, domains_of(draft)) and not is_in_any(domain, texts(draft.spec, "domainFilter.exclude"))
 
 
 def _covers(first: Draft, second: Draft) -> bool:
@@ -79,7 +79,7 @@ def _covers(first: Draft, second: Draft) -> bool:
     is_same = all(first.spec.get(key) == second.spec.get(key) for key in ("domainFilter", "zoneIDFilter"))
     if named := zones_of(first.spec.get("config", {})):
         include = filters.get("include", named)
-        has_all = all(is_below(zone, include) or any(is_subdomain(one, zone) for one in include) for zone in named)
+        has_all = all(is_in_any(zone, include) or any(is_subdomain(one, zone) for one in include) for zone in named)
         return named == domains_of(second) and (is_same or (has_all and "exclude" not in filters))
     if domains_of(second) == [""] and "zoneIDFilter" not in second.spec and _credentials(first) != _credentials(second):
         return False  # only its credentials decide which zones it has
@@ -88,8 +88,8 @@ def _covers(first: Draft, second: Draft) -> bool:
         return is_same and finds_parents(first) == finds_parents(second)
     is_plain = "zoneIDFilter" not in first.spec and filters.keys() <= {"include"}
     if finds_parents(second) and not finds_parents(first):
-        return is_plain and all(is_below(domain, domains_of(first)) for domain in reach_of(second))
-    return is_same or (is_plain and all(is_below(domain, domains_of(first)) for domain in domains_of(second)))
+        return is_plain and all(is_in_any(domain, domains_of(first)) for domain in reach_of(second))
+    return is_same or (is_plain and all(is_in_any(domain, domains_of(first)) for domain in domains_of(second)))
 
 
 def _credentials(draft: Draft) -> object:

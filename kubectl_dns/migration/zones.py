@@ -124,7 +124,7 @@ def reach_of(draft: Draft) -> list[str]:
     return [".".join(one.split(".")[-2:]) if finds_parents(draft) else one for one in domains_of(draft)]
 
 
-def is_below(domain: str, others: Sequence[str]) -> bool:
+def is_in_any(domain: str, others: Sequence[str]) -> bool:
     """Return True if a domain is at or below one of the others."""
     return any(not other or is_subdomain(domain, other) for other in others)
 
@@ -141,8 +141,8 @@ def _would_find(draft: Draft, zone: Document) -> bool:
     if finds_parents(draft) and (
         "include" not in filters or any(is_subdomain(one, domain) for one in filters["include"])
     ):
-        return not is_below(domain, filters.get("exclude", ()))
+        return not is_in_any(domain, filters.get("exclude", ()))
     if "regexExclude" in filters and matches_anywhere(filters["regexExclude"], domain):
         return False
-    is_listed = is_below(domain, domains_of(draft)) and not is_below(domain, filters.get("exclude", ()))
+    is_listed = is_in_any(domain, domains_of(draft)) and not is_in_any(domain, filters.get("exclude", ()))
     return is_listed and matches_anywhere(filters.get("regexInclude", ""), domain)

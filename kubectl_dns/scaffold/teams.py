@@ -3,9 +3,10 @@
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.imports.target import ImportOwner, given_owner
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import is_namespace_name
-from libdnsapi.dns.names import is_subdomain, record_name_problem
+from libdnsapi.dns.names import record_name_problem
 
 TYPES = ("A", "AAAA", "CNAME", "TXT", "MX", "SRV", "CAA", "HTTPS")
 """Enough for web sites, mail and certificates. NS and DS are missing, because a delegation escapes the Zone's rules."""
@@ -18,7 +19,7 @@ def owner(text: str, domain: str) -> ImportOwner:
     found = given_owner(text if "=" in text else f"{text}={text},*.{text}")
     for name in found.patterns:
         if "=" in text and is_subdomain(name, domain):
-            relative = name.removesuffix(domain).removesuffix(".") or "@"
+            relative = relative_name(name, domain)
             raise CommandError(f"--owner {text}: names are relative to the zone, so write {relative}")
         if record_name_problem(name.replace("*", "x"), RecordType.CNAME):
             raise CommandError(f"--owner {text}: {name} is not a record name; write it in ASCII, with * for any text")

@@ -13,6 +13,7 @@ from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import differences
 from kubectl_dns.plans.differences import NO_CONTENT, content_of
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api.names import API_VERSION, DELETION_POLICY_ANNOTATION, GROUP
 
 RESOURCE = f"recordsets.{GROUP}"
@@ -53,7 +54,7 @@ def rebuilt(zone: ZoneKey, write: Write, owner: Document, content: Document) -> 
         "zoneRef": as_reference(zone),
         "provider": write.page["provider"],
         "type": type_,
-        "name": "@" if name == domain else name.removesuffix(f".{domain}"),
+        "name": relative_name(name, domain),
         **({"setIdentifier": identifier} if identifier else {}),
     }
     return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec | content}

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from pydantic import ConfigDict, Field, ValidationError
 
 from libdnsapi._acme.challenge import Challenge, ChallengeSolver
+from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import LocalRef
 from libdnsapi.api.dns.zone import Zone
@@ -78,7 +79,7 @@ class PlacedRecord:
     @property
     def name(self) -> str:
         """The name relative to the Zone."""
-        return self.record.fqdn.removesuffix(self.zone.spec.domain_name).removesuffix(".") or "@"
+        return relative_name(self.record.fqdn, self.zone.spec.domain_name)
 
     @property
     def key(self) -> ObjectKey:
@@ -180,7 +181,7 @@ def _why_missing(record: ChallengeRecord, better: Zone | None) -> str:
         return "Without a namespace, zoneRef means the Certificate's. "
     if better and better.key.name == given.name:
         return "A Zone of that name is in another namespace. "
-    if f".{record.fqdn}".endswith(f".{normalized(given.name)}"):
+    if is_subdomain(record.fqdn, normalized(given.name)):
         return "zoneRef takes the name of the Zone object, not its domain. "
     return ""
 

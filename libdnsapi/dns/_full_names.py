@@ -6,8 +6,9 @@ They confirm the Zone's domain, so they are only for namespaces that the Zone ad
 import re
 from collections.abc import Iterable, Iterator
 
+from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api.dns.recordset import RecordSetSpec
-from libdnsapi.dns.names import APEX, _canonical, is_subdomain, record_name_problem
+from libdnsapi.dns.names import _canonical, record_name_problem
 from libdnsapi.dns.policy import NAMESPACE_NOT_ALLOWED
 from libdnsapi.dns.problems import Problem
 
@@ -19,7 +20,7 @@ def meant_name(spec: RecordSetSpec, domain: str) -> str | None:
     name = _canonical(spec.name)
     if not is_subdomain(name, domain):
         return None
-    relative = APEX if name == domain else name.removesuffix(f".{domain}")
+    relative = relative_name(name, domain)
     return None if record_name_problem(relative, spec.type) else relative
 
 

@@ -64,12 +64,12 @@ def intersection(one: str, other: str) -> str | None:
     if one == other:
         return one
     for narrow, wide in ((one, other), (other, one)):
-        if wide.startswith(WILDCARD) and _is_below(narrow, wide[len(WILDCARD) :]):
+        if wide.startswith(WILDCARD) and _covers_only_below(narrow, wide[len(WILDCARD) :]):
             return narrow
     return None
 
 
-def _is_below(name: str, suffix: str) -> bool:
+def _covers_only_below(name: str, suffix: str) -> bool:
     """Return True if everything that a name covers is below a suffix."""
     bare = name.removeprefix(WILDCARD)
     return is_subdomain(bare, suffix) and (bare != suffix or name.startswith(WILDCARD))

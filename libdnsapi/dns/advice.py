@@ -4,13 +4,14 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns import _generic
 from libdnsapi.dns._white_space import trimmed, white_space_advice
-from libdnsapi.dns.names import fqdn, is_address, is_subdomain
+from libdnsapi.dns.names import fqdn, is_address
 from libdnsapi.dns.policy_texts import policy_text_advice
 
 KNOWN_CAA_TAGS = frozenset({"issue", "issuewild", "issuemail", "issuevmc", "iodef", "contactemail", "contactphone"})
@@ -68,7 +69,7 @@ def name_advice(spec: RecordSetSpec, domain: str) -> Iterator[str]:
     """Yield warnings about the name in its zone: a full name instead of a relative one, or a CNAME to itself."""
     full = fqdn(spec.name, domain)
     if is_subdomain(spec.name, domain):
-        relative = spec.name.removesuffix(domain).removesuffix(".") or "@"
+        relative = relative_name(spec.name, domain)
         yield f"spec.name is relative to the Zone, so this is {full}; for {spec.name} write {relative}"
     if spec.type is RecordType.PTR and domain.endswith(".in-addr.arpa") and is_address(spec.name):
         yield f"spec.name is an address, so this is {full}; write only the numbers that the Zone lacks, reversed"

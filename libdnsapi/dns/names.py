@@ -9,9 +9,10 @@ import re
 import dns.exception
 import dns.name
 
+from libdnsapi.api._domains import APEX as APEX  # noqa: PLC0414 — its public name is here
+from libdnsapi.api._domains import is_subdomain as is_subdomain  # noqa: PLC0414 — its public name is here
 from libdnsapi.api.dns.bodies import DOMAIN_NAME_MAX_LENGTH, RecordType
 
-APEX = "@"
 WILDCARD = "*"
 LABEL_MAX_LENGTH = 63
 UNDERSCORE_TYPES = frozenset({RecordType.TXT, RecordType.CNAME})
@@ -100,14 +101,6 @@ def fqdn_problem(record_name: str, domain: str) -> str | None:
     if length <= DOMAIN_NAME_MAX_LENGTH:
         return None
     return f"must be at most {DOMAIN_NAME_MAX_LENGTH} characters with the zone's name, this has {length}"
-
-
-def is_subdomain(name: str, suffix: str) -> bool:
-    """Return True if `name` equals `suffix` or is below it.
-
-    Only whole labels count: a.example.com is below example.com.
-    """
-    return name == suffix or name.endswith(f".{suffix}")
 
 
 def is_address(text: str) -> bool:

@@ -3,9 +3,10 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns.names import APEX, fqdn
+from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.policy import policy_refusal
 from libdnsapi.dns.visibility import OtherZone, Published
 
@@ -29,7 +30,7 @@ class TenantReader:
         other = self.others.get(zone.key)
         if other is None:
             return False
-        relative = fqdn(record.name, self.zone.spec.domain_name).removesuffix(zone.domain).removesuffix(".") or APEX
+        relative = relative_name(fqdn(record.name, self.zone.spec.domain_name), zone.domain)
         return self._takes(other, relative, record)
 
     def _takes(self, zone: Zone, name: str, record: Published) -> bool:

@@ -13,10 +13,11 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import Protocol
 
+from libdnsapi.api._domains import APEX, is_subdomain, relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns.names import APEX, WILDCARD, fqdn
+from libdnsapi.dns.names import WILDCARD, fqdn
 
 LISTED = 5
 """The maximum number of hidden record sets that are named. All are counted."""
@@ -200,8 +201,8 @@ def _beside(mine: Published, zone: ZoneView) -> list[Published]:
 def _glue(mine: Published, zone: ZoneView) -> Iterator[Published]:
     """Yield the addresses of the delegation's own name servers, which this zone provides."""
     for server in set(mine.servers):
-        if server.endswith(f".{mine.name}.{zone.domain}") or server == f"{mine.name}.{zone.domain}":
-            yield from (one for one in zone.at(server.removesuffix(f".{zone.domain}")) if one.type in _ADDRESSES)
+        if is_subdomain(server, f"{mine.name}.{zone.domain}"):
+            yield from (one for one in zone.at(relative_name(server, zone.domain)) if one.type in _ADDRESSES)
 
 
 def _hidden(mine: Published, zone: ZoneView) -> Iterator[Published]:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from libdnsapi.api._domains import is_below
 from libdnsapi.api.dns.zone import ZoneSpec
 
 _GLOB = re.compile(r"[a-z0-9-]\*", re.IGNORECASE)
@@ -15,7 +16,7 @@ def zone_advice(spec: ZoneSpec) -> Iterator[str]:
         for number, records in enumerate(rule.records):
             pattern = records.name.pattern
             path = f"spec.allowedRecordSets[{position}].records[{number}].name.pattern"
-            if pattern.replace("\\", "").rstrip("$").endswith(f".{spec.domain_name}"):
+            if is_below(pattern.replace("\\", "").rstrip("$"), spec.domain_name):
                 full = f"www.{spec.domain_name}"
                 yield f"{path} ends with the Zone's domain; patterns match relative names: www, not {full}"
             elif _GLOB.search(pattern):

@@ -2,10 +2,10 @@
 
 from contextlib import suppress
 
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns import _quoting, _rdata
-from libdnsapi.dns.names import APEX
 from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError
 
 LONGEST_TEXT = 16_000
@@ -37,7 +37,7 @@ def _publishes(fields: JsonObject, record_set: RecordSet, domain: str, dialect: 
         **fields,
         "recordSetNamespace": "any",
         "recordSetName": "any",
-        "name": APEX if key.name == domain else key.name.removesuffix(f".{domain}"),
+        "name": relative_name(key.name, domain),
         "type": key.type,
         "setIdentifier": key.set_identifier or None,
     }

@@ -8,6 +8,8 @@ from contextlib import suppress
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 from urllib.parse import urlsplit
 
+from libdnsapi.api._domains import is_subdomain
+
 __all__ = ["is_exempt", "proxy_for", "through"]
 
 _Address = IPv4Address | IPv6Address
@@ -58,7 +60,7 @@ def _matches(entry: str, host: _Address | str, port: str) -> bool:
         return host == _address(name)
     if name.startswith((".", "*.")):
         return host.endswith(name.removeprefix("*"))
-    return bool(name) and f".{host}".endswith(f".{name}")
+    return bool(name) and is_subdomain(host, name)
 
 
 def _split(entry: str) -> tuple[str, str]:

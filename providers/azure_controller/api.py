@@ -11,6 +11,7 @@ import msgspec
 
 from azure_controller.budgets import Budgets, Operation
 from azure_controller.refusals import Problem, call_error, problem
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api.azure._resources import ZoneScope
 from libdnsapi.engine.adapter import Priority, RecordKey
 from libdnsapi.engine.answers import decoded
@@ -45,7 +46,7 @@ class AzureApi:
     def path(self, zone_id: str, key: RecordKey | None = None) -> str:
         """Return the path of a zone, or of a record set in it."""
         domain = domain_of(zone_id)
-        name = "" if key is None else "@" if key.name == domain else key.name.removesuffix(f".{domain}")
+        name = "" if key is None else relative_name(key.name, domain)
         parts = (domain,) if key is None else (domain, key.type, name)
         return "".join(f"/{quote(part, safe='@*')}" for part in parts)
 

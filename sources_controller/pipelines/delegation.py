@@ -2,16 +2,14 @@
 
 from collections.abc import Iterable
 
+from libdnsapi.api._domains import is_below
 from sources_controller.pipelines.model import TargetZone
 from sources_controller.pipelines.visibility import Visibility
 
 
 def is_above(parent: TargetZone, child: TargetZone) -> bool:
     """Return True if a Zone may need a delegation in another. Private zones answer without one."""
-    return child.domain.endswith(f".{parent.domain}") and Visibility.PRIVATE not in (
-        parent.visibility,
-        child.visibility,
-    )
+    return is_below(child.domain, parent.domain) and Visibility.PRIVATE not in (parent.visibility, child.visibility)
 
 
 def delegates(parent: TargetZone, child: TargetZone, known: Iterable[TargetZone] = ()) -> bool | None:

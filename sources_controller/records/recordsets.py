@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Self
 
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._labels import hashed
@@ -25,7 +26,6 @@ from libdnsapi.api.externaldns.names import (
     SOURCE_LABEL,
 )
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.dns.names import APEX
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import Lack, SourceEndpoint, SourceKey, interchangeable
 from sources_controller.objects.waits import Wait
@@ -286,11 +286,6 @@ def _of_selected_types(
     with_nothing = {key for key, _ in left} - {source for one in kept for source in one.contributors}
     result.given -= {(source, pipeline.key) for source in with_nothing}
     return kept
-
-
-def relative_name(hostname: str, domain: str) -> str:
-    """Return a host name relative to its zone, `@` for the apex."""
-    return APEX if hostname == domain else hostname.removesuffix(f".{domain}")
 
 
 def _adoption(pipeline: Pipeline, zone: TargetZone) -> JsonObject | None:

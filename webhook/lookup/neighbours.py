@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from difflib import get_close_matches
 
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
@@ -67,7 +68,7 @@ def delegations(zone: Zone, record_sets: KnownRecordSets, zones: Store[Zone]) ->
             parent = zones.fitting(key)
             if parent is None:
                 continue
-            for found in record_sets.named(key, domain.removesuffix(f".{above}")):
+            for found in record_sets.named(key, relative_name(domain, above)):
                 if found.held and (found.child == zone.key or not servers.isdisjoint(found.servers)):
                     yield parent, found
 

@@ -13,6 +13,7 @@ from kubectl_dns.objects.claims import Document
 from kubectl_dns.restores.ledgers import Ledger, annotations
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, is_wildcard_copy
+from libdnsapi.api._domains import is_below
 from libdnsapi.api._lifecycle import delay_in, fields_of
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.annotations import is_true
@@ -133,4 +134,4 @@ def copies_in_parents(record_sets: Sequence[Document], zones: Sequence[Document]
         if domain and sources.PIPELINE_ANNOTATION in noted and sources.POLICY_ANNOTATION not in noted:
             by_name[noted[sources.PIPELINE_ANNOTATION], noted.get(sources.HOSTNAME_ANNOTATION, "")] += [(domain, claim)]
     for found in by_name.values():
-        yield from (claim for domain, claim in found if any(other.endswith(f".{domain}") for other, _ in found))
+        yield from (claim for domain, claim in found if any(is_below(other, domain) for other, _ in found))

@@ -7,6 +7,7 @@ from typing import Any
 
 from kubectl_dns.imports.found import canonical
 from kubectl_dns.objects.claims import Document
+from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES, EXTERNALDNS_GROUP
 from libdnsapi.dns._traefik_rules import RuleError, rule_hosts
 
@@ -49,7 +50,7 @@ class Kind:
     def is_called(self, typed: str) -> bool:
         """Return True if kubectl takes this text for the kind, such as `ing` or `ingresses.networking.k8s.io`."""
         word, _, group = typed.lower().partition(".")
-        is_group = not group or f".{group}".endswith(f".{self.group}")
+        is_group = not group or is_subdomain(group, self.group)
         return is_group and word in (self.name.lower(), self.resource, *self.short_names)
 
 

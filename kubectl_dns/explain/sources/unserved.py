@@ -14,6 +14,7 @@ from kubectl_dns.explain.sources.reading import SourceReader
 from kubectl_dns.objects import grants
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.advice import AUTHOR, OPERATOR
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES, EXTERNALDNS_GROUP
 from libdnsapi.api.reasons import Reason
@@ -94,7 +95,7 @@ def misnamed(name: str, type_: str, pairs: Sequence[Pair], known: Sequence[Place
     for claim, record in pairs:
         place = next((one for one in known if one.zone == record.zone), None)
         is_meant = str(claim["spec"].get("name")).lower().removesuffix(".") == name and type_ in ("", record.type)
-        if is_meant and not record.unclaimed and (availability.is_in(name, place.domain) if place else "." in name):
+        if is_meant and not record.unclaimed and (is_subdomain(name, place.domain) if place else "." in name):
             key = SourceName("RecordSet", *record.owner)
             means = f", so it means {record.name}" if record.has_full_name else ""
             step = Step("claim", _FAIL, f"{key} has the full name in spec.name{means}")

@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api.bridge.names import BRIDGE_GROUP, INSTANCE_PATTERN, INSTANCE_WORDS
 from libdnsapi.api.dns.identity import Identity, IdentityKind, IdentityStatus
 from libdnsapi.api.meta import ResourceType, WireModel
@@ -68,7 +69,7 @@ class BridgeIdentitySpec(WireModel):
 
     def domain_of(self, name: str) -> str:
         """Return the longest listed domain that contains a name, or ""."""
-        found = (zone.domain for zone in self.zones if f".{name}".endswith(f".{zone.domain}"))
+        found = (zone.domain for zone in self.zones if is_subdomain(name, zone.domain))
         return max(found, key=len, default="")
 
     def problems(self) -> Iterator[tuple[str, str]]:
@@ -78,8 +79,8 @@ class BridgeIdentitySpec(WireModel):
             path, name = f"spec.zones[{position}]", zone.witness.name
             if zone.domain in seen:
                 yield f"{path}.domain", "is listed twice"
-            elif f".{name}".endswith(f".{zone.domain}"):
-                relative = name.removesuffix(zone.domain).removesuffix(".") or "@"
+            elif is_subdomain(name, zone.domain):
+                relative = relative_name(name, zone.domain)
                 yield f"{path}.witness.name", f"is relative to the zone: write {relative}"
             elif (other := self.domain_of(zone.witness_name)) != zone.domain:
                 yield f"{path}.witness.name", f"belongs to the zone {other}: choose a record of {zone.domain}"

@@ -7,6 +7,7 @@ from typing import Generic, TypeVar
 
 from pydantic import Field
 
+from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.meta import KubernetesObject, ResourceType, WireModel
 from libdnsapi.api.schema import CONDITIONS_LIST
@@ -25,7 +26,7 @@ class ZoneDiscovery(WireModel):
 
     def includes(self, domain: str) -> bool:
         """Return True if the zone of this domain is to be listed."""
-        return not self.domains or any(f".{domain}".endswith(f".{one.lower().strip('.')}") for one in self.domains)
+        return not self.domains or any(is_subdomain(domain, one.lower().strip(".")) for one in self.domains)
 
 
 class IdentityStatus(WireModel):
