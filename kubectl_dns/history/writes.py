@@ -1,7 +1,6 @@
 """A Zone's history as commands use it: writes, gaps, and the question that selects them. Pure."""
 
 import json
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -12,6 +11,7 @@ from kubectl_dns.objects import claims, members
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._deletion_delay import object_name
+from libdnsapi.api._durations import AGE, read_seconds
 from libdnsapi.api.dns._history_pages import entries_of, gaps_of
 
 RecordKey = tuple[str, str, str]
@@ -24,7 +24,6 @@ GAP_REASONS = {
     "Removed": "they were removed, usually by age or size",
     NOT_RECORDED: "the history began only then",
 }
-_SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 _CLOCK_SKEW = timedelta(minutes=1)
 
 
@@ -143,8 +142,8 @@ def key_of(reference: Mapping[str, Any]) -> ZoneKey:
 def start_of(text: str, now: datetime) -> datetime:
     """Read --since: a duration before now, or a time with its offset. Raises CommandError."""
     with suppress(ValueError, OverflowError):
-        if re.fullmatch(r"(\d+[dhms])+", text):
-            return now - timedelta(seconds=sum(int(n) * _SECONDS[unit] for n, unit in re.findall(r"(\d+)(\D)", text)))
+        if (age := read_seconds(text, AGE)) is not None:
+            return now - timedelta(seconds=age)
         if (moment := datetime.fromisoformat(text)).tzinfo is not None:
             if moment > now + _CLOCK_SKEW:
                 raise CommandError(f"--since {text} is in the future", f"It is now {shown_time(now)}.")

@@ -2,7 +2,6 @@
 
 import functools
 import os
-import re
 import subprocess
 from collections.abc import Callable
 from contextlib import AbstractContextManager
@@ -16,6 +15,7 @@ from kubectl_dns.client.cluster import Cluster, connect
 from kubectl_dns.start.program import KUBECTL
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import YAML
+from libdnsapi.api._durations import TIMEOUT, read_seconds
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -132,13 +132,9 @@ def namespace_of(connection: ConnectionOptions, *, everywhere: bool = False) -> 
     return found.stdout.strip() or "default"
 
 
-_UNITS = {"s": 1, "m": 60, "h": 3600}
-
-
 def seconds(option: str, text: str) -> float:
     """Read a duration as kubectl writes it; a bare number is seconds."""
-    if text.isdigit():
-        return float(text)
-    if not re.fullmatch(r"(\d+[hms])+", text):
+    found = read_seconds(text, TIMEOUT)
+    if found is None:
         raise CommandError(f"{option} {text}: write a duration such as 90s or 3m")
-    return float(sum(int(number) * _UNITS[unit] for number, unit in re.findall(r"(\d+)([hms])", text)))
+    return found

@@ -6,6 +6,7 @@ from datetime import MAXYEAR, MINYEAR, UTC, datetime, timedelta
 from functools import lru_cache
 from typing import Final
 
+from libdnsapi.api._durations import API_FIELD, read_seconds
 from libdnsapi.api.externaldns.names import GRACE_SPENT_ANNOTATION
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL, DELETION_POLICY_ANNOTATION
 
@@ -19,7 +20,6 @@ MAX_WAITING = 500
 """A namespace with this many waiting deletions in a Zone gets no new record sets there."""
 IMMEDIATE: Final = "Immediate"
 WITHDRAWAL: Final = "Withdrawal"
-DURATION_PATTERN = "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$"
 MOVED_SEPARATOR = "~"
 """In the key of a moved item. No object name has it."""
 ALL_NAMES = ""
@@ -29,11 +29,8 @@ ACME_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
 
 def duration_of(text: object) -> timedelta | None:
     """Return the duration of a text such as `1h30m`, or None if it is none."""
-    found = re.fullmatch(DURATION_PATTERN, text) if text and isinstance(text, str) else None
-    if found is None:
-        return None
-    hours, minutes, seconds = (int(part[:-1]) if part else 0 for part in found.groups())
-    return timedelta(hours=hours, minutes=minutes, seconds=seconds)
+    seconds = read_seconds(text, API_FIELD) if isinstance(text, str) else None
+    return None if seconds is None else timedelta(seconds=seconds)
 
 
 def delay_of(deletion_delay: object) -> timedelta:

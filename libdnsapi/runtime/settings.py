@@ -5,7 +5,6 @@ field is also a command-line option: `health_port` is `--health-port`. Durations
 (seconds) or in ISO 8601.
 """
 
-import re
 from datetime import timedelta
 from pathlib import Path
 from typing import Annotated, Self, get_origin
@@ -14,6 +13,7 @@ from pydantic import BeforeValidator, Field, TypeAdapter, ValidationError, model
 from pydantic.fields import FieldInfo
 from pydantic_settings import BaseSettings, EnvSettingsSource, PydanticBaseSettingsSource, SettingsConfigDict
 
+from libdnsapi.api._durations import SETTING, read_seconds
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.leader import LeaseTimes
 from libdnsapi.runtime.logging import Format, Level
@@ -21,7 +21,6 @@ from libdnsapi.runtime.logging import Format, Level
 NAMESPACE_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
 
 _ISO_DURATION = TypeAdapter(timedelta)
-_GO_DURATION = re.compile(r"(?:(\d+(?:\.\d+)?)h)?(?:(\d+(?:\.\d+)?)m)?(?:(\d+(?:\.\d+)?)s)?(?:(\d+(?:\.\d+)?)ms)?")
 
 
 LONGEST_DURATION = timedelta(days=366)
@@ -42,16 +41,8 @@ def read_duration(value: object) -> object:
 
 
 def _read_text(value: str) -> timedelta:
-    if re.fullmatch(r"\d+(\.\d+)?", value):
-        return timedelta(seconds=float(value))
-    parts = _GO_DURATION.fullmatch(value)
-    if parts is None or not value:
-        return _read_iso(value)
-    hours, minutes, seconds, milliseconds = (float(part or 0) for part in parts.groups())
-    return timedelta(hours=hours, minutes=minutes, seconds=seconds, milliseconds=milliseconds)
-
-
-def _read_iso(value: str) -> timedelta:
+    if (seconds := read_seconds(value, SETTING)) is not None:
+        return timedelta(seconds=seconds)
     try:
         return _ISO_DURATION.validate_python(value)
     except ValidationError:

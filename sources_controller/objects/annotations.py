@@ -1,10 +1,10 @@
 """The annotations that users of ExternalDNS write, under both of its prefixes. Pure."""
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from libdnsapi.api._durations import TTL_ANNOTATION, read_seconds
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns._open_endpoints import CONTROLLER
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
@@ -59,10 +59,8 @@ CHOICES = {
 """The valid values of each option, in upper or lower case. Other values have no effect."""
 TTL_MAX = 2147483647
 NOTE_MAX_LENGTH = 500
-_DURATION = re.compile(r"(?P<number>\d+(?:\.\d*)?|\.\d+)(?P<unit>ns|us|µs|ms|s|m|h)")
 _LONGEST_TTL = 64
 """The maximum length of a text that is parsed as a TTL. No valid TTL is longer."""
-_SECONDS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
 
 
 class Subject(NamedTuple):
@@ -215,11 +213,5 @@ def ttl_seconds(text: str) -> int | None:
     text = text.strip()
     if len(text) > _LONGEST_TTL:
         return None
-    if text.isascii() and text.isdigit():
-        seconds = int(text)
-    else:
-        parts = list(_DURATION.finditer(text))
-        if not parts or "".join(part.group() for part in parts) != text:
-            return None
-        seconds = int(sum(float(part["number"]) * _SECONDS[part["unit"]] for part in parts))
+    seconds = int(read_seconds(text, TTL_ANNOTATION) or 0)
     return seconds if 1 <= seconds <= TTL_MAX else None

@@ -4,13 +4,14 @@ from datetime import datetime, timedelta
 
 from pydantic import Field, field_validator
 
-from libdnsapi.api._deletion_delay import DURATION_PATTERN, delay_of
+from libdnsapi.api._deletion_delay import delay_of
+from libdnsapi.api._durations import API_FIELD
 from libdnsapi.api.meta import WireModel
 from libdnsapi.api.schema import claim_validations, rule
 
 _MAX_LENGTH = 32
 _VALID_DELAY = rule(
-    f"self != '' && self.matches('{DURATION_PATTERN}') && duration(self) <= duration('168h')",
+    f"self != '' && self.matches('{API_FIELD}') && duration(self) <= duration('168h')",
     "must be a duration from 0s to 168h in whole hours, minutes and seconds, such as 5m or 1h30m",
 )
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 
+from libdnsapi.api._durations import CEL, read_nanoseconds
 from libdnsapi.contract.cel.functions.overload import Overload, function, method
 from libdnsapi.contract.cel.functions.text import NANOS, moment
 from libdnsapi.contract.cel.operators import duration_of, timestamp_of
@@ -12,17 +13,6 @@ from libdnsapi.contract.cel.types import INT, STRING
 from libdnsapi.contract.cel.types import TIMESTAMP as TIMESTAMP_TYPE
 from libdnsapi.contract.cel.values import CelError, Duration, Timestamp, Value
 
-_UNITS = {
-    "ns": 1,
-    "us": 10**3,
-    "\u00b5s": 10**3,
-    "\u03bcs": 10**3,
-    "ms": 10**6,
-    "s": NANOS,
-    "m": 60 * NANOS,
-    "h": 3600 * NANOS,
-}
-_PART = re.compile(r"(?P<whole>[0-9]{0,18})(?:\.(?P<rest>[0-9]{0,18}))?(?P<unit>ns|us|\u00b5s|\u03bcs|ms|s|m|h)")
 _TIMESTAMP = re.compile(
     r"(?P<base>[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2})"
     r"(?:\.(?P<fraction>[0-9]{1,9}))?(?:Z|(?P<sign>[+-])(?P<hours>[0-9]{2}):(?P<minutes>[0-9]{2}))"
@@ -32,18 +22,10 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 def parse_duration(text: str) -> Duration:
     """Read Go's form of a duration, such as 1h30m, -1.5s or 0."""
-    sign, rest = (-1, text[1:]) if text.startswith("-") else (1, text.removeprefix("+"))
-    if rest == "0":
-        return Duration(0)
-    nanos, at = 0, 0
-    while (part := _PART.match(rest, at)) is not None and (part["whole"] or part["rest"]):
-        unit = _UNITS[part["unit"]]
-        fraction = part["rest"] or ""
-        nanos += int(part["whole"] or 0) * unit + (int(fraction or 0) * unit) // 10 ** len(fraction)
-        at = part.end()
-    if not rest or at != len(rest):
+    nanos = read_nanoseconds(text, CEL)
+    if nanos is None:
         raise CelError("the text is not a duration such as 1h30m")
-    return duration_of(sign * nanos)
+    return duration_of(nanos)
 
 
 def parse_timestamp(text: str) -> Timestamp:
