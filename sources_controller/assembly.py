@@ -28,7 +28,7 @@ from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.adapters import Adapter, Claimants
 from sources_controller.objects.cluster_domain import cluster_domain
 from sources_controller.objects.discovery import KindDiscovery
-from sources_controller.objects.endpoints import SourceKey
+from sources_controller.objects.endpoints import HostKey, SourceKey
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import Grace
 from sources_controller.objects.installed import (
@@ -36,9 +36,7 @@ from sources_controller.objects.installed import (
     CustomResourceDefinition,
     trim_definition,
 )
-from sources_controller.objects.reconciler import SourceReconciler
 from sources_controller.objects.references import References
-from sources_controller.objects.remarks import Remarks
 from sources_controller.objects.sources import SourceWatches
 from sources_controller.objects.waits import Wait
 from sources_controller.objects.watches import Tasks, Watch, all_settled
@@ -46,6 +44,7 @@ from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.reconciler import TABLE, PipelineReconciler
 from sources_controller.pipelines.selectable import Selectable
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
+from sources_controller.reconciler import SourceReconciler
 from sources_controller.records.bulks import Bulks
 from sources_controller.records.deleted_members import DeletedMembers
 from sources_controller.records.indexes import RECORD_SET_INDEXES, by_zone
@@ -54,9 +53,9 @@ from sources_controller.records.mappers import PublicationMappers
 from sources_controller.records.outages import Outages
 from sources_controller.records.publication import Publication
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, HostReconciler
-from sources_controller.records.recordsets import HostKey
 from sources_controller.records.waiting import WaitingHosts
 from sources_controller.records.withholding import Held
+from sources_controller.remarks import Remarks
 from sources_controller.settings import SourcesSettings
 
 SOURCES = "sources-objects"

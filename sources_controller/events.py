@@ -12,8 +12,7 @@ from libdnsapi.dns._endpoint_entries import family
 from libdnsapi.runtime.events import Event, EventRecorder
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.annotations import SourceFinding, Subject
-from sources_controller.objects.endpoints import NOT_SELECTED, SourceKey
-from sources_controller.records.outcomes import LIVE
+from sources_controller.objects.endpoints import LIVE, NOT_SELECTED, SourceKey
 
 EVALUATION = "evaluation"
 ENTRIES_SHOWN = 5

@@ -6,9 +6,8 @@ from datetime import timedelta
 import structlog
 
 from libdnsapi.runtime.clock import Clock
-from sources_controller.objects.endpoints import LEFT_OUT_BY_FILTER
+from sources_controller.objects.endpoints import LEFT_OUT_BY_FILTER, HostKey
 from sources_controller.objects.grace import Grace
-from sources_controller.records.recordsets import HostKey
 from sources_controller.records.withholding import Held
 
 PERIOD = timedelta(seconds=2)

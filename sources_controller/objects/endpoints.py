@@ -25,6 +25,7 @@ TARGET_TYPES = (*ALIAS_TYPES, RecordType.CNAME)
 INVALID_HOSTNAME = "InvalidHostname"
 INVALID_TARGET = "InvalidTarget"
 LEFT_OUT_BY_FILTER = "LeftOutByFilter"
+LIVE = "RecordSetProgrammed"
 NOT_SELECTED = "NotSelected"
 _CLUSTER_ONLY = ("svc", "localhost")
 
@@ -51,6 +52,24 @@ class SourceKey:
         """Parse the result of `str`. Raises ValueError for a text with fewer than three parts."""
         kind, namespace, name = text.split("/", 2)
         return cls(kind, namespace, name)
+
+
+@dataclass(frozen=True, slots=True)
+class HostKey:
+    """One host name of one namespace: the unit of planning."""
+
+    namespace: str
+    hostname: str
+
+    def __str__(self) -> str:
+        """Return `namespace/hostname`."""
+        return f"{self.namespace}/{self.hostname}"
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Parse the result of `str`."""
+        namespace, _, hostname = text.partition("/")
+        return cls(namespace, hostname)
 
 
 @dataclass(frozen=True, slots=True)

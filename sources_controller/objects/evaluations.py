@@ -8,9 +8,8 @@ from dataclasses import replace
 
 from sources_controller.objects.addresses import Addresses
 from sources_controller.objects.annotations import Subject
-from sources_controller.objects.endpoints import SourceEndpoint, SourceEvaluation, SourceKey
+from sources_controller.objects.endpoints import HostKey, SourceEndpoint, SourceEvaluation, SourceKey
 from sources_controller.objects.readings import DEFAULT, Reading
-from sources_controller.records.recordsets import HostKey
 
 
 class Evaluations:

@@ -9,12 +9,12 @@ from dataclasses import replace
 from libdnsapi.api.dns.bodies import RecordType
 from sources_controller.objects.endpoints import (
     LEFT_OUT_BY_FILTER,
+    HostKey,
     SourceEndpoint,
     SourceEvaluation,
     SourceKey,
     WithheldCause,
 )
-from sources_controller.records.recordsets import HostKey
 
 OF_OTHER_SETTINGS = WithheldCause(
     LEFT_OUT_BY_FILTER,

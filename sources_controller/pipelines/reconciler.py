@@ -19,6 +19,7 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 from sources_controller.metrics import SourcesMetrics
+from sources_controller.patches import replacing
 from sources_controller.pipelines.inheritance import label_of
 from sources_controller.pipelines.managed import (
     ManagedObject,
@@ -35,12 +36,14 @@ from sources_controller.pipelines.omitted import Reported, omitted_names
 from sources_controller.pipelines.status import PipelineState, status_of
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
 from sources_controller.pipelines.zone_filter import matching_zones, private_zones, skipped_zones
-from sources_controller.records.outages import RETRY
-from sources_controller.records.patches import replacing
-from sources_controller.records.reconciler import BY_PIPELINE, REFUSED_BY_PIPELINE
 
 TABLE = ObjectKey("", "")
 """The queue key that triggers a rebuild of the table."""
+BY_PIPELINE = "pipeline"
+REFUSED_BY_PIPELINE = "refused"
+"""The indexes by which a status counts the RecordSets of its pipeline."""
+WEBHOOK_RETRY = timedelta(seconds=10)
+"""How often a write is tried while the API server cannot call an admission webhook."""
 CHECK = timedelta(minutes=10)
 
 
@@ -100,7 +103,7 @@ class PipelineReconciler:
             if not (webhook := unreachable_webhook(error)):
                 raise
             await self._report(source, self._tables.pipeline(source), None, None, webhook)
-            return Result(requeue_after=RETRY)
+            return Result(requeue_after=WEBHOOK_RETRY)
         return Result(requeue_after=CHECK)
 
     async def _update(self, key: ObjectKey, source: PipelineObject) -> None:

@@ -18,7 +18,6 @@ from sources_controller.pipelines.managed import spec_problem
 from sources_controller.pipelines.model import Pipeline, PipelineObject
 from sources_controller.pipelines.status_notes import held, left_out, refused, skipped, without_address, without_records
 from sources_controller.pipelines.visibility import ZONE_TYPE
-from sources_controller.records.outcomes import PASSING
 
 PROVIDER_INITIALIZED = "ProviderInitialized"
 ZONE_NOT_FOUND = "ZoneNotFound"
@@ -26,6 +25,8 @@ AUTH_FAILED = "AuthFailed"
 INVALID_SPEC = "InvalidSpec"
 WEBHOOK_UNREACHABLE = WarningReason.WEBHOOK_UNREACHABLE.value
 MAX_ZONES = 500
+PASSING = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.RECONCILING})
+"""Reasons of Programmed=False that need nobody's help."""
 _AUTHENTICATION = frozenset({Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED})
 
 

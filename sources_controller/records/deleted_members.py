@@ -7,10 +7,10 @@ from datetime import datetime
 
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.runtime.clock import Clock
+from sources_controller.objects.endpoints import HostKey
 from sources_controller.objects.grace import End
 from sources_controller.records.plan import Delete, HostPlan, HostSnapshot
 from sources_controller.records.published import competes, has_record, set_key
-from sources_controller.records.recordsets import HostKey
 
 
 class DeletedMembers:

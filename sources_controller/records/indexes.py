@@ -7,6 +7,8 @@ from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, PIPELINE_LABEL,
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
+from sources_controller.objects.endpoints import HostKey
+from sources_controller.pipelines.reconciler import BY_PIPELINE, REFUSED_BY_PIPELINE
 from sources_controller.records.outcomes import is_refused
 from sources_controller.records.previews import is_preview_owner
 from sources_controller.records.published import contributors_of, group_of, is_ours
@@ -14,12 +16,9 @@ from sources_controller.records.reconciler import (
     BY_CONTRIBUTOR,
     BY_GROUP,
     BY_HOST,
-    BY_PIPELINE,
     KEPT_BY_HOSTNAME,
     PREVIEW_OWNERS,
-    REFUSED_BY_PIPELINE,
 )
-from sources_controller.records.recordsets import HostKey
 
 
 def host_of(record_set: RecordSet) -> HostKey | None:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection
 
 from libdnsapi.api.meta import ObjectKey
-from sources_controller.records.recordsets import HostKey
+from sources_controller.objects.endpoints import HostKey
 
 
 class KeptNames:

@@ -16,7 +16,7 @@ from libdnsapi.runtime.store import Change, Store
 from libdnsapi.runtime.workqueue import WorkQueue
 from sources_controller.events import SourceEvents
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import SourceKey
+from sources_controller.objects.endpoints import LIVE, HostKey, SourceKey
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.pipelines.deletion_notice import deletion_notice
 from sources_controller.pipelines.differences import changed_domains
@@ -26,7 +26,7 @@ from sources_controller.pipelines.tables import PipelineTables
 from sources_controller.records.adjustments import becomes_adjustable
 from sources_controller.records.bulks import Bulks
 from sources_controller.records.indexes import host_of
-from sources_controller.records.outcomes import LIVE, is_progress, is_refused, outcome_findings, still_stands
+from sources_controller.records.outcomes import is_progress, is_refused, outcome_findings, still_stands
 from sources_controller.records.published import (
     contributors_of,
     group_of,
@@ -37,7 +37,6 @@ from sources_controller.records.published import (
     settings_of,
 )
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_GROUP, BY_HOST, KEPT_BY_HOSTNAME
-from sources_controller.records.recordsets import HostKey
 from sources_controller.records.succession import progress
 
 STATUS_DELAY = timedelta(seconds=2)

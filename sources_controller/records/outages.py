@@ -21,9 +21,9 @@ from libdnsapi.runtime.errors import (
     TooLargeError,
 )
 from libdnsapi.runtime.kubernetes import Kubernetes
-from sources_controller.records.recordsets import HostKey
+from sources_controller.objects.endpoints import HostKey
+from sources_controller.pipelines.reconciler import WEBHOOK_RETRY
 
-RETRY = timedelta(seconds=10)
 TRUSTED_FOR = timedelta(seconds=1)
 """How long an answer of the webhook counts, so that a mass deletion does not double its requests."""
 
@@ -79,7 +79,7 @@ class Outages:
     async def run(self) -> None:
         """Queue the blocked host names when their webhook is back, until cancelled."""
         while True:
-            await self._clock.sleep(RETRY)
+            await self._clock.sleep(WEBHOOK_RETRY)
             for namespace, body in {host.namespace: each.body for host, each in self._blocked.items()}.items():
                 if not await self._is_closed(namespace, body):
                     for host in [each for each in self._blocked if each.namespace == namespace]:

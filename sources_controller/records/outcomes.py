@@ -5,11 +5,10 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 from sources_controller.objects.annotations import SourceFinding, Subject
+from sources_controller.objects.endpoints import LIVE
+from sources_controller.pipelines.status import PASSING
 from sources_controller.records.published import set_key
 
-LIVE = "RecordSetProgrammed"
-PASSING = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.RECONCILING})
-"""Reasons of Programmed=False that need nobody's help."""
 _HANDOVER = (
     "If this pipeline made that RecordSet and its objects are gone, the name moves here by itself after the grace time"
     " (5m by default)"

@@ -29,16 +29,16 @@ from libdnsapi.api.externaldns.names import (
 )
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey
+from sources_controller.objects.endpoints import ALIAS_TYPES, HostKey, SourceEndpoint, SourceKey
 from sources_controller.objects.waits import Wait
+from sources_controller.patches import replacing
 from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.additions import with_additions
 from sources_controller.records.heirs import wait_for_heirs, waiting_heirs
 from sources_controller.records.missing_addresses import missing_addresses, warnings
 from sources_controller.records.object_names import has_own_name
-from sources_controller.records.patches import replacing
 from sources_controller.records.published import comes_from, contributors_of, pipeline_key, set_key
-from sources_controller.records.recordsets import Desired, DesiredRecordSet, HostKey
+from sources_controller.records.recordsets import Desired, DesiredRecordSet
 from sources_controller.records.refused_tags import REFUSED_TAGS_ANNOTATION
 from sources_controller.records.succession import Succession
 from sources_controller.records.withholding import Held, held_by, unpublished, why_gone

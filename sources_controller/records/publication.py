@@ -28,14 +28,14 @@ from libdnsapi.runtime.store import Store
 from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.annotations import SourceFinding, Subject
-from sources_controller.objects.endpoints import SourceKey
+from sources_controller.objects.endpoints import HostKey, SourceKey
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.records.bulks import Bulks
 from sources_controller.records.field_owners import has_only_our_fields
 from sources_controller.records.outages import Blocked, Outages
 from sources_controller.records.plan import Action, Create, Delete, HostPlan, Mark, Orphan, Update
 from sources_controller.records.published import SetKey, is_ours
-from sources_controller.records.recordsets import DesiredRecordSet, HostKey
+from sources_controller.records.recordsets import DesiredRecordSet
 
 Refusals = list[tuple[SourceKey, SourceFinding]]
 

@@ -13,7 +13,7 @@ from libdnsapi.runtime.store import Store
 from sources_controller.events import SourceEvents
 from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, WithheldCause
+from sources_controller.objects.endpoints import HostKey, SourceEndpoint, SourceKey, WithheldCause
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace
 from sources_controller.objects.readings import DEFAULT, Reading
@@ -26,7 +26,6 @@ from sources_controller.records.plan import HostPlan, HostSnapshot
 from sources_controller.records.previews import plan_host
 from sources_controller.records.publication import Publication
 from sources_controller.records.published import comes_from, contributors_of, group_of, is_ours, pipeline_key
-from sources_controller.records.recordsets import HostKey
 from sources_controller.records.spent_grace import with_spent_grace
 from sources_controller.records.withholding import Held
 
@@ -38,8 +37,6 @@ PREVIEW_OWNERS = "preview-owner"
 BY_CONTRIBUTOR = "contributor"
 BY_GROUP = "group"
 """The members of routing groups, whoever wrote them."""
-BY_PIPELINE = "pipeline"
-REFUSED_BY_PIPELINE = "refused"
 AGAIN_AFTER_REFUSAL = timedelta(minutes=5)
 AGAIN_DURING_SWITCH = timedelta(seconds=5)
 _INHERITED = WithheldCause("KeptForSuccessor", "the object that published it is gone, and this one cannot yet")

@@ -5,7 +5,6 @@ A RecordSet lives in the namespace of its source objects.
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Self
 
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.bodies import RecordType
@@ -27,7 +26,7 @@ from libdnsapi.api.externaldns.names import (
 )
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import Lack, SourceEndpoint, SourceKey, interchangeable
+from sources_controller.objects.endpoints import HostKey, Lack, SourceEndpoint, SourceKey, interchangeable
 from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone
 from sources_controller.pipelines.routing import Routing, ZonePlacement, published_as, route
@@ -47,24 +46,6 @@ from sources_controller.records.precedence import rejoined
 from sources_controller.records.published import SetKey, settings_annotation, standing_in
 from sources_controller.records.refused_tags import REFUSED_TAGS_ANNOTATION, refused_tags, tags_refused, without_tags
 from sources_controller.records.unusual_aliases import alias_refusal
-
-
-@dataclass(frozen=True, slots=True)
-class HostKey:
-    """One host name of one namespace: the unit of planning."""
-
-    namespace: str
-    hostname: str
-
-    def __str__(self) -> str:
-        """Return `namespace/hostname`."""
-        return f"{self.namespace}/{self.hostname}"
-
-    @classmethod
-    def parse(cls, text: str) -> Self:
-        """Parse the result of `str`."""
-        namespace, _, hostname = text.partition("/")
-        return cls(namespace, hostname)
 
 
 @dataclass(frozen=True, slots=True)

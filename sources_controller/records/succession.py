@@ -21,7 +21,7 @@ from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.pipelines.delegation import delegates, is_above
 from sources_controller.pipelines.model import Pipeline
-from sources_controller.records.outcomes import PASSING
+from sources_controller.pipelines.status import PASSING
 from sources_controller.records.published import comes_from, competes, has_record, is_live, pipeline_key, set_key
 from sources_controller.records.recordsets import DesiredRecordSet
 

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from datetime import timedelta
 
 from libdnsapi.runtime.clock import Clock
-from sources_controller.records.recordsets import HostKey
+from sources_controller.objects.endpoints import HostKey
 
 PERIOD = timedelta(seconds=1)
 

@@ -27,14 +27,13 @@ from libdnsapi.testing.kubernetes import FakeKubernetes
 from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.annotations import Annotations
-from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, SourceKey
+from sources_controller.objects.endpoints import HostKey, SourceEvaluation, SourceHold, SourceKey
 from sources_controller.objects.evaluations import Evaluations
-from sources_controller.objects.reconciler import SourceReconciler
-from sources_controller.objects.remarks import Remarks
 from sources_controller.objects.sources import SourceWatches
 from sources_controller.objects.target_from import declared_targets, parse_reference
 from sources_controller.pipelines.model import PipelineTable
-from sources_controller.records.recordsets import HostKey
+from sources_controller.reconciler import SourceReconciler
+from sources_controller.remarks import Remarks
 from tests.sources_controller.test_managed import SPEC as MANAGED
 from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 

@@ -14,13 +14,12 @@ from libdnsapi.runtime.errors import UndecodableError
 from libdnsapi.runtime.reconciler import Result
 from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import Lack, SourceEvaluation, SourceHold, SourceKey
+from sources_controller.objects.endpoints import HostKey, Lack, SourceEvaluation, SourceHold, SourceKey
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace
 from sources_controller.objects.lost_names import LostNames, Published
 from sources_controller.objects.readings import ALL_COMPATIBLE, DEFAULT, Reading
-from sources_controller.objects.remarks import Remarks
-from sources_controller.records.recordsets import HostKey
+from sources_controller.remarks import Remarks
 
 WITHDRAWAL_DELAY = timedelta(seconds=1)
 """How long the names of a deleted object wait. The news that its whole kind was removed may arrive later."""
