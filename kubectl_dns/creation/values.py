@@ -10,8 +10,9 @@ import dns.rdata
 from dns.rdataclass import IN
 
 from kubectl_dns.imports import values, zone_lines, zone_records
-from kubectl_dns.imports.found import Found, canonical
+from kubectl_dns.imports.found import Found
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns import _quoting, _rdata
 

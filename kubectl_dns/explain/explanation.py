@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from kubectl_dns.explain.sources.kinds import SourceName
 from kubectl_dns.explain.waits import WAIT_ADVICE
 from kubectl_dns.objects import problems, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.terminal import manual
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, OPERATOR, ZONE_OWNER

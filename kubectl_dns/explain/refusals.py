@@ -6,10 +6,10 @@ from typing import NamedTuple
 
 from kubectl_dns.explain.availability import SHOWN, Place
 from kubectl_dns.explain.explanation import Action, ExplanationResult, Step
-from kubectl_dns.explain.sources.kinds import CERTIFICATE, SourceName
 from kubectl_dns.objects import claims, grants
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.source_kinds import CERTIFICATE, SourceName
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.advice import AUTHOR, OPERATOR, ZONE_OWNER
 from libdnsapi.api.reasons import Reason

@@ -7,12 +7,12 @@ from dataclasses import dataclass
 
 from kubectl_dns.explain.groups import Group, Pair, groups
 from kubectl_dns.explain.sources import certificates, marks, served
-from kubectl_dns.explain.sources.kinds import CERTIFICATE, KINDS, Request, Source, SourceName, requests_of, token_name
 from kubectl_dns.explain.sources.reading import SourceReader
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Request, Source, SourceName, requests_of, token_name
 from kubectl_dns.terminal.errors import CommandError
 
 

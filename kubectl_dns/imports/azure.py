@@ -6,10 +6,11 @@ from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.imports.clouds import CloudFormats, Entry, ZoneFacts
-from kubectl_dns.imports.found import ONE_ZONE, FieldError, Found, Read, ReadOptions, canonical, each, flag, listed
+from kubectl_dns.imports.found import ONE_ZONE, FieldError, Found, Read, ReadOptions, each, flag, listed
 from kubectl_dns.imports.structured import single, written
 from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import record_set
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.azure._resources import AZURE_GROUP, DnsResource, dns_resource
 from libdnsapi.dns._quoting import zone_string

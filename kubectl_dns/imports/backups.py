@@ -8,9 +8,10 @@ from typing import Any
 
 from kubectl_dns.exports import manifests
 from kubectl_dns.exports.files import INVALID, RECORD_MARK, ZONE_MARK
-from kubectl_dns.imports.found import ONE_ZONE, Found, Read, canonical, each, own_identifier, seconds
+from kubectl_dns.imports.found import ONE_ZONE, Found, Read, each, own_identifier, seconds
 from kubectl_dns.imports.recordsets import provider_of
 from kubectl_dns.imports.values import record_set
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.objects.zone_facts import PRIVATE
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns._rdata import body_field

@@ -21,8 +21,9 @@ from kubectl_dns.imports import (
 from kubectl_dns.imports.clouds import clouds
 from kubectl_dns.imports.documents import JSON, documents
 from kubectl_dns.imports.files import decoded, hints, named
-from kubectl_dns.imports.found import Read, ReadOptions, canonical
+from kubectl_dns.imports.found import Read, ReadOptions
 from kubectl_dns.imports.includes import Includes
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns._rdata import TYPES
 

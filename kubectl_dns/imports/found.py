@@ -14,8 +14,6 @@ Provider = tuple[str, str]
 """The name and the version of a Provider."""
 ALIAS = "ALIAS"
 """Not a record type: a name that answers with the addresses of another. Its body is that of a CNAME."""
-LONGEST_NAME = 1024
-"""The maximum length of a name in any spelling. Converting a longer text to Punycode would be very slow."""
 ONE_ZONE = "Import each zone from a file of its own, so that public and private records stay apart."
 
 
@@ -154,19 +152,3 @@ def flag(value: object, field: str) -> bool:
     if word not in {"true", "yes", "on", "false", "no", "off", "none", ""}:
         raise FieldError(f"`{field}` with the wrong type: write true or false")
     return word in {"true", "yes", "on"}
-
-
-def canonical(name: str) -> str:
-    """Return a name as this API writes it: lower case, ASCII, no final dot. Raises ValueError for an invalid name."""
-    bare = name.strip().rstrip(".").lower()
-    if bare.isascii():
-        return bare
-    if len(bare) > LONGEST_NAME:
-        raise ValueError(name)
-    import dns.exception  # noqa: PLC0415 — a slow import, for names that are not ASCII only
-    import dns.name  # noqa: PLC0415
-
-    try:
-        return dns.name.from_unicode(bare, None, dns.name.IDNA_2008_Practical).to_text(omit_final_dot=True).lower()
-    except (dns.exception.DNSException, UnicodeError) as error:
-        raise ValueError(name) from error

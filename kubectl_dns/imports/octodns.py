@@ -7,11 +7,12 @@ from pathlib import PurePath
 from typing import Any, cast
 
 from kubectl_dns.imports import cloudflare
-from kubectl_dns.imports.found import ALIAS, Found, Read, ReadOptions, canonical, each, flag
+from kubectl_dns.imports.found import ALIAS, Found, Read, ReadOptions, each, flag
 from kubectl_dns.imports.octodns_values import VALUE_FIELDS, value_text
 from kubectl_dns.imports.structured import single
 from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import aliased, record_set
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER

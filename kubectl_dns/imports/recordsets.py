@@ -5,18 +5,9 @@ from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.imports import dnsendpoint
-from kubectl_dns.imports.found import (
-    FieldError,
-    Found,
-    Provider,
-    Read,
-    ReadOptions,
-    canonical,
-    each,
-    own_identifier,
-    seconds,
-)
+from kubectl_dns.imports.found import FieldError, Found, Provider, Read, ReadOptions, each, own_identifier, seconds
 from kubectl_dns.objects import zone_facts
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.names import GROUP

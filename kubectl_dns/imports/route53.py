@@ -5,9 +5,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from kubectl_dns.imports import routing
-from kubectl_dns.imports.found import ONE_ZONE, Found, Read, canonical, each, flag, listed
+from kubectl_dns.imports.found import ONE_ZONE, Found, Read, each, flag, listed
 from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import ALIAS_AND_VALUE, Spelling, aliased, record_set
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns import _quoting
 

@@ -4,7 +4,8 @@ import re
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from kubectl_dns.imports.found import FieldError, canonical
+from kubectl_dns.imports.found import FieldError
+from kubectl_dns.objects.names import canonical
 from libdnsapi.dns._quoting import zone_string
 
 LOCATION = (

@@ -5,10 +5,11 @@ from contextlib import suppress
 from typing import Any
 
 from kubectl_dns.imports import cloudflare
-from kubectl_dns.imports.found import Found, canonical, flag, listed
+from kubectl_dns.imports.found import Found, flag, listed
 from kubectl_dns.imports.structured import LOCATION, single, written
 from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import record_set
+from kubectl_dns.objects.names import canonical
 from libdnsapi.dns._rdata import TYPES
 from libdnsapi.dns.names import is_subdomain
 

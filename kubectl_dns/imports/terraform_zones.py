@@ -5,7 +5,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from kubectl_dns.imports.clouds import ZoneFacts, of_resource
-from kubectl_dns.imports.found import ReadOptions, canonical
+from kubectl_dns.imports.found import ReadOptions
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
 from libdnsapi.dns.names import is_subdomain

@@ -5,7 +5,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from kubectl_dns.imports import cloudflare
-from kubectl_dns.imports.found import ALIAS, Found, canonical, seconds
+from kubectl_dns.imports.found import ALIAS, Found, seconds
+from kubectl_dns.objects.names import canonical
 from libdnsapi.dns import _generic, _quoting, _rdata
 
 TtlRule = Callable[[Found, Sequence[int]], int | None]

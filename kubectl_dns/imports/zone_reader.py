@@ -5,11 +5,12 @@ from dataclasses import dataclass, field, replace
 import dns.name
 
 from kubectl_dns.imports import cli53, cloudflare, generated, pseudo_records
-from kubectl_dns.imports.found import ONE_ZONE, Found, canonical
+from kubectl_dns.imports.found import ONE_ZONE, Found
 from kubectl_dns.imports.includes import IncludeError, Includes
 from kubectl_dns.imports.values import record_set
 from kubectl_dns.imports.zone_lines import Entry, LineError, RecordFields, bare, entries, record_fields, ttl_of
 from kubectl_dns.imports.zone_records import name_of, record
+from kubectl_dns.objects.names import canonical
 
 _SOA_FIELDS = 7
 

@@ -8,9 +8,10 @@ import dns.name
 import dns.rdata
 from dns.rdataclass import IN
 
-from kubectl_dns.imports.found import ALIAS, LONGEST_NAME, Found
+from kubectl_dns.imports.found import ALIAS, Found
 from kubectl_dns.imports.values import record_set
 from kubectl_dns.imports.zone_lines import RecordFields, bare
+from kubectl_dns.objects.names import LONGEST_NAME
 from libdnsapi.dns import _generic, _rdata
 
 _CODEC = dns.name.IDNA_2008_Practical

@@ -24,16 +24,16 @@ def check_kind(cluster: Cluster, text: str, namespace: str) -> None:
     before, _, rest = text.partition("/")
     if not rest or before == namespace or typed_names.without_kind("recordsets", text) != text:
         return
-    from kubectl_dns.explain.sources import kinds  # noqa: PLC0415 — slow imports that other arguments do not need
+    from kubectl_dns.objects import source_kinds  # noqa: PLC0415 — slow imports that other arguments do not need
 
-    kind = next((one for one in kinds.KINDS if one.is_called(before)), None)
+    kind = next((one for one in source_kinds.KINDS if one.is_called(before)), None)
     if kind is None or ("/" not in rest and _has_namespace(cluster, before, rest)):
         return
     namespace, name = named(rest, namespace)
     typed, flag = f"{before}/{name}", f"--namespace {namespace}"
     hints = [f"Write its full DNS names: kubectl dns wait NAME... {flag}"]
     hints += [f"To see them: kubectl dns explain {typed} {flag}"]
-    if kind is kinds.CERTIFICATE:
+    if kind is source_kinds.CERTIFICATE:
         hints = [f"To wait until it is issued: kubectl wait --for=condition=Ready {typed} {flag}"]
     other = f"For a RecordSet in a namespace called {before}, write rset/{typed}."
     raise CommandError(f"wait takes RecordSets and DNSEndpoints, but no {kind.name}", *hints, other)

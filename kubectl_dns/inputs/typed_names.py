@@ -7,11 +7,11 @@ with the choice. A name that fits none is returned as an object's name, and the 
 from collections.abc import Callable, Sequence
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.imports.found import canonical
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
 from kubectl_dns.objects import claims, grants, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 
 KINDS = {"zones": ("zone", "zones", "dnszone"), "recordsets": ("recordset", "recordsets", "rset")}

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
-from kubectl_dns.imports.found import canonical
 from kubectl_dns.imports.object_names import NAME_LENGTH, fitted_name
 from kubectl_dns.imports.target import ImportOwner, given_provider
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.scaffold import teams
 from kubectl_dns.scaffold.model import ZoneRequest
 from kubectl_dns.scaffold.providers.table import NAMES, OPTIONS, SETUPS

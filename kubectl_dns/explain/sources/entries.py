@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from kubectl_dns.endpoints.reading import typed_value
 from kubectl_dns.explain.sources.findings import Finding, fails, fine
-from kubectl_dns.explain.sources.kinds import ADDRESS_TYPES, Request, items
+from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, Request, items
 from libdnsapi.api.dns.bodies import RecordType
 
 

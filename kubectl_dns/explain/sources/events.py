@@ -5,9 +5,9 @@ from datetime import datetime
 
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.explain.sources.findings import Finding, advice
-from kubectl_dns.explain.sources.kinds import Request, SourceName, requests_of
 from kubectl_dns.explain.sources.reading import SourceReader
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.source_kinds import Request, SourceName, requests_of
 from libdnsapi.api._source_advice import SOURCES
 
 _REPORTERS = ("dnsapi-sources", "dnsapi-core")

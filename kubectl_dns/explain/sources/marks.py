@@ -3,9 +3,9 @@
 import re
 from dataclasses import replace
 
-from kubectl_dns.explain.sources.kinds import CERTIFICATE, Request, SourceName
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
 from libdnsapi.api.externaldns import names
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL, GROUP
 

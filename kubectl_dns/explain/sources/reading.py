@@ -6,8 +6,8 @@ from http import HTTPStatus
 from urllib.parse import quote, urlencode
 
 from kubectl_dns.client.cluster import Cluster, Document, collection
-from kubectl_dns.explain.sources.kinds import KINDS, Kind, Source, SourceName
 from kubectl_dns.objects import claims, grants
+from kubectl_dns.objects.source_kinds import KINDS, Kind, Source, SourceName
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 
 MAX_LOOKUPS = 20

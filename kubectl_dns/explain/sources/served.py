@@ -6,10 +6,10 @@ from dataclasses import replace
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.explain.sources import events, marks, statuses
 from kubectl_dns.explain.sources.findings import Finding, advice, fine
-from kubectl_dns.explain.sources.kinds import CERTIFICATE, Request, SourceName
 from kubectl_dns.explain.sources.reading import SourceReader
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
 
 SHOWN = 5
 """The maximum number of objects in the steps of one RecordSet."""

@@ -3,11 +3,12 @@
 from collections.abc import Iterator
 
 from kubectl_dns.explain.explanation import ExplanationResult
-from kubectl_dns.explain.sources import certificates, kinds
+from kubectl_dns.explain.sources import certificates
 from kubectl_dns.explain.sources.findings import Finding, advice, fails, fine, waits
-from kubectl_dns.explain.sources.kinds import Request, Source, items
 from kubectl_dns.explain.sources.reading import SourceReader
+from kubectl_dns.objects import source_kinds
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.source_kinds import Request, Source, items
 from kubectl_dns.terminal.errors import NOT_FOUND
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 
@@ -19,16 +20,16 @@ _TARGET = f"{ANNOTATION_PREFIXES[0]}target"
 def judged(request: Request, reader: SourceReader) -> Finding:
     """Return whether an object has all that its record needs."""
     source = request.source
-    if source.kind is kinds.CERTIFICATE:
+    if source.kind is source_kinds.CERTIFICATE:
         return certificates.judged(request, reader)
     if (other := source.annotation("controller")) not in ("", _OURS):
         message = f"the annotation controller leaves {source.key} to {other}"
         return fails("OtherController", message, f"Remove the annotation, or write `{_OURS}`.")
-    if source.kind is kinds.DNS_ENDPOINT:
+    if source.kind is source_kinds.DNS_ENDPOINT:
         from kubectl_dns.explain.sources import entries  # noqa: PLC0415 — slow imports that other kinds do not need
 
         return entries.judged(request)
-    if source.kind.group == kinds.GATEWAY_API:
+    if source.kind.group == source_kinds.GATEWAY_API:
         return _route(source, reader)
     if source.target:
         return fine(f"{source.key} has the target {source.target}")
@@ -37,15 +38,15 @@ def judged(request: Request, reader: SourceReader) -> Finding:
 
 def _own_address(request: Request) -> Finding:
     source = request.source
-    if source.kind is kinds.INGRESS:
+    if source.kind is source_kinds.INGRESS:
         named = source.at("spec", "ingressClassName")
         cause = f"{source.key} has no address in its status" + (f" (class {named[0]})" if named else "")
         return _balanced(source) or waits("IngressWithoutAddress", cause)
-    if source.kind is kinds.SERVICE:
+    if source.kind is source_kinds.SERVICE:
         return _service(request)
-    if source.kind is kinds.OPENSHIFT_ROUTE:
+    if source.kind is source_kinds.OPENSHIFT_ROUTE:
         return _admitted(source)
-    if source.kind.group == kinds.TRAEFIK:
+    if source.kind.group == source_kinds.TRAEFIK:
         return fails("NoTarget", f"{source.key} has no address of its own", f"Set the annotation {_TARGET}.")
     return fine(f"{source.key} gets the address of its Istio Gateway", _UNKNOWN)
 
@@ -88,7 +89,7 @@ def _route(source: Source, reader: SourceReader) -> Finding:
 def _parent(source: Source, ref: Document, reader: SourceReader) -> Finding:
     kind, namespace, name, *_ = _identity(source, ref)
     parent, said = f"{kind} {namespace}/{name}", [*_verdicts(source, ref)]
-    gateway = reader.find(kinds.GATEWAY_API, "gateways", (namespace, name)) if kind == "Gateway" else 0
+    gateway = reader.find(source_kinds.GATEWAY_API, "gateways", (namespace, name)) if kind == "Gateway" else 0
     if gateway == NOT_FOUND:
         return fails("GatewayNotFound", f"{source.key} names {parent}, which does not exist")
     if not said:

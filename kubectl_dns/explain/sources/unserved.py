@@ -9,11 +9,11 @@ from kubectl_dns.explain.explanation import Action, ExplanationResult, Step
 from kubectl_dns.explain.groups import Pair
 from kubectl_dns.explain.sources import certificates, events, statuses
 from kubectl_dns.explain.sources.findings import Finding, fails, fine
-from kubectl_dns.explain.sources.kinds import ADDRESS_TYPES, CERTIFICATE, GATEWAY_API, Request, SourceName
 from kubectl_dns.explain.sources.reading import SourceReader
 from kubectl_dns.objects import grants
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, GATEWAY_API, Request, SourceName
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.advice import AUTHOR, OPERATOR
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES, EXTERNALDNS_GROUP

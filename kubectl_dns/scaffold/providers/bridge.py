@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
-from kubectl_dns.imports.found import canonical
+from kubectl_dns.objects.names import canonical
 from kubectl_dns.scaffold.model import ProviderOption, ProviderSetup, ZoneRequest
 from kubectl_dns.terminal.steps import Step
 from libdnsapi.api.bridge._account import identity_spec

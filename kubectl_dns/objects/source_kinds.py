@@ -5,8 +5,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
-from kubectl_dns.imports.found import canonical
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.names import canonical
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES, EXTERNALDNS_GROUP
 from libdnsapi.dns._traefik_rules import RuleError, rule_hosts
