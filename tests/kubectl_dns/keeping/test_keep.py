@@ -12,6 +12,7 @@ from kubectl_dns.keeping import release, selection
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL
 from libdnsapi.api.names import (
     ALLOW_RETAIN_ANNOTATION,
@@ -20,7 +21,6 @@ from libdnsapi.api.names import (
     PAUSED_ANNOTATION,
     RECORDSET_FINALIZER,
 )
-from libdnsapi.engine.zoneunit.plan.outcomes import HELD_MESSAGE, PAUSED_MESSAGE
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster, claim
@@ -28,8 +28,8 @@ from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster
 NOW = "2026-01-01T00:00:00Z"
 KEEP = ("keep", "dns/public", "--timeout=10s")
 STATUSES = {
-    "held": ("Programmed", "ProviderChangeDeferred", HELD_MESSAGE, 2),
-    "paused": ("Programmed", "ProviderChangeDeferred", PAUSED_MESSAGE, 2),
+    "held": ("Programmed", "ProviderChangeDeferred", WAITS[WaitCause.CONFIRMATION].message, 2),
+    "paused": ("Programmed", "ProviderChangeDeferred", WAITS[WaitCause.RESUME].message, 2),
     "late": ("Programmed", "ProviderConflict", "said before the deletion", 1),
     "pending": ("Programmed", "ProviderChangePending", "", 2),
     "replaced": (

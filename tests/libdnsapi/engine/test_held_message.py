@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 import pytest
 
 from libdnsapi.api.dns.notices import HeldDeletions
-from libdnsapi.engine.zoneunit.plan.outcomes import held_message
+from libdnsapi.engine._zone.model.outcomes import held_message
 
 
 @pytest.mark.parametrize("protected", [False, True])

@@ -9,16 +9,16 @@ from hypothesis import strategies as st
 
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.memory.dirty_names import Attention
+from libdnsapi.engine._zone.model.items import Item, ItemFacts, LedgerObject, Mark
+from libdnsapi.engine._zone.model.ledger import at_names, merge
+from libdnsapi.engine._zone.model.outcomes import outcome, programmed
+from libdnsapi.engine._zone.model.state import PendingChange
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zoneunit.dirty_names import Attention, at_names
-from libdnsapi.engine.zoneunit.ledger import merge
-from libdnsapi.engine.zoneunit.plan.names import NameContext
-from libdnsapi.engine.zoneunit.plan.outcomes import outcome, programmed
-from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records
-from libdnsapi.engine.zoneunit.snapshot import Item, ItemFacts, LedgerObject, Mark
-from libdnsapi.engine.zoneunit.state import PendingChange
 from route53_controller.dialect import ROUTE53
-from tests.libdnsapi.engine.zoneunit.plan.builders import NOW, ZONE_ID, item
+from tests.libdnsapi.engine.zoneunit.plan.builders import NOW, ZONE_ID, in_flight, item
 
 NAMES = [f"n{number}" for number in range(12)]
 PLACES = [ObjectKey("dns", f"example-com-{number}") for number in range(4)]
@@ -28,7 +28,7 @@ Step = tuple[str, int, int]
 
 def told(each: Item) -> Item:
     """Return the item as it stands once it is programmed."""
-    said = outcome(each, programmed(each), mark=Mark(ZONE_ID, each.name, each.type))
+    said = replace(outcome(each, programmed(each)), mark=Mark(ZONE_ID, each.name, each.type))
     return replace(each, facts=ItemFacts(each.generation, said.accepted, said.programmed, said.mark))
 
 
@@ -83,14 +83,14 @@ class SmallZone:
                 self.records = dict(self.records)
                 self.attention.forget()
 
-    def context(self) -> NameContext:
-        return NameContext(
+    def context(self) -> ZoneContext:
+        return ZoneContext(
             now=NOW + timedelta(minutes=1),
             dialect=ROUTE53,
             zone_id=ZONE_ID,
             records=self.records,
             doubtful=frozenset(self.doubtful),
-            in_flight=dict.fromkeys(self.busy, (CHANGE, "")),
+            evidence=dict.fromkeys(self.busy, in_flight(CHANGE, "")),
         )
 
     def decide(self) -> tuple[RecordPlan, RecordPlan]:

@@ -2,10 +2,10 @@
 
 import pytest
 
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.plan import outcomes
 from tests.libdnsapi.engine.zoneunit.world import World, a, cname, item, leaving
 
 ADOPTION: JsonObject = {"enabled": True}
@@ -141,7 +141,7 @@ async def test_a_claim_that_comes_while_route_53_does_not_answer_is_judged_by_wh
     await world.step()
     await world.set_items(a("www", claim="other"), a("aaa", adoption=ADOPTION))
     await world.step()
-    assert world.message("aaa") == outcomes.UNREAD_MESSAGE
+    assert world.message("aaa") == WAITS[WaitCause.READ].message
     world.route53.make_insync()
     await world.run()
     assert world.programmed("aaa") == TAKEN

@@ -6,9 +6,9 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from route53_controller.aws.api import ChangeInfo, RecordPage, RecordSetChange
 from tests.libdnsapi.engine.test_protected_holds import protect
 from tests.libdnsapi.engine.zoneunit.world import UNIT, World, a
@@ -220,8 +220,8 @@ async def test_a_list_that_fails_in_the_middle_begins_anew() -> None:
 
 def test_a_change_is_over_when_its_own_names_were_read() -> None:
     memory = ZoneMemory("uid")
-    memory.settled = {"C1": frozenset({"a.example.com"}), "C2": frozenset({"b.example.com"})}
-    memory.doubtful = {"b.example.com"}
+    memory.polling.settled = {"C1": frozenset({"a.example.com"}), "C2": frozenset({"b.example.com"})}
+    memory.content.doubtful = {"b.example.com"}
     world = World()
     assert memory.observation(world.clock.now()).settled == {"C1"}
 

@@ -6,11 +6,15 @@ from datetime import UTC, datetime
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
+from libdnsapi.engine._zone.model.items import Item, ItemFacts, Mark
+from libdnsapi.engine._zone.model.state import PendingChange
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.phases import Phase, Write
+from libdnsapi.engine._zone.plan.evidence.writes import Evidence
+from libdnsapi.engine._zone.plan.sending.isolation import Isolation, isolate
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Refusal
-from libdnsapi.engine.zoneunit.plan.isolation import Isolation, isolate
-from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup, NameContext
-from libdnsapi.engine.zoneunit.snapshot import Item, ItemFacts, Mark
 from route53_controller.aws import wire
 from route53_controller.aws.api import AliasRecord
 from route53_controller.dialect import ROUTE53
@@ -51,12 +55,17 @@ def item(name: str, type_: str = "A", *values: str, claim: str = "", ours: bool 
     return replace(built, **more)  # type: ignore[arg-type]
 
 
-def context(*seen: RecordSet, **more: object) -> NameContext:
+def context(*seen: RecordSet, **more: object) -> ZoneContext:
     """Return a context in which Route 53 shows these record sets."""
     records: dict[str, tuple[RecordSet, ...]] = {}
     for found in seen:
         records[found.key.name] = (*records.get(found.key.name, ()), found)
-    return NameContext(now=NOW, dialect=ROUTE53, zone_id=ZONE_ID, records=records, **more)  # type: ignore[arg-type]
+    return ZoneContext(now=NOW, dialect=ROUTE53, zone_id=ZONE_ID, records=records, **more)  # type: ignore[arg-type]
+
+
+def in_flight(change: PendingChange, content: str) -> Evidence:
+    """Return the evidence of one write that is not over."""
+    return Evidence().after(Write(change, content, Phase.PENDING if change.id else Phase.UNANSWERED))
 
 
 def group(name: str, *values: str, removal: bool = False, alias: str = "") -> ChangeGroup:

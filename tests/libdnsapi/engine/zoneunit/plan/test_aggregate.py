@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
+from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue, Item, ItemFacts
 from libdnsapi.engine._zone.plan.zone.aggregate import aggregate
-from libdnsapi.engine.zoneunit.plan import outcomes
 from tests.libdnsapi.engine.zoneunit.plan.builders import item
 
 YES, NO = ConditionValue("True", "Accepted", "", 1), ConditionValue("False", "DeniedByPolicy", "no", 1)
@@ -72,7 +72,7 @@ def test_what_this_pass_says_of_an_item_counts_before_what_stood_there() -> None
     was, now = told("www", CONFLICT), told("api", DONE)
     said = {
         was.key: outcomes.outcome(was, outcomes.programmed(was)),
-        now.key: outcomes.outcome(now, outcomes.pending(now)),
+        now.key: outcomes.waiting(now, outcomes.progress(now)),
     }
     found = aggregate(ZoneOutcome(YES), DONE, {was.key: was, now.key: now}, said, 1)
     assert (found.status, found.reason) == ("False", "ProviderChangePending")

@@ -6,13 +6,23 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.attempts import Attempt, Rejection
+from libdnsapi.engine._zone.model.items import Item, ItemFacts, Mark
+from libdnsapi.engine._zone.model.state import PendingChange
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from libdnsapi.engine.zoneunit.plan import outcomes
-from libdnsapi.engine.zoneunit.plan.names import NameContext
-from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records
-from libdnsapi.engine.zoneunit.snapshot import Item, ItemFacts, Mark, Rejection
-from libdnsapi.engine.zoneunit.state import PendingChange
-from tests.libdnsapi.engine.zoneunit.plan.builders import DOMAIN, NOW, ZONE_ID, changes, context, item, record_set
+from tests.libdnsapi.engine.zoneunit.plan.builders import (
+    DOMAIN,
+    NOW,
+    ZONE_ID,
+    changes,
+    context,
+    in_flight,
+    item,
+    record_set,
+)
 
 A, AAAA, TXT = record_set("www"), record_set("www", "AAAA", "2001:db8::1"), record_set("www", "TXT", '"x"')
 CNAME = record_set("www", "CNAME", "lb.example.net.")
@@ -20,7 +30,7 @@ FOREIGN = record_set("www", "A", "198.51.100.1")
 CHECKED = RecordSet(RecordKey(f"www.{DOMAIN}", "A"), 300, ("192.0.2.1",), foreign="HealthCheckId")
 
 
-def decided(*items: Item, given: NameContext) -> RecordPlan:
+def decided(*items: Item, given: ZoneContext) -> RecordPlan:
     by_name: dict[str, list[Item]] = {}
     for each in items:
         by_name.setdefault(each.name, []).append(each)
@@ -38,7 +48,7 @@ def reason(plan: RecordPlan, each: Item) -> str:
 
 def at_rest(each: Item) -> Item:
     """Return an item whose status says that it is programmed."""
-    said = outcomes.outcome(each, outcomes.programmed(each), mark=each.facts.mark)
+    said = outcomes.outcome(each, outcomes.programmed(each))
     return replace(
         each, facts=ItemFacts(each.generation, accepted=said.accepted, programmed=said.programmed, mark=said.mark)
     )
@@ -55,10 +65,10 @@ def test_a_name_at_rest_keeps_no_later_one_from_its_decision() -> None:
 def test_the_earliest_of_several_retries_counts(order: tuple[int, int]) -> None:
     items = [item("api"), item("www")]
     refused = {
-        each.key: Rejection(each.digest, "ProviderConflict", "no", NOW + timedelta(minutes=minutes))
+        each.key: Attempt(Rejection(each.digest, "ProviderConflict", "no", NOW + timedelta(minutes=minutes)))
         for each, minutes in zip(items, order, strict=True)
     }
-    assert decided(*items, given=context(rejections=refused)).retry_at == NOW + timedelta(minutes=1)
+    assert decided(*items, given=context(attempts=refused)).retry_at == NOW + timedelta(minutes=1)
 
 
 @pytest.mark.spec("R53-WR-012", "R53-RO-011")
@@ -218,11 +228,11 @@ def test_what_excludes_nobody_stands_beside_strangers() -> None:
 
 def test_beside_a_cname_all_wait_for_what_is_in_flight() -> None:
     sent, other = item("www", claim="sent"), item("www", "AAAA", claim="other")
-    flight = {ObjectKey("app", "sent"): (PendingChange(id="C1", submitted_at=NOW), sent.digest)}
-    plan = decided(sent, other, given=context(CNAME, in_flight=flight))
+    flight = {ObjectKey("app", "sent"): in_flight(PendingChange(id="C1", submitted_at=NOW), sent.digest)}
+    plan = decided(sent, other, given=context(CNAME, evidence=flight))
     assert actions(plan) == []
     assert (reason(plan, sent), reason(plan, other)) == ("ProviderChangePending", "ProviderChangeDeferred")
-    beside = decided(sent, other, given=context(in_flight=flight))
+    beside = decided(sent, other, given=context(evidence=flight))
     assert actions(beside) == ["CREATE AAAA"]
 
 
@@ -238,5 +248,5 @@ def test_beside_a_cname_all_wait_for_what_is_in_flight() -> None:
 def test_what_is_in_flight_is_told_by_what_it_brings(leaving: bool, same: bool, change_id: str, expected: str) -> None:
     mine = item("www", ours=True, leaving=leaving)
     change = PendingChange(id=change_id, submitted_at=NOW)
-    flight = {mine.key: (change, mine.digest if same else "earlier")}
-    assert reason(decided(mine, given=context(A, in_flight=flight)), mine) == expected
+    flight = {mine.key: in_flight(change, mine.digest if same else "earlier")}
+    assert reason(decided(mine, given=context(A, evidence=flight)), mine) == expected

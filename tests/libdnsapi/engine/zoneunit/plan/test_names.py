@@ -8,15 +8,18 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.attempts import Attempt, Rejection
+from libdnsapi.engine._zone.model.items import ConditionValue, Item, ItemFacts, Mark
+from libdnsapi.engine._zone.model.state import PendingChange
+from libdnsapi.engine._zone.plan.evidence.context import AdoptionRules, ZoneContext
+from libdnsapi.engine._zone.plan.evidence.phases import Phase, Write
+from libdnsapi.engine._zone.plan.evidence.writes import Evidence
+from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zoneunit.plan import outcomes
-from libdnsapi.engine.zoneunit.plan.names import NameContext
-from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
-from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records
-from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, ItemFacts, Mark, Rejection
-from libdnsapi.engine.zoneunit.state import PendingChange
+from libdnsapi.ledger._zone_size import short_hash
 from route53_controller.aws import wire
-from tests.libdnsapi.engine.zoneunit.plan.builders import DOMAIN, NOW, changes, context, item, record_set
+from tests.libdnsapi.engine.zoneunit.plan.builders import DOMAIN, NOW, changes, context, in_flight, item, record_set
 
 EQUAL = record_set("www")
 OTHER = record_set("www", "A", "198.51.100.1")
@@ -25,7 +28,7 @@ WEIGHTED = record_set("www", set_id="blue")
 CHANGE = PendingChange(id="C1", submitted_at=NOW)
 
 
-def decided(*items: Item, given: NameContext) -> RecordPlan:
+def decided(*items: Item, given: ZoneContext) -> RecordPlan:
     by_name: dict[str, list[Item]] = {}
     for each in items:
         by_name.setdefault(each.name, []).append(each)
@@ -61,33 +64,34 @@ def actions(plan: RecordPlan) -> list[str]:
         (item("www", ours=True, leaving=True, allowed=False), context(EQUAL), ["DELETE A"]),
         (item("www"), context(serving=False), []),
         (item("www"), context(doubtful=frozenset({"www.example.com"})), []),
-        (item("www"), context(in_flight={ObjectKey("app", "www"): (CHANGE, "x")}), []),
+        (item("www"), context(evidence={ObjectKey("app", "www"): in_flight(CHANGE, "x")}), []),
         (item("www", ours=True), context(OTHER, leaving=frozenset({ObjectKey("app", "www")})), ["DELETE A"]),
     ],
 )
-def test_only_what_is_ours_is_written(wanted: Item, given: NameContext, expected: list[str]) -> None:
+def test_only_what_is_ours_is_written(wanted: Item, given: ZoneContext, expected: list[str]) -> None:
     assert actions(decided(wanted, given=given)) == expected
 
 
 @pytest.mark.spec("R53-WR-003")
 def test_what_equals_a_stored_intent_is_ours() -> None:
     wanted = item("www", "A", "192.0.2.9")
-    intents = {wanted.key: frozenset({wire.digest(OTHER)})}
-    assert actions(decided(wanted, given=context(OTHER, intents=intents))) == ["DELETE A", "CREATE A"]
+    intents = {wanted.key: Evidence().after(Write(CHANGE, wire.digest(OTHER), Phase.UNPROVEN))}
+    assert actions(decided(wanted, given=context(OTHER, evidence=intents))) == ["DELETE A", "CREATE A"]
 
 
 def test_what_was_confirmed_is_ours_whatever_it_has_become() -> None:
     wanted = item("www")
-    plan = decided(wanted, given=context(OTHER, left={wanted.key: wanted.digest}))
+    confirmed = Evidence().after(Write(CHANGE, wanted.digest, Phase.APPLIED))
+    plan = decided(wanted, given=context(OTHER, evidence={wanted.key: confirmed}))
     assert actions(plan) == ["DELETE A", "CREATE A"]
 
 
 @pytest.mark.spec("R53-GU-007")
 def test_a_restore_covers_what_equals() -> None:
     wanted = item("www")
-    covered = frozenset({short_hash(wanted.key)})
-    assert decided(wanted, given=context(EQUAL, covered=covered)).outcomes[wanted.key].mark is not None
-    assert decided(wanted, given=context(OTHER, covered=covered)).outcomes[wanted.key].mark is None
+    covered = AdoptionRules(restored=frozenset({short_hash(wanted.key)}))
+    assert decided(wanted, given=context(EQUAL, adoption=covered)).outcomes[wanted.key].mark is not None
+    assert decided(wanted, given=context(OTHER, adoption=covered)).outcomes[wanted.key].mark is None
 
 
 def test_a_mark_of_another_hosted_zone_owns_nothing() -> None:
@@ -118,11 +122,11 @@ def test_an_heir_of_another_namespace_inherits_nothing() -> None:
 def test_a_refused_content_is_not_sent_again_before_its_time() -> None:
     wanted = item("www")
     refused = Rejection(wanted.digest, "ProviderInvalidRequest", "no", None)
-    assert actions(decided(wanted, given=context(rejections={wanted.key: refused}))) == []
+    assert actions(decided(wanted, given=context(attempts={wanted.key: Attempt(refused)}))) == []
     due = replace(refused, retry_at=NOW)
-    assert actions(decided(wanted, given=context(rejections={wanted.key: due}))) == ["CREATE A"]
+    assert actions(decided(wanted, given=context(attempts={wanted.key: Attempt(due)}))) == ["CREATE A"]
     edited = replace(refused, digest="another")
-    assert actions(decided(wanted, given=context(rejections={wanted.key: edited}))) == ["CREATE A"]
+    assert actions(decided(wanted, given=context(attempts={wanted.key: Attempt(edited)}))) == ["CREATE A"]
 
 
 @pytest.mark.parametrize(
@@ -139,8 +143,8 @@ def test_a_deletion_that_was_refused_with_its_successor_waits_for_that(
     old, new = item("www", ours=True, leaving=True, claim="old"), item("www", "CNAME", claim="new")
     denied = Rejection("", "ProviderAccessDenied", "no", NOW + timedelta(minutes=1))
     both = {old.key: denied, new.key: replace(denied, digest=new.digest)}
-    rejections = {key: each for key, each in both.items() if key.name in refused}
-    plan = decided(old, new, given=context(*records, rejections=rejections))
+    attempts = {key: Attempt(each) for key, each in both.items() if key.name in refused}
+    plan = decided(old, new, given=context(*records, attempts=attempts))
     assert actions(plan) == []
     assert plan.outcomes[old.key].programmed.reason == reason
 

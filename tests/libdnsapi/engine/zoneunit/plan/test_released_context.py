@@ -1,16 +1,20 @@
 """The released context, with its maps, leads to the same decisions as the engine's own."""
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
 from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine._zone.model.work import ZoneWork
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.names.records import decide_records
 from libdnsapi.engine.zoneunit.plan import names, outcomes, records, refusals
 from libdnsapi.engine.zoneunit.plan.stored_changes import StoredChanges, read_changes
 from libdnsapi.engine.zoneunit.plan.zone_records import name_context
+from route53_controller.dialect import ROUTE53
+from tests.libdnsapi.engine.zoneunit.plan.builders import NOW, ZONE_ID, item
 from tests.libdnsapi.engine.zoneunit.plan.cases import (
     MARKED,
     OLD,
@@ -61,3 +65,17 @@ def test_the_question_about_a_repeat_also_writes_the_status() -> None:
 
     assert refusals.is_repeated(MARKED, OLD, draft, released(Case(OLD, is_repeat=True)))
     assert draft.outcomes[MARKED.key].programmed.reason == Reason.PROVIDER_CONFLICT
+
+
+def test_a_context_made_by_hand_passes_on_rejections_and_restored_items() -> None:
+    wanted, empty = item("www"), names.NameContext(NOW, ROUTE53, ZONE_ID, {})
+    rejection = Rejection(wanted.digest, Reason.PROVIDER_CONFLICT, "no", NOW + timedelta(minutes=1))
+    there = {wanted.name: (wanted.desired,)}
+
+    def decided(**fields: object) -> records.RecordPlan:
+        return records.decide_records({wanted.name: [wanted]}, replace(empty, **fields))
+
+    assert decided().groups
+    assert not decided(rejections={wanted.key: rejection}).groups
+    assert not decided(records=there).outcomes[wanted.key].mark
+    assert decided(records=there, covered=frozenset({outcomes.short_hash(wanted.key)})).outcomes[wanted.key].mark

@@ -2,11 +2,13 @@
 
 import pytest
 
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.plan.render import item_statuses, slice_status
-from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, pending
 from tests.libdnsapi.engine.zoneunit.plan.builders import NOW, item
 
 KEY = ObjectKey("app", "www")
@@ -20,7 +22,7 @@ def spec(generation: int, *, leaving: bool) -> RecordSetItem:
 
 def completed(generation: int) -> RecordOutcome:
     gone = item("www", generation=generation, leaving=True)
-    return outcome(gone, pending(gone), completed=True)
+    return outcomes.completed(gone)
 
 
 @pytest.mark.parametrize(
@@ -50,7 +52,7 @@ def test_what_was_said_of_an_item_before_stays_where_the_completion_is_of_anothe
 @pytest.mark.parametrize("ours", [True, False])
 def test_a_refusal_for_good_is_written_beside_the_mark_and_without_one(ours: bool) -> None:
     refused = item("www", ours=ours)
-    said = outcome(refused, pending(refused), mark=refused.facts.mark, rejected="d1")
+    said = outcomes.outcome(refused, outcomes.wait_condition(refused, WaitCause.PROPAGATION), rejected="d1")
     (entry,) = item_statuses((spec(1, leaving=False),), (), {KEY: said}, NOW)
     provider = RecordSetItemStatus.model_validate(entry).provider
     assert provider is not None
@@ -64,7 +66,7 @@ def test_a_slice_says_which_generation_was_observed_beside_what_became_of_its_it
     document = {"metadata": {"name": "example-com-0", "namespace": "dns"}, "spec": {"zoneUnitRef": {"name": "x"}}}
     held = ZoneUnitSlice.model_validate(document)
     held = held.model_copy(update={"spec": held.spec.model_copy(update={"record_sets": (spec(1, leaving=False),)})})
-    www = item("www")
-    status = slice_status(held, {KEY: outcome(www, pending(www))}, 7, NOW)
+    said = outcomes.waiting(item("www"), WaitCause.PROPAGATION)
+    status = slice_status(held, {KEY: said}, 7, NOW)
     assert status["observedGeneration"] == 7
-    assert status["recordSets"] == item_statuses((spec(1, leaving=False),), (), {KEY: outcome(www, pending(www))}, NOW)
+    assert status["recordSets"] == item_statuses((spec(1, leaving=False),), (), {KEY: said}, NOW)
