@@ -9,8 +9,8 @@ import pytest
 from e2e.pages import commands, inline, words
 from tests.apiserver.documented import FIRST_RECORD
 from tests.docs.test_links import PAGES, ROOT
+from tests.makefiles import TARGETS
 
-TARGETS = frozenset(re.findall(r"^([a-z0-9-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
 WORKFLOWS = "\n".join(file.read_text() for file in [*(ROOT / ".github" / "workflows").glob("*.yaml"), ROOT / ".ci/run"])
 SUITE = (ROOT / "e2e" / "suite" / "test_documentation.py").read_text()
 KNOWN = frozenset(

@@ -48,7 +48,7 @@ def test_the_kubernetes_versions_of_the_workflow_are_told() -> None:
 
 
 def test_each_minor_version_since_the_oldest_is_tried_and_told() -> None:
-    (packaged,) = pinned("Makefile", r"KUBERNETES \?= (.+)")
+    (packaged,) = pinned("make/servers.mk", r"KUBERNETES \?= (.+)")
     workflow = yaml.safe_load((ROOT / ".github/workflows/kubernetes.yaml").read_text())
     others = workflow["jobs"]["quickstart"]["strategy"]["matrix"]["kubernetes"]
     tried = [int(version.removeprefix("1.")) for version in (*packaged.split(), *others)]

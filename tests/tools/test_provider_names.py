@@ -14,7 +14,7 @@ from tools.provider_lists import BLOCK
 
 SHARED = (
     *("libdnsapi", "core_controller", "sources_controller", "webhook", "dnsapi", "kubectl_dns"),
-    *("tools", "charts", ".github"),
+    *("tools", "charts", "make", ".github"),
 )
 SINGLE_FILES = (".dockerignore", ".gitattributes", "Makefile", "providers/Dockerfile")
 """pyproject.toml is not among them: it has the extras and the import contracts of single providers."""
@@ -31,7 +31,7 @@ REASONS = {
     "Route 53 is the default provider, with its package at the root and its emulator in CI.": (
         ".dockerignore",
         ".github/workflows/e2e.yaml",
-        "Makefile",
+        "make/*.mk",
         "charts/dnsapi*/Chart.yaml",
         "charts/dnsapi/*/NOTES.txt",
     ),
@@ -109,7 +109,7 @@ def shared_files() -> Iterator[Path]:
     for folder in SHARED:
         for file in (ROOT / folder).rglob("*"):
             is_own = NAME.search(str(file.relative_to(ROOT))) or file.stem.lstrip("_") in PIPELINE_PROVIDERS
-            if file.suffix in {".py", ".yaml", ".yml", ".tpl", ".txt"} and not is_own:
+            if file.suffix in {".py", ".yaml", ".yml", ".tpl", ".txt", ".mk"} and not is_own:
                 yield file
 
 

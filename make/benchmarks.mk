@@ -1,0 +1,69 @@
+##@ Benchmarks
+
+.PHONY: bench-zone bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
+.PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
+.PHONY: bench-history bench-plan bench-sources
+
+N ?= 10000
+ZONES ?= 200
+RECORDS ?= 100000
+
+bench-zone: $(VENV) ## one zone of N=10000 record sets: bulk, single changes, restart, rest; JSON lines
+	@$(PY) -m benchmarks.zone --records $(N)
+
+bench-pace: $(VENV) ## N record sets and single edits at the pace of a real account, each figure with its goal; JSON lines
+	@$(PY) -m benchmarks.pace --records $(N)
+
+bench-peer: $(VENV) ## the same N record sets with ExternalDNS, whose binary EXTERNAL_DNS names; JSON lines
+	@$(PY) -m benchmarks.peer --records $(N) --external-dns "$(EXTERNAL_DNS)"
+
+bench-failover: $(VENV) ## a Gateway's new address reaches Route 53; SHAPE=ROUTES/ZONES RUNS=3, beside EXTERNAL_DNS=PATH; JSON lines
+	@$(PY) -m benchmarks.failover $(call given,SHAPE,shape) $(call given,RUNS,runs) $(call given,EXTERNAL_DNS,external-dns)
+
+SERVER ?= bind
+bench-servers: $(VENV) ## bulk, single edits and rest on a DNS server: SERVER=bind, knot or powerdns; JSON lines
+	@$(PY) -m benchmarks.servers --server $(SERVER)
+
+bench-import: $(VENV) ## a zone file of N record sets is imported and adopted on that server; JSON lines
+	@$(PY) -m benchmarks.servers --server $(SERVER) --adopt $(N)
+
+bench-takeover: $(VENV) ## 1,250 and 5,000 records are taken over by ExternalDNS's markers, in memory; JSON lines
+	@$(PY) -m benchmarks.takeover
+
+bench-protection: $(VENV) ## 1,250 and 5,000 RecordSets of a protected Zone are deleted and applied again, in memory; JSON lines
+	@$(PY) -m benchmarks.protection
+
+bench-grants: $(VENV) ## ZoneGrants of 1,000 namespaces, and 5,000 deletions in one of them; JSON lines
+	@$(PY) -m benchmarks.grants
+
+bench-certificates: $(VENV) ## 200 renewals in a protected Zone at Route 53; MODEL=all-at-once, no-self-check or default (45 minutes); JSON lines
+	@$(PY) -m benchmarks.certificates $(call given,MODEL,model) $(call given,INSYNC,insync) $(call given,SLEEP,sleep)
+
+bench-files: $(VENV) ## CPU and memory of `kubectl dns import` for N and 10 N records in each format; JSON lines
+	@$(PY) -m benchmarks.imports --records $(N)
+
+bench-change: $(VENV) ## what one change costs in zones of four sizes, and how that grows; JSON lines
+	@$(PY) -m benchmarks.change
+
+bench-slices: $(VENV) ## ledger objects of several sizes on a real API server; JSON lines
+	@$(PY) -m benchmarks.slices
+
+bench-cluster: $(VENV) ## a settled cluster of ZONES=200 and RECORDS=100000 when the controllers start; JSON lines
+	@$(PY) -m benchmarks.cluster --zones $(ZONES) --records $(RECORDS)
+
+bench-zones: $(VENV) ## ZONES=2000 in one Route 53 account: a start, comparisons and single edits, in memory; JSON lines
+	@$(PY) -m benchmarks.zones $(call given,ZONES,zones)
+
+bench-webhook: $(VENV) ## reviews a second, and memory with up to 100,000 claims; JSON lines
+	@$(PY) -m benchmarks.webhook
+	@$(PY) -m benchmarks.webhook_memory
+
+bench-history: $(VENV) ## a zone's history after 100,000 changes: its size, and the time of the commands; JSON lines
+	@$(PY) -m benchmarks.history
+
+bench-plan: $(VENV) ## planning one changed claim at three sizes of zone; JSON lines
+	@$(PY) -m benchmarks.plan
+
+bench-sources: $(VENV) ## 5,000 routes to record sets, without a server, then at a real one at three sizes; JSON lines
+	@$(PY) -m benchmarks.sources
+	@$(PY) -m benchmarks.sources --server

@@ -1,0 +1,58 @@
+##@ The Python environment and the programs that tests need
+
+.PHONY: env binaries promtool programs clean
+
+CACHE := $(or $(DNSAPI_CACHE),$(or $(XDG_CACHE_HOME),$(HOME)/.cache)/dnsapi)
+UV_VERSION := 0.13.9
+OWN_UV := $(CACHE)/uv-$(UV_VERSION)/bin/uv
+UV := $(or $(shell command -v uv 2>/dev/null),$(OWN_UV))
+PYTHON3 ?= python3
+
+BIN := .venv/bin
+PY := $(BIN)/python
+VENV := .venv/.synced
+
+env: $(VENV) ## the Python environment in .venv, as uv.lock says
+
+$(OWN_UV):
+	$(call say,uv $(UV_VERSION) into $(CACHE))
+	@$(PYTHON3) -m venv "$(CACHE)/uv-$(UV_VERSION)" || { \
+	  echo "error: cannot make a Python environment: Python 3.11 or newer with its venv module is needed" >&2; \
+	  echo "       (on Debian and Ubuntu: apt-get install python3 python3-venv)" >&2; exit 1; }
+	@"$(CACHE)/uv-$(UV_VERSION)/bin/pip" install --quiet --disable-pip-version-check "uv==$(UV_VERSION)"
+
+ifeq ($(realpath $(PY)),)
+.PHONY: $(VENV)# also if its Python was deleted with the cache
+endif
+
+# `make test` gives the environment the images' Python, also if it has another one already. UV_PYTHON takes precedence.
+FIND = $(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null \
+  && $(PYTHON3) -m e2e.toolchain.python --uv "$(UV)"
+ifneq ($(filter test,$(MAKECMDGOALS)),)
+.PHONY: $(VENV)
+FIND_PYTHON = $(if $(UV_PYTHON),,$(FIND))
+endif
+
+$(VENV): pyproject.toml uv.lock | $(UV)
+	$(call say,Python environment .venv)
+	@python=$$($(FIND_PYTHON)); "$(UV)" sync --frozen --all-extras --quiet $${python:+--python "$$python"}
+	@touch $(VENV)
+
+binaries: programs promtool ## find or get the control plane programs, helm, promtool, DNS servers and Pebble, fetch the kinds of other projects
+
+promtool: $(VENV)
+	$(call say,promtool)
+	@$(PY) -m e2e.toolchain.promtool
+
+programs: $(VENV)
+	$(call say,control plane programs$(COMMA) helm$(COMMA) DNS servers and Pebble)
+	@$(PY) -m e2e.controlplane binaries
+	@$(PY) -m e2e.toolchain.helm
+	@$(PY) -m e2e.toolchain.helm --oldest
+	@$(PY) -m e2e.foreign
+	@$(PY) -m e2e.nameservers
+	@$(PY) -m e2e.toolchain.pebble
+
+clean: ## remove the environment, caches of tools and .local (after down)
+	@if [ -x $(PY) ]; then $(PY) -m e2e.stack down; $(PY) -m e2e.stack down --directory .local/e2e; $(PY) -m e2e.stack down --directory .local/soak; $(PY) -m e2e.stack down --directory .local/green; $(PY) -m e2e.stack down --directory .local/demo-certificate; fi
+	rm -rf .venv .local .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis dist site

@@ -1,0 +1,13 @@
+##@ Releases
+
+.PHONY: dist images
+
+PUSH ?= 1
+dist: $(VENV) ## the files of a release in dist/: charts, manifests, wheel and checksums; REGISTRY=HOST/PATH has the images
+	$(call say,a release in dist/)
+	@$(PY) -m tools.release.dist --registry="$(REGISTRY)"
+
+images: $(VENV) ## build all images and push them to REGISTRY=HOST/PATH; docs/how-to/images.md has more variables
+	$(call say,images)
+	@$(PY) -m tools.release.images --registry="$(REGISTRY)" --images="$(IMAGES)" --engine="$(ENGINE)" \
+	  --platforms="$(PLATFORMS)" --build-args="$(BUILD_ARGS)" --push="$(PUSH)"

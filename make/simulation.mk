@@ -1,0 +1,33 @@
+##@ The simulation
+
+.PHONY: simulation simulation-seeds simulation-others simulate mutations traces
+
+# The simulation runs in two parts of about the same length.
+SIMULATION := simulation-others simulation-seeds
+SEEDS := no_story_breaks_a_promise and not route53
+
+# The order in which Python walks through a set decides some races, so a story repeats only with the same hashes.
+$(SIMULATION) simulate mutations: export PYTHONHASHSEED := 0
+simulation: $(VENV) ## the simulation with fixed seeds, and the stories that once broke a promise
+	@$(MAKE) --no-print-directory --keep-going -j2 --output-sync=target $(SIMULATION)
+
+simulation-seeds: $(VENV)
+	$(call say,simulation: fixed seeds without Route 53)
+	@$(BIN)/pytest -q tests/simulation -k '$(SEEDS)'
+
+simulation-others: $(VENV)
+	$(call say,simulation: all other stories)
+	@$(BIN)/pytest -q tests/simulation -k 'not ($(SEEDS))'
+
+simulate: $(VENV) ## the simulation with new seeds: MINUTES=30; MINUTES=0 SEED=n PROVIDER=kind plays one story again
+	$(call say,simulation for $(MINUTES) minutes)
+	@$(PY) -u -m tests.simulation.hunt --minutes $(MINUTES) $(if $(SEED),--seed $(SEED)) $(if $(PROVIDER),--provider $(PROVIDER))
+
+mutations: $(VENV) ## switch off one safety rule at a time; the simulation must notice each. RULE=word chooses some
+	$(call say,safety rules switched off)
+	@$(PY) -u -m tests.simulation.mutations $(if $(RULE),"$(RULE)")
+
+traces: $(VENV) ## the same stories must go exactly alike at BASE=commit and in the working tree; STORIES=100 SEED=n
+	$(call say,traces of $(BASE))
+	@$(PY) -u -m tests.simulation.traces.compare $(call given,BASE,base) $(call given,STORIES,stories) $(call given,SEED,seed) \
+	  $(call given,KEPT,kept) $(call given,ONLY,only) $(call given,PROCESSES,processes) $(call given,RECORD,record)

@@ -1,0 +1,23 @@
+##@ The stack on this machine
+
+.PHONY: demo demo-certificate up down status
+
+demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart example; KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
+	$(call say,demo: manifests in and records out)
+	@$(PY) -m e2e.stack demo $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(KEEP),--keep)
+
+demo-certificate: $(VENV) ## a team gets a wildcard certificate from a local CA, and another is refused; KEEP=1 leaves it running
+	$(call say,demo: a certificate without cloud keys)
+	@$(PY) -m e2e.certificates.demo $(if $(KEEP),--keep)
+
+up: $(VENV) ## the same stack without the example; .local/env says where everything is; VALUES=file sets chart values
+	$(call say,local stack up)
+	@$(PY) -m e2e.stack up $(if $(VALUES),--values "$(VALUES)")
+
+down: $(VENV) ## end what up or demo started, and nothing else
+	$(call say,local stack down)
+	@$(PY) -m e2e.stack down
+	@if [ -e .local/demo-certificate/env ]; then $(PY) -m e2e.stack down --directory .local/demo-certificate; fi
+
+status: $(VENV) ## what of the local stack runs
+	@$(PY) -m e2e.stack status
