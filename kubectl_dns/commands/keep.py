@@ -10,8 +10,7 @@ from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, secon
 from kubectl_dns.keeping import manifests, selection, waiting
 from kubectl_dns.keeping.release import release
 from kubectl_dns.keeping.selection import Hold
-from kubectl_dns.objects import claims, rivals, sharing, unclaimed, zone_facts
-from kubectl_dns.restores import ledgers
+from kubectl_dns.objects import claims, ledgers, rivals, sharing, unclaimed, zone_facts
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION

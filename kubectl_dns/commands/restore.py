@@ -10,8 +10,9 @@ import click
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, seconds
+from kubectl_dns.objects import ledgers
 from kubectl_dns.objects.claims import ZoneKey
-from kubectl_dns.restores import finishing, ledgers, next_steps, questions, review, takeovers
+from kubectl_dns.restores import finishing, next_steps, questions, review, takeovers
 from kubectl_dns.restores.questions import Dialogue
 from kubectl_dns.restores.review import Review
 from kubectl_dns.terminal import output

@@ -9,9 +9,8 @@ from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.history import reading
 from kubectl_dns.history.writes import History, Subject, key_of, start_of
 from kubectl_dns.inputs.options import FULL_NAME, NAMESPACE, ZONE, ConnectionOptions, connected, namespace_of
-from kubectl_dns.objects import claims, unclaimed, waiting, zone_facts
+from kubectl_dns.objects import claims, ledgers, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claims import ZoneKey
-from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from kubectl_dns.undo import check, teams

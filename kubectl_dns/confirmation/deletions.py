@@ -8,10 +8,9 @@ from hashlib import sha256
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.keeping import selection
-from kubectl_dns.objects import claims, unclaimed, waiting, zone_facts
+from kubectl_dns.objects import claims, ledgers, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.restores import ledgers
-from kubectl_dns.restores.ledgers import Ledger
+from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api._deletion_delay import ALL_NAMES, end_wait
 from libdnsapi.api._domains import is_subdomain, relative_name

@@ -7,9 +7,8 @@ from datetime import datetime
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.keeping.release import PAUSE_SECONDS, add_to_request
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, ledgers, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.restores import ledgers
 from libdnsapi.api._deletion_delay import IMMEDIATE, MOVED_SEPARATOR, WITHDRAWAL
 from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of, successor_of
 from libdnsapi.api.names import API_VERSION

@@ -6,10 +6,9 @@ from collections.abc import Sequence
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.validation import new_value_problem
 from kubectl_dns.moves.selection import Move, is_made_by_source, wanted
-from kubectl_dns.objects import claims, members, rivals, sharing, unclaimed, waiting
+from kubectl_dns.objects import claims, ledgers, members, rivals, sharing, unclaimed, waiting
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.zone_facts import allows, is_protected
-from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import ZoneSpec

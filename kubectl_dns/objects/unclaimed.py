@@ -5,10 +5,9 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, grants, waiting
+from kubectl_dns.objects import claims, grants, ledgers, waiting
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, UNCLAIMED, WAITING, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi.api._lifecycle import delay_in, fields_of
 from libdnsapi.api._waits import WaitCause

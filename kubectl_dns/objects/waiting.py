@@ -3,11 +3,10 @@
 from collections.abc import Iterable
 from datetime import datetime
 
-from kubectl_dns.objects import claims, members
+from kubectl_dns.objects import claims, ledgers, members
 from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, WAITING
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.restores import ledgers
-from kubectl_dns.restores.ledgers import Ledger
+from kubectl_dns.objects.ledgers import Ledger
 from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of, successor_of
 from libdnsapi.api._waits import WAITS, WaitCause, delayed_for
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType

@@ -7,10 +7,11 @@ import time
 from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import ledgers
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.objects.zone_actions import annotate
-from kubectl_dns.restores import ledgers, takeovers
-from kubectl_dns.restores.ledgers import Ledger
+from kubectl_dns.restores import takeovers
 from kubectl_dns.restores.survey import PAUSE_SECONDS, summary_of
 from kubectl_dns.restores.takeovers import Takeover
 from kubectl_dns.terminal import output

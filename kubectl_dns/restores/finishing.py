@@ -4,9 +4,8 @@ from collections.abc import Container
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.keeping.release import CONFLICT, release
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, ledgers
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.review import Review
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi.api import _transitions as transitions

@@ -5,11 +5,10 @@ from pydantic import ValidationError
 
 from kubectl_dns.client.cluster import Cluster, collection
 from kubectl_dns.imports.files import decoded
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, ledgers
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.ledgers import RESOURCES, Ledger
 from kubectl_dns.objects.zone_actions import MERGE, annotate
-from kubectl_dns.restores import ledgers
-from kubectl_dns.restores.ledgers import RESOURCES, Ledger
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
 from libdnsapi.api.dns.zoneunit import ZoneUnit

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
+from kubectl_dns.objects import ledgers
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.restores import ledgers
 
 FINISH = "Apply today's manifests, then run: kubectl dns restore"
 MAY_ADOPT = (

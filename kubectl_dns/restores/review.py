@@ -6,11 +6,10 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster, conditions
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, ledgers
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.restores import ledgers
-from kubectl_dns.restores.ledgers import Ledger
+from kubectl_dns.objects.ledgers import Ledger
 from libdnsapi.api._lifecycle import fields_of
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RESTORED_ANNOTATION

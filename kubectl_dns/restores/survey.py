@@ -5,10 +5,10 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, ledgers
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.restores import ledgers, takeovers
-from kubectl_dns.restores.ledgers import Ledger
+from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.restores import takeovers
 from kubectl_dns.restores.takeovers import Takeover
 from kubectl_dns.terminal import output
 from libdnsapi.api.condition_types import ConditionType

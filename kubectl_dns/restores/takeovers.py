@@ -5,10 +5,9 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 
-from kubectl_dns.objects import claims, rivals
+from kubectl_dns.objects import claims, ledgers, rivals
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.restores import ledgers
-from kubectl_dns.restores.ledgers import Ledger
+from kubectl_dns.objects.ledgers import Ledger
 from libdnsapi.api._lifecycle import ItemState, state_of
 
 CODE_DIGITS = 12

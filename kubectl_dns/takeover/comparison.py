@@ -5,9 +5,9 @@ from collections import Counter
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, ledgers
 from kubectl_dns.objects.claims import Document, ZoneKey, is_preview
-from kubectl_dns.restores import ledgers, takeovers
+from kubectl_dns.restores import takeovers
 from kubectl_dns.takeover import pipelines, results
 from kubectl_dns.takeover.causes import with_causes
 from kubectl_dns.takeover.pipelines import PipelineRef

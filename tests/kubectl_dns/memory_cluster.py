@@ -11,7 +11,7 @@ import pytest
 
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer, Document
 from kubectl_dns.inputs.options import ConnectionOptions
-from kubectl_dns.restores import ledgers
+from kubectl_dns.objects import ledgers
 from kubectl_dns.terminal.errors import RequestError
 from tests.apiserver.manifests import RECORD_SET, ZONE, ZONE_CLASS, changed
 from tests.kubectl_dns.exported import LIVE

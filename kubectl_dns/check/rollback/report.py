@@ -9,8 +9,8 @@ from kubectl_dns.check.rollback import rules
 from kubectl_dns.check.rollback.hazards import OF_RELEASE, WARNINGS, Hazard
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.objects import ledgers
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.restores import ledgers
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 
 PAGE = "how-to/rollback.md"

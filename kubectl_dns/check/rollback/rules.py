@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from kubectl_dns.check.rollback.hazards import Hazard
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.restores.ledgers import Ledger, annotations
+from kubectl_dns.objects.ledgers import Ledger, annotations
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, is_wildcard_copy
 from libdnsapi.api._domains import is_below
