@@ -11,8 +11,8 @@ import msgspec
 
 from azure_controller.budgets import Budgets, Operation
 from azure_controller.refusals import Problem, call_error, problem
-from libdnsapi.api._domains import relative_name
 from libdnsapi.api.azure._resources import ZoneScope
+from libdnsapi.dns.names import relative_name
 from libdnsapi.engine.adapter import Priority, RecordKey
 from libdnsapi.engine.answers import decoded
 from libdnsapi.engine.errors import Failure, ServiceError
