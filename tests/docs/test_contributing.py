@@ -1,0 +1,36 @@
+"""CONTRIBUTING.md sends people to places that exist, and its exercise works."""
+
+import re
+from typing import Any
+
+from libdnsapi.dns import advice
+from tests.docs.test_links import ROOT
+from tests.libdnsapi.dns import test_advice
+
+PAGE = (ROOT / "CONTRIBUTING.md").read_text()
+TABLE = PAGE.partition("## Where to add things")[2].partition("\n## ")[0]
+
+
+def test_each_path_in_the_table_of_places_exists() -> None:
+    paths = [re.sub(r"<\w+>", "*", code) for code in re.findall(r"`([^`]+)`", TABLE) if "/" in code]
+
+    assert paths
+    assert [path for path in paths if not any(ROOT.glob(path))] == []
+
+
+def test_each_name_is_in_the_file_that_the_table_gives() -> None:
+    named = re.findall(r"`(\w+)` in `([\w/]+\.py)`", TABLE)
+
+    assert named
+    assert [(name, file) for name, file in named if not re.search(rf"\b{name}\b", (ROOT / file).read_text())] == []
+
+
+def test_the_test_of_the_first_change_passes_with_its_rule() -> None:
+    names: dict[str, Any] = vars(advice) | vars(test_advice)
+    for block in re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL):
+        exec(block, names)  # noqa: S102 — our own page
+    test = names["test_a_ttl_of_more_than_a_week_gets_a_warning"]
+    names["content_advice"] = names["_ttl_advice"]
+
+    for case in test.pytestmark[0].args[1]:
+        test(*case)
