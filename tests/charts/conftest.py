@@ -1,9 +1,11 @@
 """Rendering of the umbrella chart with the pinned helm."""
 
 import json
+import re
 import subprocess
 from collections.abc import Callable, Sequence
-from functools import partial
+from functools import cache, partial
+from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
@@ -11,13 +13,16 @@ import pytest
 
 from e2e.kube import Document, load_documents
 from e2e.toolchain.helm import find_helm
+from libdnsapi.testing._copies import copied
 from tests.charts.values import OPTIONAL, switched
 
 CHART = Path(__file__).parents[2] / "charts" / "dnsapi"
 Render = Callable[..., list[Document]]
 ALERTS_ON: dict[str, Any] = {"global": {"prometheusRule": {"enabled": True}}}
-_ANSWERS: dict[tuple[Path, str, str], subprocess.CompletedProcess[str]] = {}
-"""Helm's answers by program, release and values. Many tests render the same values."""
+_ANSWERS: dict[tuple[Path, str, str, str], subprocess.CompletedProcess[str]] = {}
+"""Helm's answers by program, chart, release and values. Many tests render the same values."""
+_parsed = cache(load_documents)
+"""Other values leave most documents as they are."""
 
 
 class RenderError(AssertionError):
@@ -41,14 +46,20 @@ def rendered(
     file = folder / "values.json"
     file.write_text(json.dumps(values or {}))
     command = [str(helm), "template", release, str(chart), "--namespace", "dns-system", "--values", str(file)]
-    key = helm, release, file.read_text()
-    answers = _ANSWERS if chart == CHART and not arguments else {}  # a test may change other charts and files
+    key = helm, "" if chart == CHART else _digest(chart), release, file.read_text()
+    answers = {} if arguments else _ANSWERS  # arguments may name files that a test changes
     if key not in answers:
         answers[key] = subprocess.run([*command, *arguments], capture_output=True, text=True, check=False)  # noqa: S603 — our own command
     answer = answers[key]
     if answer.returncode != 0:
         raise RenderError(answer.stderr)
-    return load_documents(answer.stdout)
+    return [document for text in re.split(r"(?m)^---\n", answer.stdout) for document in copied(_parsed(text))]
+
+
+def _digest(chart: Path) -> str:
+    """Identify a chart's folder or archive by its content, because tests copy and edit charts."""
+    files = sorted(one for one in (chart, *chart.rglob("*")) if one.is_file())
+    return sha256(repr([(one.relative_to(chart.parent), one.read_bytes()) for one in files]).encode()).hexdigest()
 
 
 @pytest.fixture
