@@ -87,6 +87,12 @@ class PlacedItem:
         return any(key != REJECTED_KEY for key in state or ())
 
     @property
+    def has_digest(self) -> bool:
+        """Whether the mark has a digest of the content. Those of early releases and other implementations have none."""
+        output = self.status.provider if self.status is not None else None
+        return output is not None and "digest" in (output.state or ())
+
+    @property
     def is_programmed(self) -> bool:
         """Whether the provider says that any generation of the item is published."""
         condition = (

@@ -139,3 +139,11 @@ def test_a_record_goes_soon_after_its_blocked_successor() -> None:
         s.gitops.uninstall()
         s.time.wait(20)
         assert (s.claims, s.waiting, answers(s)) == ([], [], [])
+
+
+def test_a_record_is_handed_over_although_its_name_has_another_change_on_its_way() -> None:
+    with Simulation("cloudflare") as s:
+        contest(s)
+        s.tenants.replace(WWW, "TXT", pause=0.02)
+        s.time.wait(20)
+        assert answers(s) == NEW

@@ -95,8 +95,11 @@ def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem) 
 
 
 def _is_awaited(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool:
-    """Return True if a record stays for another namespace whose RecordSet is not admitted yet."""
-    knows_no_delays = name.snapshot.is_unprotected(item) and place.has_answer and not place.cause  # an older provider
+    """Return True if a record stays for another namespace whose RecordSet is not admitted yet.
+
+    A provider controller that knows no delays would never report on one, so its records are simply deleted.
+    """
+    knows_no_delays = name.snapshot.is_unprotected(item) and place.has_answer and not (place.cause or place.has_digest)
     return item.key in name.awaited and not (item.is_unconfirmed or knows_no_delays)
 
 

@@ -102,10 +102,4 @@ def _is_key_needed(group: NameGroup, item: RecordSetItem) -> bool:
 def _is_reusable(place: PlacedItem, item: RecordSetItem) -> bool:
     if item.is_leaving or place.is_clean or place.foreign or place.has_saved_result:
         return False
-    return place.is_settled if item.is_revoked else not (place.unobserved and _lacks_digest(place))
-
-
-def _lacks_digest(place: PlacedItem) -> bool:
-    """Return True if a ledger item's ownership mark has no content digest, because an earlier release wrote it."""
-    output = place.status.provider if place.status is not None else None
-    return place.is_marked and output is not None and "digest" not in (output.state or ())
+    return place.is_settled if item.is_revoked else not (place.unobserved and place.is_marked and not place.has_digest)
