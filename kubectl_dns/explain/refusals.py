@@ -129,10 +129,15 @@ def _other_zone(wanted: Wanted, known: Sequence[Place]) -> Action:
 def _conflict(record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> Action | None:
     beside = (one for one in records if (one.zone, one.name) == (record.zone, record.name) and one is not record)
     holders = [one for one in beside if one.summary.state not in {State.REFUSED, State.CONFLICT}]
+    replaced = [one for one in holders if one.deleted and one.owner[0] == record.owner[0]]
+    holders = [one for one in holders if one not in replaced]
     if other := next((one for one in holders if one.type != record.type and dns_excludes(one.type, record.type)), None):
         text = f"A CNAME must be alone at its name. Remove this {record.type} or the {other.type} of RecordSet"
         return Action(AUTHOR, f"{text} {'/'.join(other.owner)}, or choose another name.")
     same = (one for one in holders if (one.type, one.owner[0]) == (record.type, record.owner[0]) and not one.unclaimed)
     if (other := next(same, None)) and not record.set_identifier and not other.set_identifier:
         return Action(AUTHOR, f"One RecordSet holds all values: keep either this one or {'/'.join(other.owner)}.")
+    if old := next((one for one in replaced if one.type == record.type or dns_excludes(one.type, record.type)), None):
+        back = f"To go back, first apply RecordSet {'/'.join(old.owner)} again, then delete this one."
+        return Action(AUTHOR, f"Ask the owner of the RecordSet in the message to remove it. {back}")
     return None

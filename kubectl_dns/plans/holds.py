@@ -64,8 +64,9 @@ def notes(
     if len(lost) > len(waiting) and (verb := _holds(zone, own, lost, around)):
         yield f"Zone {name} {verb} hold {count(len(lost), 'deletion')} until its owner runs: kubectl dns confirm {name}"
     if waiting:
-        when = "held" if zone_facts.held_deletions(zone) else f"due from {min(waiting)}"
-        yield f"Zone {name} has {count(len(waiting), 'waiting record set')}, {when}: kubectl dns records -A"
+        due = f", due from {min(waiting)}" if zone_facts.is_protected(zone) else ""
+        when = ", held" if zone_facts.held_deletions(zone) else due
+        yield f"Zone {name} has {count(len(waiting), 'waiting record set')}{when}: kubectl dns records -A"
     elif ledger is None and (number := zone_facts.waiting_deletions(zone)):
         yield f"Zone {name} has {count(number, 'waiting record set')} that you may not read. New names may wait."
 

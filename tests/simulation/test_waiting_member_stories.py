@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.simulation.helpers import status
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_delay_stories import BLUE, GREEN, WWW, protected
 from tests.simulation.world.records import MISSING_CHECK
@@ -90,6 +91,7 @@ def test_a_standby_replaces_a_waiting_main_member_together_with_a_new_one() -> N
         delete_all(s)
         s.tenants.join(GREEN, weight=0, ttl=60)
         assert members_after(s, 30) == {"blue"}
+        assert "When that record goes, this one gets its clients" in status(s, GREEN)
         s.tenants.join(RED, weight=50, ttl=60)
         assert members_after(s, 10) == {"green", "red"}
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from libdnsapi.api._certificates import is_wildcard_copy
-from libdnsapi.api._deletion_delay import IMMEDIATE, delay_for, is_acme_challenge, is_token_set
+from libdnsapi.api._deletion_delay import IMMEDIATE, REVERT_TIME, delay_for, is_acme_challenge, is_token_set
 from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
@@ -86,11 +86,25 @@ def _obstacle(review: Review, snapshot: Snapshot) -> str:
 
 
 def preview_record_set_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
-    """Warn if deleting a RecordSet will not delete its record at once."""
+    """Warn if deleting a RecordSet will not delete its record at once, or may delete another."""
     record_set = shape.read(RecordSet, review.old, bulky=review.bulky)
-    if isinstance(record_set, tuple) or RECORDSET_FINALIZER not in record_set.metadata.finalizers:
+    if isinstance(record_set, tuple):
         return ALLOWED
-    return AdmissionAnswer(warnings=(*policy_warnings(record_set.metadata.annotations), *_delay(record_set, snapshot)))
+    warnings = tuple(_predecessor(record_set, snapshot.zone))
+    if RECORDSET_FINALIZER in record_set.metadata.finalizers:
+        warnings += (*policy_warnings(record_set.metadata.annotations), *_delay(record_set, snapshot))
+    return AdmissionAnswer(warnings=warnings)
+
+
+def _predecessor(record_set: RecordSet, zone: Zone | None) -> Iterator[str]:
+    """Yield a warning if a blocked RecordSet may be all that keeps an old record. Only the ledger knows for sure."""
+    is_refused = any(one.reason == Reason.RECORD_SET_CONFLICT for one in record_set.status.conditions)
+    has_waiting = zone is not None and zone.spec.protection is None and zone.status.waiting_deletions is not None
+    if has_waiting and (is_refused or _lacks_record(record_set)):
+        yield (
+            f"If this RecordSet was to replace a deleted one, the old record goes in {REVERT_TIME.seconds} seconds. "
+            "To keep it, apply the old RecordSet again."
+        )
 
 
 def _delay(record_set: RecordSet, snapshot: Snapshot) -> Iterator[str]:

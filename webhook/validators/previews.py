@@ -14,6 +14,7 @@ from libdnsapi.dns.advice import name_advice, shared_set_advice
 from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.ownership import NameConflict, conflict, group_advice
 from webhook.answer import ALLOWED, AdmissionAnswer
+from webhook.documents import value_at
 from webhook.review import Review
 from webhook.validators import shape
 from webhook.validators.neighbours import left_delegations, missing_zone, surroundings
@@ -58,6 +59,8 @@ def preview_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         warnings.append(f"The Zone stays until {counted(waiting)} {verb} deleted: {named(waiting)}")
     if others:
         warnings.append(f"{counted(others)} without an accepted record will have no Zone: {named(others)}")
+    if value_at(review.old, "status", "waitingDeletions") and value_at(review.old, "spec", "protection") is None:
+        warnings.append("Records that stay only for a blocked replacement are deleted now.")
     return AdmissionAnswer(warnings=(*warnings, *left_delegations(review, snapshot)))
 
 
@@ -124,7 +127,9 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
 
 
 def _owners(known: KnownRecordSet, snapshot: Snapshot) -> list[KnownRecordSet]:
-    return [one for one in snapshot.record_sets if one.held and not one.yields and one.name == known.name]
+    """Return the owners of a name. Other namespaces come first: a team may be about to delete its own RecordSet."""
+    found = (one for one in snapshot.record_sets if one.held and not one.yields and one.name == known.name)
+    return sorted(found, key=lambda one: one.key.namespace == known.key.namespace)
 
 
 def _address_conflict(known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> NameConflict[KnownRecordSet] | None:

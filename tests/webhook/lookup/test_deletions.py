@@ -32,6 +32,7 @@ ENDING = changed(WAITING, metadata__deletionTimestamp=NOW)
 USER = record_set(metadata__finalizers=[RECORDSET_FINALIZER])
 LABELLED = changed(USER, spec__type="TXT", metadata__labels={"acme.dns.appthrust.io/challenge": "true"})
 PREVIEW = changed(USER, spec__adoption={"preview": True})
+REFUSED = record_set(status={"conditions": [condition("Accepted", "False", "RecordSetConflict")]})
 STRANGER = record_set(
     metadata__namespace="stranger",
     spec__zoneRef__namespace="app",
@@ -113,6 +114,10 @@ def with_policy(policy: str) -> JsonObject:
         (zone(), with_policy(""), "will wait until it is corrected"),
         (changed(PROTECTED, spec__protection={"deletionDelay": "0s"}), USER, ""),
         (zone(), USER, ""),
+        (changed(WAITING, spec__protection=None), USER, ""),
+        (changed(WAITING, spec__protection=None), failing("ProviderConflict"), "old record goes in 10 seconds"),
+        (changed(WAITING, spec__protection=None), REFUSED, "old record goes in 10 seconds"),
+        (zone(), REFUSED, ""),
         (PROTECTED, with_policy("Immediate"), ""),
         (PROTECTED, with_policy("Retain"), ""),
         (PROTECTED, changed(USER, spec__type="TXT", spec__name="_acme-challenge.www"), ""),
@@ -147,3 +152,14 @@ async def test_a_record_set_that_may_be_coming_back_is_not_told_that_it_is_refus
 def test_who_removes_the_protection_is_warned(old: JsonObject, new: JsonObject) -> None:
     found = validate_spec(replace(creation(new), old=old), Snapshot()).warnings
     assert ("removes spec.protection" in "".join(found)) is (old is PROTECTED and new is not PROTECTED)
+
+
+async def test_who_deletes_an_unprotected_zone_hears_of_the_records_that_wait() -> None:
+    deleted = changed(WAITING, spec__protection=None)
+    assert "blocked replacement are deleted" in "".join(await warnings(cluster(zones=(deleted,)), deletion(deleted)))
+
+
+async def test_a_replacement_hears_of_another_teams_record_before_its_own() -> None:
+    theirs = changed(USER, metadata__namespace="other", spec__zoneRef__namespace="app", spec__type="TXT")
+    new = record_set(metadata__name="new", spec__type="CNAME", spec__a=None, spec__cname={"target": "lb.example.net"})
+    assert "RecordSet other/www" in "".join(await warnings(cluster(USER, theirs, zones=(zone(),)), creation(new)))

@@ -57,6 +57,11 @@ def _misfit_message(
             f"{there} {found} at this name, which delegates the challenge. Keep it. The issuer needs a solver with "
             "cnameStrategy: Follow and the CNAME's target in config.recordName."
         )
+    if any(each.waiting and each.set_key == other.key.set_key for each in live):
+        return (
+            f"{there} {found} at this name, whose RecordSet was deleted. When that record goes, this one gets its "
+            "clients. To keep that record, apply its RecordSet again."
+        )
     if other.key.type != desired.key.type:
         return (
             f"{there} {found} at this name, which excludes a record set of type {desired.key.type}. "
