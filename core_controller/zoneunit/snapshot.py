@@ -379,11 +379,11 @@ class UnitSnapshot:
         ended = ended_until(self.ended_waits, item.name)
         return ended is not None and item.waiting_since is not None and item.waiting_since <= ended
 
-    def must_go_now(self, item: RecordSetItem) -> bool:
+    def has_no_delay(self, item: RecordSetItem) -> bool:
         """Return True if a waiting record has no delay, or the Zone's owner has ended it."""
         return bool(item.skips_delay) or self.ends_wait_of(item)
 
-    def is_unprotected(self, item: RecordSetItem) -> bool:
+    def waits_only_for_successor(self, item: RecordSetItem) -> bool:
         """Return True if a waiting record stays only for a successor, because its Zone has no protection."""
         return self.protection is None and item.skips_delay == IMMEDIATE
 

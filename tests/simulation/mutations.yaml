@@ -977,7 +977,7 @@
   provider: rfc2136
   story: test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_owner
 - rule: A deletion waits for a successor that is refused after its preview
-  function: core.plan.ownership.readiness:is_refused
+  function: core.plan.ownership.readiness:core_refuses
   old: 'is_preview(item.adoption) or not item.is_allowed'
   new: 'False'
   provider: rfc2136

@@ -1,7 +1,8 @@
 """Decides about the items with a delay: the deletions of a protected Zone, and those that wait for a successor.
 
 Such an item is left alone until it is due, or until its successor is in the ledger. `replacedBy` remembers a successor:
-if that goes before it has replaced the record, the delay starts again.
+if that goes before it has replaced the record, the delay starts again. In a Zone without protection the delay is
+zero at first, and `REVERT_TIME` when it starts again.
 """
 
 from collections.abc import Sequence
@@ -53,7 +54,10 @@ def _has_no_record(place: PlacedItem) -> bool:
 
 
 def _successors(name: NameState, item: RecordSetItem) -> list[ClaimFacts]:
-    """Return the RecordSets for which a deleted record stays published. Other namespaces' count once admitted."""
+    """Return the RecordSets for which a deleted record stays published.
+
+    Another namespace is admitted only while the record's own has no successor. From then on, the name is theirs.
+    """
     foreign = ((new, name.decisions.get(new.claim.key)) for new in foreign_successors(name, item))
     admitted = [new for new, said in foreign if live_place(new) or (said is not None and _enters(said))]
     return admitted or own_successors(name, item)
@@ -81,7 +85,7 @@ def for_successors(
 def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem) -> RecordSetItem:
     """Restart an item's delay, request its deletion, or wait."""
     snapshot, is_awaited = name.snapshot, _is_awaited(name, place, item)
-    if item.successor_namespace != item.key.namespace and snapshot.must_go_now(item):
+    if item.successor_namespace != item.key.namespace and snapshot.has_no_delay(item):
         item = transitions.forget_successor(item)
     if item.replaced_by:
         return delayed(snapshot, _waiting(name, place, item))
@@ -99,7 +103,9 @@ def _is_awaited(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool
 
     A provider controller that knows no delays would never report on one, so its records are simply deleted.
     """
-    knows_no_delays = name.snapshot.is_unprotected(item) and place.has_answer and not (place.cause or place.has_digest)
+    knows_no_delays = (
+        name.snapshot.waits_only_for_successor(item) and place.has_answer and not (place.cause or place.has_digest)
+    )
     return item.key in name.awaited and not (item.is_unconfirmed or knows_no_delays)
 
 

@@ -53,7 +53,7 @@ def delayed_for_successor(snapshot: UnitSnapshot, item: RecordSetItem) -> Record
 def _usual_delay(snapshot: UnitSnapshot, item: RecordSetItem) -> timedelta:
     if not item.skips_delay:
         return _zone_delay(snapshot)
-    return REVERT_TIME if snapshot.is_unprotected(item) else timedelta()
+    return REVERT_TIME if snapshot.waits_only_for_successor(item) else timedelta()
 
 
 def _zone_delay(snapshot: UnitSnapshot) -> timedelta:

@@ -31,18 +31,18 @@ from core_controller.zoneunit.plan.ownership.decisions import (
 )
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.readiness import (
+    core_refuses,
     distant_successor,
     enters_with,
     is_entering,
-    is_refused,
     may_be_missed,
     refused_successor,
 )
 from core_controller.zoneunit.plan.ownership.successors import (
     foreign_successors,
     holds_predecessor,
-    is_blocked,
     own_successors,
+    provider_refuses,
 )
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot, is_item_of
@@ -96,7 +96,7 @@ def _pipeline_names_a_successor(deletion: Deletion) -> ClaimDecision | None:
     name = deletion.name
     if (handover := name.handovers.get(deletion.item.key)) is None:
         return None
-    blocked = next((new for new in handover.successors if is_refused(name, new)), None)
+    blocked = next((new for new in handover.successors if core_refuses(name, new)), None)
     cause, new = (WaitCause.SUCCESSOR, blocked) if blocked else (WaitCause.HANDOVER, handover.successors[0])
     return _successor_is_entering(deletion) or deletion.wait(cause, new.claim.key)
 
@@ -124,9 +124,9 @@ def _item_is_delayed(deletion: Deletion) -> ClaimDecision | None:
     if sum(each.item is not None for each in facts.placed) > 1:
         return ClaimDecision(facts, None)  # an old copy would outrank a claim that returns
     if (
-        name.snapshot.is_unprotected(item)
+        name.snapshot.waits_only_for_successor(item)
         and _had_the_item(facts.claim)
-        and not (place.is_clean or _is_blocked(deletion))
+        and not (place.is_clean or _may_be_reverted(deletion))
     ):
         return ClaimDecision(facts, _outcome_is_known(facts), place, programmed=_progress(name.snapshot, place))
     return deletion.release(*(waiting_events(name.snapshot, facts, place) if deletion.is_own else ()))
@@ -139,25 +139,6 @@ def _zone_is_protected(deletion: Deletion) -> ClaimDecision | None:
     return deletion.write(delayed_for_claim(snapshot, item, claim) if deletion.is_own else delayed(snapshot, item))
 
 
-def _another_namespace_waits(deletion: Deletion) -> ClaimDecision | None:
-    """Let the record wait until the guard has counted it, and the other namespace's RecordSet can replace it."""
-    name, facts, place, item = deletion
-    if item.is_leaving or name.snapshot.zone_deleting or child_ends(facts, item) or not _can_be_delayed(deletion):
-        return None
-    if place.may_have_record and foreign_successors(name, item) and not own_successors(name, item):
-        return deletion.write(delayed_for_successor(name.snapshot, item))
-    return None
-
-
-def _replacement_is_blocked(deletion: Deletion) -> ClaimDecision | None:
-    """Let the record wait without its RecordSet. A revert must create that again, and cannot while it terminates."""
-    name, _, place, item = deletion
-    if item.yields_to or not (_can_be_delayed(deletion) and _is_blocked(deletion)):
-        return None
-    waiting_item = delayed_for_successor(name.snapshot, item)
-    return deletion.write(for_successors(name, place, waiting_item, own_successors(name, item)))
-
-
 def _successor_is_entering(deletion: Deletion) -> ClaimDecision | None:
     """Wait for a moment, until the provider's controller cannot miss a successor."""
     name, facts, place, item = deletion
@@ -167,6 +148,25 @@ def _successor_is_entering(deletion: Deletion) -> ClaimDecision | None:
     members = (each for new in successors if new.claim.spec.set_identifier for each in new.placed)
     must_wait = is_entering(name, item.key.namespace, place) or may_be_missed(members, place)
     return ClaimDecision(facts, None) if must_wait else None
+
+
+def _record_set_makes_way(deletion: Deletion) -> ClaimDecision | None:
+    """Let the record wait without its RecordSet. A revert must create that again, and cannot while it terminates."""
+    name, _, place, item = deletion
+    if item.yields_to or not (_can_be_delayed(deletion) and _may_be_reverted(deletion)):
+        return None
+    waiting_item = delayed_for_successor(name.snapshot, item)
+    return deletion.write(for_successors(name, place, waiting_item, own_successors(name, item)))
+
+
+def _another_namespace_waits(deletion: Deletion) -> ClaimDecision | None:
+    """Let the record wait until the guard has counted it, and the other namespace's RecordSet can replace it."""
+    name, facts, place, item = deletion
+    if item.is_leaving or name.snapshot.zone_deleting or child_ends(facts, item) or not _can_be_delayed(deletion):
+        return None
+    if place.may_have_record and foreign_successors(name, item) and not own_successors(name, item):
+        return deletion.write(delayed_for_successor(name.snapshot, item))
+    return None
 
 
 def _record_outlives_its_namespace(deletion: Deletion) -> ClaimDecision | None:
@@ -188,7 +188,7 @@ def _record_moves(deletion: Deletion) -> ClaimDecision | None:
     copy = next((move.copy for move in name.moves if move.old is facts), None)
     if copy is None or copy.own_places or enters_with(name, copy, place):
         return None
-    if facts.namespace_deleting and is_refused(name, copy):
+    if facts.namespace_deleting and core_refuses(name, copy):
         return None  # another namespace's claim must not keep this one from ending
     return deletion.wait(WaitCause.HANDOVER, copy.claim.key)
 
@@ -233,7 +233,7 @@ STEPS: tuple[Callable[[Deletion], ClaimDecision | None], ...] = (
     _item_is_delayed,
     _zone_is_protected,
     _successor_is_entering,
-    _replacement_is_blocked,
+    _record_set_makes_way,
     _another_namespace_waits,
     _record_outlives_its_namespace,
     _record_moves,
@@ -279,7 +279,7 @@ def _can_be_delayed(deletion: Deletion) -> bool:
     return is_plain and deletion.name.snapshot.protection is None and _record_goes(deletion)
 
 
-def _is_blocked(deletion: Deletion) -> bool:
+def _may_be_reverted(deletion: Deletion) -> bool:
     """Return True if a published record stays for a successor that core or the provider refuses.
 
     The sources take a change back under another object name, so their RecordSets need not make way.
@@ -290,7 +290,7 @@ def _is_blocked(deletion: Deletion) -> bool:
     successors = own_successors(name, item)
     if refused := refused_successor(name, successors):
         return (verdict := name.decisions[refused].verdict) is not None and verdict.status is ConditionStatus.FALSE
-    return place.cause == WaitCause.SUCCESSOR and any(map(is_blocked, successors))
+    return place.cause == WaitCause.SUCCESSOR and any(map(provider_refuses, successors))
 
 
 def _progress(snapshot: UnitSnapshot, place: PlacedItem) -> Verdict | None:

@@ -34,20 +34,20 @@ def offer_due_records(name: NameState) -> None:
         return
     free = {item.key: (place, item) for place, item in name.delayed_items() if not own_successors(name, item)}
     asking = {new.claim.key: new for key in free for new in wanted_by[key]}
-    passing = free.keys() | _ending(name)
+    free_soon = free.keys() | _ending(name)
     offers: dict[ObjectKey, str] = {}
-    awaited: set[ObjectKey] = set()
+    promised: set[ObjectKey] = set()  # to an older RecordSet that cannot have them yet
     for new in sorted(asking.values(), key=lambda new: (live_place(new) is None, age(new))):
         namespace = new.claim.key.namespace
         blocking = {key for key, (_, item) in free.items() if _blocks(name, item, new, wanted_by[key])}
         way = {key for key in blocking if offers.get(key) != namespace}
-        if way & (awaited | offers.keys()) or not _can_enter(name, new, passing):
+        if way & (promised | offers.keys()) or not _can_enter(name, new, free_soon):
             continue
         is_free = all(_is_given_up(name, *free[key]) for key in way) and _can_enter(name, new, free)
         if is_free or live_place(new) is not None:
             offers |= dict.fromkeys(way, namespace)
         else:
-            awaited |= way
+            promised |= way
             name.awaited |= {item.key for item in _patient(name, [free[key] for key in way]) if wanted_by[item.key]}
     for key, namespace in offers.items():
         name.offer(key, namespace)
@@ -85,7 +85,7 @@ def _can_enter(name: NameState, new: ClaimFacts, free: Container[ObjectKey]) -> 
 
 def _blocks(name: NameState, item: RecordSetItem, new: ClaimFacts, conflicting: Iterable[ClaimFacts]) -> bool:
     are_addresses = item.type in ADDRESS_TYPES and new.claim.spec.type in ADDRESS_TYPES
-    is_shared = name.snapshot.is_unprotected(item) or live_place(new) is not None
+    is_shared = name.snapshot.waits_only_for_successor(item) or live_place(new) is not None
     return (are_addresses and not is_shared) or any(one is new for one in conflicting)
 
 

@@ -52,7 +52,7 @@ def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem)
     """Return the Event that says until when a deleted RecordSet's record stays published."""
     claim, zone, item = facts.claim, snapshot.zone, place.item
     regarding = reference_to(RECORD_SETS, claim)
-    if item and snapshot.is_unprotected(item) and not place.is_clean and (successor := successor_of(item)):
+    if item and snapshot.waits_only_for_successor(item) and not place.is_clean and (successor := successor_of(item)):
         message = WAITS[WaitCause.SUCCESSOR].message.format(ObjectKey(*successor))
         return (EmitEvent(regarding, warning=True, reason=Reason.PROVIDER_CHANGE_DEFERRED, message=message),)
     due_at = item.deletion_due_at if item and item.is_waiting and place.is_marked else None

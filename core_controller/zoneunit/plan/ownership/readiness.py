@@ -64,12 +64,12 @@ def ready_successor(name: NameState, place: PlacedItem, successors: Sequence[Cla
 
 def refused_successor(name: NameState, successors: Sequence[ClaimFacts]) -> ObjectKey | None:
     """Return a successor to wait for if core refuses all of them, or a member that the others need."""
-    keys = [new.claim.key for new in successors if is_refused(name, new)]
+    keys = [new.claim.key for new in successors if core_refuses(name, new)]
     needed = keys if len(keys) == len(successors) else [key for key in keys if _is_needed_member(name.decisions[key])]
     return min(needed, default=None)
 
 
-def is_refused(name: NameState, new: ClaimFacts) -> bool:
+def core_refuses(name: NameState, new: ClaimFacts) -> bool:
     """Return True if core refuses a claim that has no item to publish. The provider would not wait for it."""
     decision = name.decisions[new.claim.key]
     if decision.verdict is None or decision.verdict.is_true:

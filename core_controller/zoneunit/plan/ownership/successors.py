@@ -34,7 +34,7 @@ def own_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
     """Return the successors in an item's own namespace, the oldest first."""
     waits = old.is_delayed or old.reserved
     near = _candidates(name, old, _in(name, old.key.namespace if waits else old.successor_namespace))
-    if not waits or name.snapshot.is_unprotected(old):
+    if not waits or name.snapshot.waits_only_for_successor(old):
         return [new for new in near if _excludes(name, new, old) or _is_new_member(new, old)]
     found = [new for new in near if _excludes(name, new, old)]
     found = found or [new for new in near if _replaces_waiting_member(name, new, old)]
@@ -48,8 +48,8 @@ def foreign_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
     """
     far = _candidates(name, old, (new for new in name.group.claims if new.claim.key.namespace != old.key.namespace))
     valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, name.zone, new) is None)
-    if name.snapshot.must_go_now(old) and _has_made_way(name, old):
-        valid = (new for new in valid if not is_blocked(new))
+    if name.snapshot.has_no_delay(old) and _has_made_way(name, old):
+        valid = (new for new in valid if not provider_refuses(new))
     return [new for new in valid if _excludes(name, new, old)]
 
 
@@ -74,7 +74,7 @@ def are_standbys(name: NameState, successors: Sequence[ClaimFacts], old: RecordS
 
     A RecordSet with the record's own set identifier is an edit. A reserved record never becomes due.
     """
-    if not successors or old.reserved or name.snapshot.must_go_now(old):
+    if not successors or old.reserved or name.snapshot.has_no_delay(old):
         return False
     provider, items = successors[0].claim.spec.provider.name, map(desired_item, successors)
     return not is_standby(provider, old.options) and all(
@@ -82,7 +82,7 @@ def are_standbys(name: NameState, successors: Sequence[ClaimFacts], old: RecordS
     )
 
 
-def is_blocked(new: ClaimFacts) -> bool:
+def provider_refuses(new: ClaimFacts) -> bool:
     """Return True if a RecordSet is in the ledger, and the provider cannot publish it without a person's help."""
     place = live_place(new)
     return place is not None and (not place.may_have_record or place.cause in {WaitCause.DELEGATION, WaitCause.MEMBER})
@@ -107,7 +107,7 @@ def _in(name: NameState, namespace: str) -> list[ClaimFacts]:
 
 
 def _candidates(name: NameState, old: RecordSetItem, claims: Iterable[ClaimFacts]) -> list[ClaimFacts]:
-    if name.snapshot.zone_deleting and name.snapshot.is_unprotected(old):
+    if name.snapshot.zone_deleting and name.snapshot.waits_only_for_successor(old):
         return []
     live = (new for new in claims if not new.claim.metadata.deleting and not is_preview(new.claim.spec.adoption))
     admitted = (new for new in live if may_replace(new.claim, old) and zone_admits(name.snapshot, name.zone, new))
@@ -150,7 +150,7 @@ def _replaces_waiting_member(name: NameState, new: ClaimFacts, old: RecordSetIte
     place, wanted, is_named = live_place(new), desired_item(new), new.claim.key.name == old.replaced_by
     if is_named and old.is_leaving:
         return True
-    if place is not None and _is_kept_out(place):
+    if place is not None and _may_clash(place):
         # A member with the same settings stood beside the others, so those are not in the way.
         alike = [each.key for each in members if each.is_delayed and _settings(each) == _settings(wanted)]
         return old.key in alike or not alike
@@ -158,7 +158,7 @@ def _replaces_waiting_member(name: NameState, new: ClaimFacts, old: RecordSetIte
     return is_new and (has_same_content(old, wanted) or new.claim in name.refused_members)
 
 
-def _is_kept_out(place: PlacedItem) -> bool:
+def _may_clash(place: PlacedItem) -> bool:
     is_rejected = place.reason == Reason.PROVIDER_INVALID_REQUEST and not place.is_marked
     return is_rejected or place.reason == Reason.PROVIDER_CONFLICT
 

@@ -1,4 +1,4 @@
-"""Decides which records the items of a restored ledger own, and which status they report. Pure.
+"""Decides what the items of a restored ledger may take over, and which status they report. Pure.
 
 Since the backup, a record may have been edited, deleted, retained, or replaced by somebody else.
 """
