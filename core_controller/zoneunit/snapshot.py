@@ -95,10 +95,8 @@ class PlacedItem:
     @property
     def is_programmed(self) -> bool:
         """Whether the provider says that any generation of the item is published."""
-        condition = (
-            find_condition(self.status.conditions, ConditionType.PROGRAMMED) if self.status is not None else None
-        )
-        return condition is not None and condition.is_true
+        said = find_condition(self.status.conditions if self.status is not None else (), ConditionType.PROGRAMMED)
+        return said is not None and said.is_true
 
     @property
     def reason(self) -> str:

@@ -180,7 +180,13 @@ def test_confirm_says_that_it_cannot_list_the_deletions_of_a_backup(monkeypatch:
 
 
 def test_a_blocked_replacement_is_not_told_to_remove_the_record_that_waits(monkeypatch: pytest.MonkeyPatch) -> None:
-    said = {"type": "Accepted", "status": "False", "reason": "RecordSetConflict", "observedGeneration": 1}
+    said = {
+        "type": "Accepted",
+        "status": "False",
+        "reason": "RecordSetConflict",
+        "message": "",
+        "observedGeneration": 1,
+    }
     new = changed(claim("www"), metadata__name="next", spec__type="CNAME", status__conditions=[said])
     MemoryCluster(monkeypatch, DELAYING, ledger({"replacedBy": "next"}), new)
     assert "first apply RecordSet team-a/www again" in " ".join(called(*EXPLAIN.split()).out.split())

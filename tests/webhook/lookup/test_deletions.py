@@ -21,6 +21,7 @@ from tests.webhook.objects import NOW, changed, condition, creation, deletion, e
 from webhook.dispatch import Dispatcher
 from webhook.documents import text_at
 from webhook.metrics import Measures
+from webhook.validators.deletions import check_zone_delete
 from webhook.validators.snapshot import Snapshot
 from webhook.validators.zone import validate_spec
 
@@ -154,9 +155,9 @@ def test_who_removes_the_protection_is_warned(old: JsonObject, new: JsonObject) 
     assert ("removes spec.protection" in "".join(found)) is (old is PROTECTED and new is not PROTECTED)
 
 
-async def test_who_deletes_an_unprotected_zone_hears_of_the_records_that_wait() -> None:
+def test_who_deletes_an_unprotected_zone_hears_of_the_records_that_wait() -> None:
     deleted = changed(WAITING, spec__protection=None)
-    assert "blocked replacement are deleted" in "".join(await warnings(cluster(zones=(deleted,)), deletion(deleted)))
+    assert "blocked replacement are deleted" in "".join(check_zone_delete(deletion(deleted), Snapshot()).warnings)
 
 
 async def test_a_replacement_hears_of_another_teams_record_before_its_own() -> None:
