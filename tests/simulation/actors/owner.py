@@ -121,6 +121,13 @@ class Owner:
         if held := (self._world.api.read(ZONES, ZONE) or {}).get("status", {}).get("heldDeletions"):
             self._world.annotate(ZONES, ZONE, "confirm-deletions", held["token"])
 
+    def confirm_old(self, age: int = 1) -> None:
+        """Confirm with an earlier token, such as one from an old Event. Age 1 is the last but one."""
+        zones = (each for _, _, each in self._world.api.changes[ZONES] if each["metadata"]["name"] == ZONE.name)
+        holds = filter(None, (each.get("status", {}).get("heldDeletions") for each in zones))
+        if tokens := [*dict.fromkeys(each["token"] for each in holds)][-age - 1 :]:
+            self._world.annotate(ZONES, ZONE, "confirm-deletions", tokens[0])
+
     def keep(self) -> None:
         """Keep the records of the tenants' deleted RecordSets, also of those that are not held. The uids stay."""
         api = self._world.api

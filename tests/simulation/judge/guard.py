@@ -19,6 +19,7 @@ class GuardJudge:
         self._objects, self._broken = objects, broken
         self._deleted_at = dict[Key, float]()
         """A record set counts once, also if its deletion takes several calls, or if it came back and went again."""
+        self._tokens = set[str]()
 
     def written(self, parts: Iterable[KeyWrite]) -> None:
         new = {part.key: part.write.sent_at for part in parts if part.is_unconfirmed_deletion}
@@ -34,9 +35,12 @@ class GuardJudge:
         status = unit.get("status", {})
         hold = status.get("zone", {}).get("heldDeletions")
         held = status.get("provider", {}).get("state", {}).get("deletionGuard", {}).get("held", ())
+        # The owner may have read a token at once, so it cannot stand for a later deletion.
+        new = {hold["token"]} - self._tokens if hold else set()
+        self._tokens |= new
         for claim in self._objects.claims.values():
-            if hold and claim.deleting:
-                claim.tokens.add(hold["token"])
+            if claim.deleting:
+                claim.tokens |= new
             keys = (f"{claim.namespace}/{name}" for name in claim.item_names or [claim.name])
             claim.is_held = claim.leaves and any(sha256(key.encode()).hexdigest()[:8] in held for key in keys)
             claim.held_since = min(claim.held_since, self._objects.now) if claim.is_held else inf
