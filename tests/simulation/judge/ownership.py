@@ -160,7 +160,8 @@ class Ownership:
 
     def claim_changed(self, claim: Claim) -> None:
         """An owner may add a stranger's values to its RecordSet, and a successor may take over."""
-        if claim in self.owners[claim.key] or claim.needs_permission or self.zone.shared_at < inf:
+        may_have_waited = claim.needs_permission or self.zone.shared_at < inf or self._objects.was_protected
+        if claim in self.owners[claim.key] or may_have_waited:
             self._offer_equal(claim)
         for heir in self._objects.at(claim.key.name):
             owners = self.owners[heir.key]

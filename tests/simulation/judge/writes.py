@@ -9,6 +9,7 @@ from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names, markers_at
 from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects
 from tests.simulation.judge.ownership import Ownership, content
+from tests.simulation.judge.refusals import REFUSALS
 from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.records import Key, at, beside, misfits
 from tests.simulation.world.zone import Write
@@ -267,7 +268,7 @@ class KeyWrite:
 
     def _must_go(self, old: Claim, new: Claim) -> bool:
         """A team's blocked claim cannot keep up another team's record that a person wants to be gone now."""
-        is_blocked = new.condition("Programmed")["reason"] in {"ProviderConflict", "ProviderInvalidRequest"}
+        is_blocked = new.condition("Programmed")["reason"] in {"ProviderConflict", *REFUSALS}
         has_no_delay = old.may_be_immediate or not is_protected(old, self.objects)
         return is_blocked and (has_no_delay or old.wait_ended_at <= self.write.sent_at)
 
