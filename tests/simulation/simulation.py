@@ -104,14 +104,21 @@ class Simulation(Cluster):
         )
         self._end_waits()
         self._check_end()
-        rests_since = stage.zone.now
+        rests_since, stale = stage.zone.now, self._stale_objects()
         stage.wait(COMPARISON)
+        for finding in sorted(stale & self._stale_objects()):
+            stage.judges[0].broken("It ends", finding)
         for judge in stage.judges:
             if judge.last_write > rests_since:
                 judge.broken(
                     "It ends", f"something was written at {judge.last_write:.2f} s, long after the last change"
                 )
         self._delete_everything()
+
+    def _stale_objects(self) -> set[str]:
+        """A cache that stays wrong does harm only after further steps, which few stories have."""
+        processes = (each for cluster in self.clusters for each in cluster.world.processes.items())
+        return {f"{name} still caches an old {each}" for name, process in processes for each in process.stale_objects()}
 
     def _delete_everything(self) -> None:
         stage = self.time

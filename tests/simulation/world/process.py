@@ -1,11 +1,12 @@
 """Core and the provider's controller as processes: their real caches, queues and reconcilers."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterator
 from functools import cache
 
 from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
+from libdnsapi.contract.cel import interpreter
 from libdnsapi.engine.adapter import Dialect, Service
 from libdnsapi.engine.assembly import add_zone_units, shared_caches
 from libdnsapi.engine.controller import ProviderController
@@ -21,6 +22,8 @@ CONTROLLER_NAME = "simulation.example/controller"
 MOST_DELETIONS = 2
 """The guard holds more deletions than this."""
 ITEMS_PER_OBJECT = 2
+
+interpreter.parse = cache(interpreter.parse)  # each start of core parses the Provider's rules again
 
 
 class Events(list[Event]):
@@ -90,6 +93,14 @@ class Process:
             loop.call_later(after, lease.free.set)
 
         return take_over
+
+    def stale_objects(self) -> Iterator[str]:
+        """Yield the cached objects that the API server has changed or removed since."""
+        for informer in self._manager._informers:
+            for key in informer.store.keys():  # noqa: SIM118 — no dictionary
+                found = self._server.read(informer.resource, key)
+                if found is None or int(found["metadata"]["resourceVersion"]) != informer.store.version(key):
+                    yield f"{informer.resource.kind} {key}"
 
     def _start(self, delay: float) -> None:
         self.connection = Connection(self._server, self._network, self._route)
