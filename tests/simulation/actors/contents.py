@@ -1,10 +1,11 @@
 """The few names and values that everybody uses, so that they collide."""
 
 from libdnsapi.api.meta import JsonObject
-from tests.simulation.world.records import Key, Record, full_name
+from tests.simulation.world.records import AUTOMATIC, Key, Record, full_name
 
 NAMESPACES = ("team-a", "team-a", "team-a", "team-b", "dns")
 NAMES = ("www", "api", "mail", "shop")
+MORE_NAMES = (*NAMES, "blog", "docs", "chat", "wiki")
 TYPES = ("A", "AAAA", "CNAME", "TXT")
 DELEGATING_TYPES = ("NS", "DS", "DS", "SRV", "CNAME")
 """Those of the stories about delegations."""
@@ -55,8 +56,12 @@ def marker_name(name: str, type_: str) -> str:
 def copy_of(records: list[Record]) -> JsonObject:
     """Return the content of a spec that equals a record set."""
     first = records[0]
-    options = {"options": dict(first.routing)} if first.routing else {}
-    return body(first.key.type, first.ttl, [each.value for each in records]) | options
+    options = {name: [*each] if isinstance(each, tuple) else each for name, each in first.routing}
+    found = body(first.key.type, first.ttl, [each.value for each in records])
+    if first.ttl == AUTOMATIC:
+        del found["ttl"]
+        options["ttl"] = "Auto"
+    return found | ({"options": options} if options else {})
 
 
 def body(type_: str, ttl: int, found: list[str]) -> JsonObject:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from tests.simulation.actors import contents
 from tests.simulation.world.network import Accident, Request, Route
-from tests.simulation.world.records import DOMAIN, Key, Record, Records, Routing, at, beside, remove
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, Routing, at, beside, remove, routing_of
 from tests.simulation.world.vpcs import VPCS
 from tests.simulation.world.world import World
 from tests.simulation.world.zone import Write
@@ -35,6 +35,21 @@ class Stranger:
         key, value = contents.key(name, type_, member), contents.values(type_, series, 1)[0]
         self._write(action, key, value, routing=tuple(sorted(contents.with_health_check(routing).items())))
         self._world.wait(0)
+
+    def imitate(self, claim: str, *, ttl: int = 0, **options: object) -> None:
+        """Publish the values that a RecordSet asks for, or asked for last, perhaps with another TTL or more options."""
+        objects, zone = self._world.judge.objects, self._zone
+        found = [each for each in (*objects.former, *objects.claims.values()) if str(each) == claim]
+        if not found or not zone.id:
+            return
+        wanted, values = found[-1].wanted, found[-1].values[max(found[-1].values)]
+        settings = {name: each for name, each in wanted.routing if not (ttl and name == "proxied")}
+        key, ttl, routing = wanted.key, ttl or wanted.ttl, routing_of(settings | options)
+        if not zone.obstacle(zone.records, key, ttl, routing):
+            after = {id_: each for id_, each in zone.records.items() if each.key != key}
+            zone.add(after, key, ttl, values, routing)
+            zone.store(Write(False, zone.now, zone.records, after))
+            self._world.wait(0)
 
     def edit_ttl(self, name: str, type_: str, ttl: int) -> None:
         """Give the first record of a record set a TTL of its own."""

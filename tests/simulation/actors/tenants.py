@@ -78,7 +78,15 @@ class Tenants:
     def edit(self, claim: str, *, series: int = 1, size: int = 1, ttl: int = 300) -> None:
         if spec := self._spec(claim):
             body = contents.body(spec["type"], ttl, contents.values(spec["type"], series, size))
-            self._world.patch(RECORD_SETS, _key(claim), {"spec": body})
+            self._world.patch(RECORD_SETS, _key(claim), {"spec": body if "ttl" in spec else body | {"ttl": None}})
+
+    def set_options(self, claim: str, **options: JsonValue) -> None:
+        """Replace Cloudflare's options. A proxied record has no TTL of its own."""
+        if (spec := self._spec(claim)) and not (options.get("proxied") and spec["type"] == "TXT"):
+            options |= {"ttl": "Auto"} if options.get("proxied") else {}
+            new = dict.fromkeys(spec.get("options", ())) | options if options else None
+            ttl = None if "ttl" in options else spec.get("ttl", 300)
+            self._world.patch(RECORD_SETS, _key(claim), {"spec": {"ttl": ttl, "options": new}})
 
     def copy_from_provider(self, claim: str) -> None:
         """Edit a RecordSet so that it equals what the provider has."""
@@ -88,9 +96,9 @@ class Tenants:
                 self._world.zone.records, contents.key(spec["name"], spec["type"], spec.get("setIdentifier", ""))
             )
         ):
-            body = contents.copy_of(found)
+            body = {"ttl": None} | contents.copy_of(found)
             if "options" in spec:
-                body["options"] = dict.fromkeys(spec["options"]) | body["options"]
+                body["options"] = dict.fromkeys(spec["options"]) | body.get("options", {})
             self._world.patch(RECORD_SETS, _key(claim), {"spec": body})
 
     def delete(self, *claims: str) -> None:

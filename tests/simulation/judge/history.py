@@ -11,7 +11,7 @@ from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import Document
 from tests.simulation.judge.ownership import Content, changed_keys, content
 from tests.simulation.world.network import Network
-from tests.simulation.world.records import DOMAIN, Key, at, plain, routed
+from tests.simulation.world.records import AUTOMATIC, DOMAIN, Key, at, plain, routed, routing_of
 from tests.simulation.world.zone import Write
 
 PROMISE = "The history is true"
@@ -137,9 +137,9 @@ def _change(entry: Document) -> Change:
 def _content(fields: Document) -> Content:
     (body,) = (body for name, body in fields.items() if name not in {"ttl", "options", "text"})
     (values,) = body.values()
-    routing = tuple(sorted(fields.get("options", {}).items()))
+    routing = routing_of(fields.get("options", {}))
     listed = [values] if isinstance(values, str) else values
-    return frozenset((fields.get("ttl", 0), routed(plain(value), routing)) for value in listed)
+    return frozenset((fields.get("ttl", AUTOMATIC), routed(plain(value), routing)) for value in listed)
 
 
 def _seconds(time: str) -> float:

@@ -11,7 +11,7 @@ from libdnsapi.testing.clock import START
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.world.network import Network
 from tests.simulation.world.process import MOST_DELETIONS
-from tests.simulation.world.records import MISSING_CHECK, Key, Record, Routing, full_name, routed
+from tests.simulation.world.records import AUTOMATIC, MISSING_CHECK, Key, Record, Routing, full_name, routed, routing_of
 
 Document = dict[str, Any]
 Content = frozenset[tuple[int, str]]
@@ -70,7 +70,7 @@ class Claim:
     is_held: bool = False
     was_held: bool = False
     tokens: set[str] = field(default_factory=set)
-    """The tokens for held deletions that were shown since its deletion."""
+    """The tokens for held deletions that were first shown after its deletion."""
     held_since: float = inf
     immediate: set[bool] = field(default_factory=set)
     """For each version since its deletion: whether the deletion policy was Immediate."""
@@ -137,7 +137,7 @@ class Claim:
     def wanted(self) -> Record:
         """The newest generation, without its values."""
         spec = self.document["spec"]
-        return Record("", self.key, spec["ttl"], "", _routing(spec))
+        return Record("", self.key, spec.get("ttl", AUTOMATIC), "", _routing(spec))
 
     @property
     def lacks_health_check(self) -> bool:
@@ -238,18 +238,14 @@ class Objects:
 
     def claim_changed(self, document: Document) -> Claim:
         metadata, spec = document["metadata"], document["spec"]
-        key = Key(full_name(spec["name"]), spec["type"], spec.get("setIdentifier", ""))
-        new = Claim(metadata["namespace"], metadata["name"], key, "adoption" in spec)
+        new = Claim(metadata["namespace"], metadata["name"], key_of(spec), "adoption" in spec)
         claim = self.claims.setdefault((new.namespace, new.name), new)
         adoption = spec.get("adoption", {})
         claim.overwrites = adoption.get("whenDifferent") == "Overwrite"
         claim.marked_by = adoption.get("marker", {}).get("txtOwnerId", "")
         claim.real_since = inf if adoption.get("preview") else min(claim.real_since, self.now)
-        body = spec.get("rdata") or spec[spec["type"].lower()]
-        values = body.get("addresses") or body.get("values") or body.get("nameServers") or [body["target"]]
-        content = frozenset((spec["ttl"], routed(value, _routing(spec))) for value in values)
-        claim.versions.setdefault(metadata["generation"], Version(self.now, content))
-        claim.values[metadata["generation"]] = values
+        claim.versions.setdefault(metadata["generation"], Version(self.now, content_of(spec)))
+        claim.values[metadata["generation"]] = _values(spec)
         claim.document = document
         retains = claim.deletion_policy == "Retain"
         claim.retains_since = min(claim.retains_since, self.now) if retains else claim.kept_since
@@ -341,8 +337,21 @@ def deletion_delay(zone: Document) -> float | None:
     return sum(int(number) * {"h": 3600, "m": 60, "s": 1}[unit] for number, unit in parts)
 
 
+def key_of(spec: Document) -> Key:
+    return Key(full_name(spec["name"]), spec["type"], spec.get("setIdentifier", ""))
+
+
+def content_of(spec: Document) -> Content:
+    return frozenset((spec.get("ttl", AUTOMATIC), routed(value, _routing(spec))) for value in _values(spec))
+
+
+def _values(spec: Document) -> list[str]:
+    body = spec.get("rdata") or spec[spec["type"].lower()]
+    return body.get("addresses") or body.get("values") or body.get("nameServers") or [body["target"]]
+
+
 def _routing(spec: Document) -> Routing:
-    return tuple(sorted(spec.get("options", {}).items()))
+    return routing_of(spec.get("options", {}))
 
 
 def _annotation(document: Document, name: str) -> str:

@@ -8,9 +8,9 @@ from collections.abc import Collection, Iterable
 
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.judge import BrokenPromiseError, Judge
-from tests.simulation.judge.objects import Content, Document, condition
+from tests.simulation.judge.objects import Content, Document, condition, content_of, key_of
 from tests.simulation.judge.ownership import changed_keys, content
-from tests.simulation.world.records import DOMAIN, Key, Record, Records, at
+from tests.simulation.world.records import Key, Record, Records, at
 from tests.simulation.world.zone import Write
 
 
@@ -22,11 +22,14 @@ class RestoreJudge:
         self._records, self._ours = old.ownership.records, set(old.ownership.writable)
         self._today = {_name(claim): claim for claim in today}
         items = [item for ledger in saved for item in ledger["spec"].get("recordSets", ())]
-        self._saved = {(_key(item), _content(item)) for item in items}
+        self._saved = {(key_of(item), content_of(item)) for item in items}
         self._wanted: dict[Key, set[Content]] = defaultdict(set)
         for claim in self._today.values():
-            self._wanted[_key(claim["spec"])].add(_content(claim["spec"]))
+            self._wanted[key_of(claim["spec"])].add(content_of(claim["spec"]))
         self._must_be_live = {name for name, key in _live_in(saved) if self._is_still_live(name, key)}
+        used = {(_owner(item), key_of(item)) for item in items if _overwrites(item)} & _live_in(saved)
+        asking = {(name, key_of(each["spec"])) for name, each in self._today.items() if _overwrites(each["spec"])}
+        self._may_overwrite = {key for _, key in asking - used}
         self._claims: dict[str, Document] = {}
         self._deleted: set[Key] = set()
         """Today's RecordSets that were deleted after the restore."""
@@ -62,14 +65,19 @@ class RestoreJudge:
     def written(self, write: Write) -> None:
         self._records, self.last_write = write.after, self.objects.now
         if not write.ours:
-            live = {_key(claim["spec"]) for claim in self._claims.values() if _is_programmed(claim)}
+            live = {key_of(claim["spec"]) for claim in self._claims.values() if _is_programmed(claim)}
             new = set(write.after.values()) - set(write.before.values())
             self._ours.update(each.id for each in new if Excuse.DRIFT.covers(each.key in live))
             return
         for key in changed_keys(write):
             before, after = at(write.before, key), at(write.after, key)
             removed, added = set(before) - set(after), set(after) - set(before)
-            if any(each.id not in self._ours for each in removed) and not self._looks_like_ours(key, before):
+            is_takeover = key in self._may_overwrite and content(after) in self._wanted[key]
+            if (
+                any(each.id not in self._ours for each in removed)
+                and not is_takeover
+                and not self._looks_like_ours(key, before)
+            ):
                 self.broken("Strangers are safe", f"a stranger's record was changed or deleted: {before}")
             if added and not any(content(added) <= each for each in self._wanted[key]):
                 self.broken("One owner", f"no manifest of today asks for {after}")
@@ -89,13 +97,13 @@ class RestoreJudge:
         if event != "DELETED":
             self._claims[name] = document
         if name in self._today and _is_deleted(document) and not _is_deleted(before):
-            self._deleted.add(_key(document["spec"]))
+            self._deleted.add(key_of(document["spec"]))
         if _is_programmed(document) and not _is_programmed(before):
             self._check_status(document)
 
     def _check_status(self, claim: Document) -> None:
-        there = at(self._records, _key(claim["spec"]))
-        if content(there) != _content(claim["spec"]):
+        there = at(self._records, key_of(claim["spec"]))
+        if content(there) != content_of(claim["spec"]):
             self.broken("The status is true", f"{_name(claim)} is Programmed, and the provider has {there}")
 
     def _looks_like_ours(self, key: Key, records: list[Record]) -> bool:
@@ -105,18 +113,19 @@ class RestoreJudge:
     def _is_still_live(self, name: str, key: Key) -> bool:
         """A RecordSet that was created again for another DNS name is newer than the backup."""
         claim = self._today.get(name)
-        if claim is None or _key(claim["spec"]) != key or not _is_programmed(claim):
+        if claim is None or key_of(claim["spec"]) != key or not _is_programmed(claim):
             return False
         is_accepted = condition(claim["status"], "Accepted")["status"] == "True"
-        return is_accepted and content(at(self._records, _key(claim["spec"]))) == _content(claim["spec"])
+        return is_accepted and content(at(self._records, key_of(claim["spec"]))) == content_of(claim["spec"])
 
 
 def _live_in(ledgers: list[Document]) -> set[tuple[str, Key]]:
     items = (item for ledger in ledgers for item in ledger["spec"].get("recordSets", ()))
     entries = (entry for ledger in ledgers for entry in ledger.get("status", {}).get("recordSets", ()))
-    name = "{recordSetNamespace}/{recordSetName}".format_map
-    live = {name(entry) for entry in entries if condition(entry, "Programmed")["status"] == "True"}
-    return {(name(item), _key(item)) for item in items if name(item) in live and not item.get("deletionRequested")}
+    live = {_owner(entry) for entry in entries if condition(entry, "Programmed")["status"] == "True"}
+    return {
+        (_owner(item), key_of(item)) for item in items if _owner(item) in live and not item.get("deletionRequested")
+    }
 
 
 def _is_programmed(claim: Document) -> bool:
@@ -132,10 +141,9 @@ def _name(claim: Document) -> str:
     return "{namespace}/{name}".format_map(claim["metadata"])
 
 
-def _key(spec: Document) -> Key:
-    return Key(f"{spec['name']}.{DOMAIN}", spec["type"])
+def _owner(item: Document) -> str:
+    return "{recordSetNamespace}/{recordSetName}".format_map(item)
 
 
-def _content(spec: Document) -> Content:
-    body = spec[spec["type"].lower()]
-    return frozenset((spec["ttl"], value) for value in body.get("addresses") or body.get("values") or [body["target"]])
+def _overwrites(spec: Document) -> bool:
+    return spec.get("adoption", {}).get("whenDifferent") == "Overwrite"

@@ -9,7 +9,18 @@ import orjson
 
 from libdnsapi.engine.rest.client import ApiRequest
 from tests.simulation.world.calls import Calls
-from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, is_orphan, plain, spelled
+from tests.simulation.world.records import (
+    AUTOMATIC,
+    DOMAIN,
+    Key,
+    Record,
+    Records,
+    at,
+    is_orphan,
+    plain,
+    routing_of,
+    spelled,
+)
 
 _DATA = {"SRV": ("priority", "weight", "port", "target"), "DS": ("key_tag", "algorithm", "digest_type", "digest")}
 
@@ -81,11 +92,12 @@ class SimulatedCloudflare:
         self._shown(request.zone)
         for part in ("deletes", "patches", "posts"):
             for index, body in enumerate(request.body.get(part, ())):
-                if part != "posts" and records.pop(body["id"], None) is None:
+                old = _listed(records.pop(body["id"])) if body.get("id") in records else {}
+                if part != "posts" and not old:
                     raise RefusedError(400, 81044, f"/{part}/{index}")
                 if part == "deletes":
                     continue
-                new = Record(body.get("id") or self._zone.new_id(), _key(body), body["ttl"], _value(body))
+                new = _record(body.get("id") or self._zone.new_id(), old | body)
                 if code := self._problem(new, records):
                     raise RefusedError(400, code, f"/{part}/{index}")
                 records[new.id] = new
@@ -102,7 +114,13 @@ class SimulatedCloudflare:
 
 
 def _listed(record: Record) -> dict[str, object]:
-    return {"id": record.id, "name": record.key.name, "type": record.key.type, "ttl": record.ttl, **_content(record)}
+    settings = {"ttl": 1 if record.ttl == AUTOMATIC else record.ttl, **dict(record.routing)}
+    return {"id": record.id, "name": record.key.name, "type": record.key.type, **settings, **_content(record)}
+
+
+def _record(id_: str, body: dict[str, Any]) -> Record:
+    options = routing_of({name: body[name] for name in ("proxied", "comment", "tags") if body.get(name)})
+    return Record(id_, _key(body), AUTOMATIC if body["ttl"] == 1 else body["ttl"], _value(body), options)
 
 
 def _key(body: dict[str, Any]) -> Key:

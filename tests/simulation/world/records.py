@@ -1,6 +1,6 @@
 """Records as the simulated providers store them."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 DOMAIN = "example.com"
@@ -8,7 +8,9 @@ CHILD_DOMAIN = f"sub.{DOMAIN}"
 MISSING_CHECK = "0f1e2d3c-0000-4000-8000-123456789abc"
 """The id of a health check that does not exist."""
 Routing = tuple[tuple[str, object], ...]
-"""The routing options of a member, sorted. A simple record set has none."""
+"""The options of a record, sorted: a member's routing, or Cloudflare's proxy, comment and tags."""
+AUTOMATIC = 0
+"""The TTL of a RecordSet that leaves it to Cloudflare."""
 
 
 class Key(NamedTuple):
@@ -44,6 +46,12 @@ Records = dict[str, Record]
 
 def full_name(name: str) -> str:
     return DOMAIN if name == "@" else f"{name}.{DOMAIN}"
+
+
+def routing_of(options: Mapping[str, object]) -> Routing:
+    """Return the options of a spec as a record has them."""
+    settings = ((name, tuple(each) if isinstance(each, list) else each) for name, each in options.items())
+    return tuple(sorted(each for each in settings if each[0] != "ttl"))
 
 
 def routed(value: str, routing: Routing) -> str:
