@@ -1,6 +1,7 @@
 """`make simulate`: plays new stories on all processors until the time is over, and reports each distinct finding."""
 
 import argparse
+import gc
 import os
 import secrets
 import sys
@@ -9,15 +10,19 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 from concurrent.futures import FIRST_COMPLETED, Executor, ProcessPoolExecutor, wait
 from functools import partial
-from itertools import count, cycle, islice
+from itertools import count, cycle, islice, repeat
 from math import inf
+from random import Random
 
-from tests.simulation.authors.kinds import KINDS
+from libdnsapi.api._lifecycle import LIFE_CYCLE, TRANSITIONS
+from tests.simulation.authors.kinds import KINDS, SHORT
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.search import Failure, Search, search
 
 SHORTENING = 30
 """Seconds that a long run spends on making the story of one finding shorter."""
+BETWEEN_LONG = ("short", "short-orders", *("short-races", "short-restores", "short-races") * 2)
+"""The stories between two long ones. They take about two thirds of the time."""
 
 
 class Tally:
@@ -26,16 +31,39 @@ class Tally:
     def __init__(self) -> None:
         self.counts, self.excuses = Counter[str](), Counter[str]()
         self.findings: dict[str, list[Failure]] = defaultdict(list)
+        self.missed = set(TRANSITIONS)
 
     def add(self, found: Search) -> None:
         self.counts.update(found.counts)
         self.excuses.update(found.excuses)
+        self.missed -= found.transitions
         if found.failure:
             self.findings[found.failure.signature].append(found.failure)
+
+    def coverage(self) -> Iterator[str]:
+        yield f"The stories missed {len(self.missed)} of the {len(TRANSITIONS)} transitions of a ledger item."
+        for source in LIFE_CYCLE:
+            if targets := [each or "none" for each in LIFE_CYCLE if (source, each) in self.missed]:
+                yield f"  from {source or 'none'} to {', '.join(targets)}"
 
     def __str__(self) -> str:
         counts = (f"{number:,} {what}" for what, number in sorted(self.counts.items()))
         return f"{', '.join(counts)}, {len(self.findings)} distinct findings"
+
+
+def schedule(seed: int) -> Iterator[tuple[str, int]]:
+    """Yield kinds and seeds. A brief run does not get to all long kinds, so their order differs between runs."""
+    long = [each for each in KINDS if each not in SHORT]
+    Random(seed).shuffle(long)  # noqa: S311 — no secret
+    # Authors choose their variants by remainders of the seed, so each kind needs consecutive seeds.
+    seeds = {kind: count(seed) for kind in KINDS}
+    return ((kind, next(seeds[kind])) for each in cycle(long) for kind in (each, *BETWEEN_LONG))
+
+
+def collect_rarely() -> None:
+    """With the default, a tenth of the time goes into looking for garbage."""
+    gc.freeze()
+    gc.set_threshold(50_000)
 
 
 def play(pool: Executor, stories: Iterator[tuple[str, int]], at_once: int, until: float) -> Iterator[Search]:
@@ -56,14 +84,12 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("--seed", type=int, default=secrets.randbelow(10**9), help="the first seed; default: a new one")
     parser.add_argument("--provider", choices=KINDS, help="the kind of story; default: all, in turn")
     options = parser.parse_args(arguments)
-    kinds = [options.provider] if options.provider else [*KINDS]
-    # Authors choose their variants by remainders of the seed, so each kind needs consecutive seeds.
-    stories = ((kind, options.seed + number // len(kinds)) for kind, number in zip(cycle(kinds), count()))
+    stories = zip(repeat(options.provider), count(options.seed)) if options.provider else schedule(options.seed)
     tally, began, workers = Tally(), time.monotonic(), (os.cpu_count() or 1) if options.minutes else 1
-    with ProcessPoolExecutor(workers) as pool:
+    with ProcessPoolExecutor(workers, initializer=collect_rarely) as pool:
         for found in play(pool, stories, workers, began + 60 * options.minutes):
             tally.add(found)
-            if found.failure or tally.counts["stories"] % 50 == 0:
+            if found.failure or tally.counts["stories"] % 200 == 0:
                 print(f"{(time.monotonic() - began) / 60:5.1f} min: {found.failure or tally}")
         examples = [min(alike, key=lambda each: len(each.story.steps)) for alike in tally.findings.values()]
         reports = pool.map(partial(Failure.report, seconds=SHORTENING if options.minutes else inf), examples)
@@ -72,6 +98,7 @@ def main(arguments: list[str]) -> int:
     if options.minutes:
         print("Stories in which the judge made each exception:")
         print(*(f"{tally.excuses[each.name]:7,} {each.name}" for each in Excuse), sep="\n")
+        print(*tally.coverage(), sep="\n")
     print(f"{tally}. The first seed was {options.seed}.")
     return 1 if tally.findings else 0
 

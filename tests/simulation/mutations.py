@@ -14,9 +14,10 @@ from typing import NamedTuple
 
 import yaml
 
+from tests.simulation.hunt import collect_rarely
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.search import search
-from tests.simulation.story import RUNS
+from tests.simulation.story import RUNS, TOO_LONG
 
 STORIES = 1000
 PACKAGES = {
@@ -74,7 +75,11 @@ def try_out(mutation: Mutation) -> tuple[bool, str]:
         failure = search(mutation.provider, (mutation.seed, *range(STORIES))).failure
     if failure is None:
         return False, f"not noticed in {STORIES} stories"
-    if failure.error.promise == RUNS or "reconcile failed" in str(failure.error) or failure.story.play() is not None:
+    if (
+        failure.error.promise in {RUNS, TOO_LONG}
+        or "reconcile failed" in str(failure.error)
+        or failure.story.play() is not None
+    ):
         return False, f"seed {failure.seed} fails for another reason: {failure.error}"
     advice = "" if failure.seed == mutation.seed else " (record this seed in mutations.yaml)"
     return True, f"seed {failure.seed} breaks: {failure.error.promise}{advice}"
@@ -101,13 +106,15 @@ def _try_kept_story(mutation: Mutation) -> tuple[bool, str]:
 def main(words: list[str]) -> int:
     """Try all rules, or those whose names contain one of these words."""
     chosen = [each for each in MUTATIONS if not words or any(word in each.rule for word in words)]
-    noticed = 0
-    with ProcessPoolExecutor() as pool:
+    noticed: list[Mutation] = []
+    with ProcessPoolExecutor(initializer=collect_rarely) as pool:
         for mutation, (is_noticed, how) in zip(chosen, pool.map(try_out, chosen), strict=True):
-            noticed += is_noticed
+            noticed += [mutation] if is_noticed else []
             print(f"{'ok  ' if is_noticed else 'FAIL'} {mutation.rule} ({mutation.provider}): {how}")
-    print(f"{noticed} of {len(chosen)} rules were noticed.")
-    return 0 if noticed == len(chosen) else 1
+    written = sum(bool(each.story) for each in noticed)
+    ways = f"{len(noticed) - written} by generated stories, and {written} by stories written for them"
+    print(f"{len(noticed)} of {len(chosen)} rules were noticed: {ways}.")
+    return 0 if noticed == chosen else 1
 
 
 if __name__ == "__main__":

@@ -1301,3 +1301,30 @@
   new: ''
   provider: challenges
   story: test_a_wave_of_renewals_is_neither_delayed_nor_held
+
+# Rules that matter only if several steps come in one order
+- rule: A restored item must prove its record again
+  function: core.plan.ownership.restores:after_restore
+  old: ' and following == item and _is_proven(place)'
+  new: ''
+  provider: short-restores
+- rule: An edit before the backup does not confirm a restored RecordSet
+  function: core.plan.ownership.restores:_is_of_today
+  old: generation > 1 and
+  new: generation > 1 or
+  provider: short-restores
+- rule: After a lost call, an equal value with other settings is not ours
+  function: engine.plan.evidence.record_ids:in_writes
+  old: state.evidence.applied is not None or observed.ttl is None
+  new: 'True'
+  provider: short-races
+- rule: A hold that grows gets a new token
+  function: engine.plan.sending.deletions:_holding
+  old: if held == guard.held else
+  new: if guard.held else
+  provider: short
+- rule: A list removes the objects that were deleted while the watch was away
+  function: runtime.indexer:Indexer._replace
+  old: self.remove(key, version)
+  new: self.remove(key, 0)
+  provider: short-races

@@ -9,7 +9,8 @@ from math import inf
 from tests.simulation.authors.kinds import KINDS
 from tests.simulation.judge.exceptions import USES
 from tests.simulation.judge.judge import BrokenPromiseError
-from tests.simulation.story import Story, errors_as_findings
+from tests.simulation.judge.lifecycle import REACHED
+from tests.simulation.story import TOO_LONG, Story, errors_as_findings, limited_cpu
 
 _WORD = re.compile(r"[A-Za-z][a-z][A-Za-z]*")
 
@@ -33,6 +34,8 @@ class Failure:
 
     def report(self, seconds: float = inf) -> str:
         """Return the shortest story found in this time that breaks this promise, as a test that can be pasted."""
+        if self.error.promise == TOO_LONG:  # each attempt would take as long
+            return f"{self}\n\n{self.story}"
         story = self.story.shortest(self.error.promise, seconds)
         return f"SEED={self.seed} PROVIDER={self.kind}\n{story.play() or self.error}\n\n{story}"
 
@@ -44,6 +47,7 @@ class Search:
     counts: Counter[str] = field(default_factory=Counter)
     excuses: Counter[str] = field(default_factory=Counter)
     """By name: the stories in which the judge made an exception."""
+    transitions: set[tuple[str | None, str | None]] = field(default_factory=set)
     failure: Failure | None = None
 
 
@@ -54,10 +58,11 @@ def search(kind: str, seeds: Iterable[int]) -> Search:
     for seed in seeds:
         author = new_author(seed)
         USES.clear()
+        REACHED.clear()
         story = Story(provider if isinstance(provider, str) else provider[seed % len(provider)], author.options)
         simulation = story.begin()
         try:
-            with errors_as_findings(), simulation:
+            with limited_cpu(), errors_as_findings(), simulation:
                 for step in author.steps(*(judge.objects for judge in simulation.time.judges)):
                     story.steps.append(step)
                     step.play(simulation)
@@ -67,4 +72,5 @@ def search(kind: str, seeds: Iterable[int]) -> Search:
         finally:
             found.counts.update(simulation.world.network.counts, stories=1)
             found.excuses.update(USES.keys())
+            found.transitions.update(REACHED)
     return found

@@ -1,5 +1,8 @@
 """A story as data: it can be played again, made shorter, and printed as a test."""
 
+import re
+import signal
+import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,12 +12,44 @@ from operator import attrgetter
 from traceback import extract_tb
 from typing import Any
 
+from tests.simulation.actors.contents import MORE_NAMES
 from tests.simulation.challenges.simulation import ChallengeSimulation
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 
 RUNS = "The simulation itself works"
+TOO_LONG = "A story ends"
+CPU_LIMIT = 60
+"""Seconds for one story. The longest ones need less than ten."""
+
+
+class _OutOfTime(SystemExit):
+    """Neither asyncio nor a controller catches this."""
+
+
+@contextmanager
+def limited_cpu(seconds: float = CPU_LIMIT) -> Iterator[None]:
+    """Report an endless loop as a finding. Simulated time cannot show one, because it stands still meanwhile."""
+    if threading.current_thread() is not threading.main_thread():  # only that one gets signals
+        yield
+        return
+
+    def interrupt(*_: object) -> None:
+        raise _OutOfTime
+
+    before = signal.signal(signal.SIGVTALRM, interrupt)
+    signal.setitimer(signal.ITIMER_VIRTUAL, seconds, 1)  # again and again, because the clean-up may loop too
+    try:
+        yield
+    except _OutOfTime as error:
+        frame = extract_tb(error.__traceback__)[-2]
+        raise BrokenPromiseError(
+            TOO_LONG, f"it used {seconds} s of CPU, last in {frame.filename}:{frame.lineno}"
+        ) from None
+    finally:
+        signal.setitimer(signal.ITIMER_VIRTUAL, 0)
+        signal.signal(signal.SIGVTALRM, before)
 
 
 @contextmanager
@@ -70,7 +105,7 @@ class Story:
 
     def play(self) -> BrokenPromiseError | None:
         try:
-            with errors_as_findings(), self.begin() as simulation:
+            with limited_cpu(), errors_as_findings(), self.begin() as simulation:
                 for each in self.steps:
                     each.play(simulation)
         except BrokenPromiseError as error:
@@ -78,16 +113,21 @@ class Story:
         return None
 
     def shortest(self, promise: str, seconds: float = inf) -> "Story":
-        """Leave out all steps without which the same promise breaks, first many at a time."""
+        """Leave out all steps without which the same promise breaks: those of a name, then many, then each."""
         story, until = self, time.monotonic() + seconds
+        for name in MORE_NAMES:
+            story = story._with([each for each in story.steps if not re.search(rf"\b{name}\b", str(each))], promise)
         for size in (32, 16, 8, 4, 2, 1, 1):
             for end in range(len(story.steps), 0, -size):
                 if time.monotonic() > until:
                     return story
-                shorter = replace(story, steps=[*story.steps[: max(0, end - size)], *story.steps[end:]])
-                if (error := shorter.play()) and error.promise == promise:
-                    story = shorter
+                story = story._with([*story.steps[: max(0, end - size)], *story.steps[end:]], promise)
         return story
+
+    def _with(self, steps: list[Step], promise: str) -> "Story":
+        """Return the story with only these steps if it still breaks the promise, or else as it is."""
+        shorter = replace(self, steps=steps)
+        return shorter if steps != self.steps and (error := shorter.play()) and error.promise == promise else self
 
     def __str__(self) -> str:
         option = "".join(f", {name}={value!r}".replace("'", '"') for name, value in self.options.items() if value)

@@ -1,15 +1,21 @@
 """A long run tells findings apart, and goes on after each."""
 
 from concurrent.futures import ThreadPoolExecutor
+from itertools import islice
 from math import inf
 from pathlib import Path
 
-from tests.simulation.hunt import Tally, play
+import pytest
+
+from tests.simulation.authors.kinds import KINDS
+from tests.simulation.authors.short import OrdersAuthor
+from tests.simulation.hunt import BETWEEN_LONG, Tally, play, schedule
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.mutations import MUTATIONS
-from tests.simulation.search import Failure, Search
-from tests.simulation.story import Story
+from tests.simulation.search import Failure, Search, search
+from tests.simulation.simulation import Simulation
+from tests.simulation.story import TOO_LONG, Story, limited_cpu
 
 
 def test_findings_that_differ_only_in_names_and_times_count_as_one() -> None:
@@ -33,3 +39,30 @@ def test_a_run_goes_on_after_a_finding() -> None:
 def test_each_exception_in_the_table_has_a_rule_that_makes_it() -> None:
     source = "".join(path.read_text() for path in Path(__file__).parent.glob("*/*.py"))
     assert [each.name for each in Excuse if f"Excuse.{each.name}" not in source] == []
+
+
+def test_a_run_plays_every_kind_with_consecutive_seeds() -> None:
+    stories = [*islice(schedule(7), 2 * len(KINDS) * (1 + len(BETWEEN_LONG)))]
+    assert {(kind, seed) for kind in KINDS for seed in (7, 8)} <= set(stories)
+    assert len(set(stories)) == len(stories)
+
+
+def test_consecutive_seeds_play_all_orders_of_all_sets_of_moves() -> None:
+    sets = len(OrdersAuthor.SETS)
+    assert len({order for seed in range(sets) for order in OrdersAuthor(seed)._orders}) == 6 * sets
+
+
+def test_a_run_names_the_transitions_that_its_stories_missed() -> None:
+    tally = Tally()
+    assert "  from none to Active, Delayed" in tally.coverage()
+    tally.add(search("short", [0]))
+    assert "  from none to Delayed" in tally.coverage()
+
+
+def test_an_endless_loop_is_a_finding() -> None:
+    async def spin() -> None:
+        while True:
+            pass
+
+    with Simulation("route53") as s, pytest.raises(BrokenPromiseError, match=TOO_LONG), limited_cpu(0.1):
+        s.time.run(spin())

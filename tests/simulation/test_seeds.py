@@ -48,6 +48,10 @@ SEEDS = dict.fromkeys(KINDS, range(3)) | {
     "protected-old": [300002],
     "challenges-wildcard": range(3),
     "challenges-alone": range(2),
+    "short": range(13),
+    "short-races": range(20, 37),
+    "short-restores": range(40, 48),
+    "short-orders": range(60, 68),
 }
 """Kinds with the same author tell much the same story for the same seed, so the larger ones have their own."""
 

@@ -1,6 +1,6 @@
 """The kinds of story: the usual one for each provider, and those about one subject. Several providers take turns."""
 
-from tests.simulation.authors import lists, protection
+from tests.simulation.authors import lists, protection, short
 from tests.simulation.authors.author import Author
 from tests.simulation.authors.azure import AzureAuthor
 from tests.simulation.authors.bridge import BridgeAuthor
@@ -23,6 +23,15 @@ from tests.simulation.sources.protection import ProtectedPipelinesAuthor, Protec
 from tests.simulation.sources.rebuild_author import RebuildAuthor
 from tests.simulation.world.providers import PROVIDERS
 
+SHORT = {
+    kind: (author.PROVIDERS, author)
+    for kind, author in {
+        "short": short.ShortAuthor,
+        "short-races": short.RacesAuthor,
+        "short-restores": short.RestoreAuthor,
+        "short-orders": short.OrdersAuthor,
+    }.items()
+}
 KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     **{provider: (provider, Author) for provider in PROVIDERS},
     "azure": ("azure", AzureAuthor),
@@ -72,4 +81,5 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "challenges": (tuple(PROVIDERS), ChallengesAuthor),
     "challenges-wildcard": (tuple(PROVIDERS), WildcardAuthor),
     "challenges-alone": (RENEWING, RenewalsAuthor),
+    **SHORT,
 }

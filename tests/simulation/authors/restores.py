@@ -25,15 +25,7 @@ class RestoresAuthor(Author):
         yield from self._scenes(objects, one(0, 2, 5))
         yield from self._backup(objects)
         yield from self._scenes(objects, one(3, 6, 10))
-        way = one("kubectl", "kubectl", "command", "velero", "etcd")
-        yield step("backups.restore", way, core_after=one(1, 1, 60), engine_after=one(1, 1, 60))
-        for _ in range(one(0, 1, 2)):
-            yield step("machine.kill_at", one("core", "engine"), after=one(False, True), skip=one(0, 1, 2, 5))
-        yield step("time.wait", one(0, 2, 120))
-        yield step("backups.apply_manifests")
-        yield step("time.wait", 120)
-        if way in {"command", "etcd"} or one(False, True):
-            yield step("backups.finish")
+        yield from restore(self, one("kubectl", "kubectl", "command", "velero", "etcd"))
 
     def _backup(self, _: Objects) -> Iterator[Step]:
         yield step("backups.back_up")
@@ -41,3 +33,16 @@ class RestoresAuthor(Author):
     def _scenes(self, objects: Objects, count: int) -> Iterator[Step]:
         for _ in range(count):
             yield from (each for each in self._scene(objects) if each.action not in LEFT_OUT)
+
+
+def restore(author: Author, way: str, pauses: tuple[float, ...] = (0, 2, 120)) -> Iterator[Step]:
+    """Yield the last steps of a story with a backup. Today's manifests come after one of the pauses."""
+    one = author.one
+    yield step("backups.restore", way, core_after=one(1, 1, 60), engine_after=one(1, 1, 60))
+    for _ in range(one(0, 1, 2)):
+        yield step("machine.kill_at", one("core", "engine"), after=one(False, True), skip=one(0, 1, 2, 5))
+    yield step("time.wait", one(*pauses))
+    yield step("backups.apply_manifests")
+    yield step("time.wait", 120)
+    if way in {"command", "etcd"} or one(False, True):
+        yield step("backups.finish")
