@@ -22,7 +22,7 @@ from tests.simulation.search import Failure, Search, search
 SHORTENING = 30
 """Seconds that a long run spends on making the story of one finding shorter."""
 BETWEEN_LONG = ("short", "short-orders", *("short-races", "short-restores", "short-races") * 2)
-"""The stories between two long ones. They take about two thirds of the time."""
+"""The stories between two long ones. They take about three quarters of the time."""
 
 
 class Tally:

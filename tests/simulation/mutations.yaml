@@ -1304,26 +1304,31 @@
 
 # Rules that matter only if several steps come in one order
 - rule: A restored item must prove its record again
+  seed: 730012
   function: core.plan.ownership.restores:after_restore
   old: ' and following == item and _is_proven(place)'
   new: ''
   provider: short-restores
 - rule: An edit before the backup does not confirm a restored RecordSet
+  seed: 730007
   function: core.plan.ownership.restores:_is_of_today
   old: generation > 1 and
   new: generation > 1 or
   provider: short-restores
 - rule: After a lost call, an equal value with other settings is not ours
+  seed: 730018
   function: engine.plan.evidence.record_ids:in_writes
   old: state.evidence.applied is not None or observed.ttl is None
   new: 'True'
   provider: short-races
 - rule: A hold that grows gets a new token
+  seed: 730007
   function: engine.plan.sending.deletions:_holding
   old: if held == guard.held else
   new: if guard.held else
   provider: short
 - rule: A list removes the objects that were deleted while the watch was away
+  seed: 730049
   function: runtime.indexer:Indexer._replace
   old: self.remove(key, version)
   new: self.remove(key, 0)
