@@ -13,12 +13,12 @@ from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import differences
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.plans.manifests import Key
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL
 from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns._alias_zones import alias_zone
 from libdnsapi.dns._endpoint_entries import TYPES, family
-from libdnsapi.dns.names import APEX
 
 SetKey = tuple[str, str, str]
 """Full name, type and set identifier."""
@@ -189,7 +189,7 @@ def _spec(entry: Asked, place: Place | None, default_ttl: int | None) -> Documen
     """Return an entry in the form of a RecordSet's spec. Without a Zone, it has the full name."""
     spec: Document = {"name": entry.name, "type": entry.type, "ttl": entry.ttl or default_ttl, **entry.content}
     if place is not None:
-        relative = APEX if entry.name == place.domain else entry.name.removesuffix(f".{place.domain}")
+        relative = relative_name(entry.name, place.domain)
         spec |= {"zoneRef": _reference(place.zone), "name": relative}
     more = {"setIdentifier": entry.identifier, "providerSpecific": entry.properties}
     return spec | {name: value for name, value in more.items() if value}

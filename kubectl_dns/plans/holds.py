@@ -8,10 +8,10 @@ from kubectl_dns.client.cluster import conditions
 from kubectl_dns.objects import claims, members, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.plans import forms
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.surroundings import Surroundings
-from kubectl_dns.restores.ledgers import Ledger
 from kubectl_dns.terminal.output import count
 from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
 from libdnsapi.api.condition_types import ConditionType

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import claims, waiting, zone_facts
+from kubectl_dns.objects import claims, ledgers, waiting, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import holds, replies, rules
@@ -16,7 +16,6 @@ from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.outcomes import outcome
 from kubectl_dns.plans.pairs import PairRules
 from kubectl_dns.plans.surroundings import Surroundings
-from kubectl_dns.restores import ledgers
 from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey

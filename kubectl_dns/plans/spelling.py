@@ -4,6 +4,7 @@ import difflib
 from collections.abc import Collection
 
 from kubectl_dns.objects.claims import Document
+from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.names import GROUP
 
 _LONGEST = 100
@@ -23,6 +24,6 @@ def meant_kind(document: Document, kinds: Collection[str]) -> str:
     kind, group = str(document.get("kind")), str(document.get("apiVersion", "")).rpartition("/")
     spec = document.get("spec")
     by_fields = next((one for field, one in _TELLING_FIELDS.items() if isinstance(spec, dict) and field in spec), "")
-    if group[0] == GROUP or group[0].endswith(f".{GROUP}") or closest(group[0] or group[2], [GROUP], 0.85):
+    if is_subdomain(group[0], GROUP) or closest(group[0] or group[2], [GROUP], 0.85):
         return kind if kind in kinds else closest(kind, kinds, 0.8) or by_fields
     return kind if not group[0] and kind == by_fields else ""

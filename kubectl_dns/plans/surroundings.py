@@ -7,11 +7,10 @@ from enum import Enum, auto
 from functools import cache
 
 from kubectl_dns.client.cluster import DNS, Cluster
-from kubectl_dns.objects import claims, unclaimed, waiting, zone_facts
+from kubectl_dns.objects import claims, ledgers, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import forms
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
-from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi.api.dns.references import is_object_name
 

@@ -15,7 +15,7 @@ from unittest import mock
 import pytest
 
 from kubectl_dns.client.cluster import Document, conditions
-from kubectl_dns.restores import ledgers
+from kubectl_dns.objects import ledgers
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS

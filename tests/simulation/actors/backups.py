@@ -12,8 +12,9 @@ from tests.simulation.judge.objects import Document, condition
 from tests.simulation.judge.restores import RestoreJudge
 from tests.simulation.world.world import ZONE, Stage, World
 
-with suppress(ModuleNotFoundError):  # 0.3.0 has no such command, and the other steps can still be played on its code
-    from kubectl_dns.restores import finishing, ledgers, loading
+with suppress(ImportError):  # 0.3.0 has no such command, and the other steps can still be played on its code
+    from kubectl_dns.objects import ledgers
+    from kubectl_dns.restores import finishing, loading
     from kubectl_dns.restores.review import Review
 
 LEDGER, CLAIMS = (ZONE_UNITS, ZONE_UNIT_SLICES), (ZONES, RECORD_SETS)
