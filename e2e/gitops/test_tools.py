@@ -93,6 +93,21 @@ def test_without_protection_a_tool_that_prunes_first_renames_in_two_commits(
         assert client.answers() == {git.host: [ADDRESSES] if is_blocked else [ADDRESSES, TARGET]}
 
 
+@with_tools("helm3")
+def test_without_protection_the_revert_of_a_blocked_change_keeps_the_record(
+    cluster: Cluster, tool: Tool, git: Repository
+) -> None:
+    del git.zone["spec"]["protection"]
+    deploy(cluster, tool, *git.platform, *git.www)
+    block_cname(cluster, git)
+    with asking(cluster.emulator.dns_port, git.host) as client:
+        tool.sync([*git.platform, git.cname()])
+        await_gone(cluster, *git.www)
+        deploy(cluster, tool, *git.platform, *git.www)
+
+        assert client.answers() == {git.host: [ADDRESSES]}
+
+
 @with_tools("helm4", "flux")
 def test_a_tool_that_uses_kstatus_fails_on_a_conflict(cluster: Cluster, tool: Tool, git: Repository) -> None:
     deploy(cluster, tool, *git.platform)
