@@ -280,5 +280,10 @@ class KeyWrite:
             or self.provider.excludes(each.key, new.key)
             or (each.shares_clients_with(new) and each.namespace != new.namespace)
             for each in claims
-            if each not in (old, new) and each.placed_at < inf and each.deleted_at > due_at(old, self.objects)
+            if each not in (old, new) and each.placed_at < inf and _has_name_until(each) > due_at(old, self.objects)
         )
+
+
+def _has_name_until(claim: Claim) -> float:
+    """A deleted claim whose policy is not Delete keeps its name as long as it exists."""
+    return claim.deleted_at if claim.deletion_policy == "Delete" else claim.gone_at
