@@ -248,12 +248,13 @@
   new: ''
   provider: no-promises
 - rule: Only equal content is adopted
-  seed: 25
+  seed: 0
   function: engine.plan.names.adoptions:_obstacle
   old: if not item.overwrites and
   new: if False and
   provider: rfc2136
 - rule: A name is read before it is adopted
+  seed: 5
   function: engine.observe.stale_reads:_meets_records
   old: if item.desired is None
   new: if item.adopts or item.desired is None
@@ -270,7 +271,7 @@
   new: ''
   provider: cloudflare
 - rule: One empty list does not complete a deletion
-  seed: 18
+  seed: 5
   function: engine.plan.evidence.record:RecordState.absence_is_doubtful.fget
   old: return may_exist and
   new: return False and
@@ -284,6 +285,7 @@
   new: return False and total >
   provider: cloudflare
 - rule: A hold ends only by a confirmation
+  seed: 1
   function: engine.plan.sending.deletions:_still_held
   old: 'if guard.held_since is None:'
   new: 'if True:'
@@ -368,6 +370,7 @@
   new: 'False'
   provider: rfc2136
 - rule: A record stays for the RecordSet of another namespace
+  seed: 3
   function: core.plan.deletion.deleted_claims:_another_namespace_waits
   old: if place.may_have_record and
   new: if False and
@@ -428,7 +431,7 @@
   new: bool(uids)
   provider: route53
 - rule: A Zone gets a finalizer
-  seed: 9
+  seed: 48
   function: core.plan.passes:_zone_actions
   old: 'if ZONE_FINALIZER not in zone.metadata.finalizers:'
   new: 'if False:'
@@ -775,6 +778,7 @@
   new: 'False or '
   provider: route53
 - rule: No member joins a stranger's group
+  seed: 1
   function: engine.plan.names.groups:refuse_joining
   old: if theirs is None or
   new: if True or
