@@ -147,3 +147,13 @@ def test_a_record_is_handed_over_although_its_name_has_another_change_on_its_way
         s.tenants.replace(WWW, "TXT", pause=0.02)
         s.time.wait(20)
         assert answers(s) == NEW
+
+
+def test_another_namespaces_ds_without_a_delegation_keeps_nothing_alive() -> None:
+    with Simulation("route53") as s:
+        s.tenants.create("team-a", "www", "CNAME")
+        s.time.wait(90)
+        s.tenants.create("team-b", "www", "DS")
+        s.tenants.delete(CNAME)
+        s.time.wait(5)
+        assert answers(s, type_="CNAME") == []

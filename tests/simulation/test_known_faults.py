@@ -157,3 +157,13 @@ def test_a_late_put_back_of_the_bridge_leaves_no_token() -> None:
         s.provider.apply_late(10)
         s.cert_manager.begin("team-a/four", "acme")
         s.time.wait(60)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a Zone that is not accepted refuses the successor")
+def test_a_record_stays_for_another_namespace_while_the_class_names_another_account() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.time.wait(5)
+        s.admin.point_at_other_account(5)
+        s.tenants.delete(WWW)

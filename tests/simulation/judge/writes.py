@@ -269,6 +269,7 @@ class KeyWrite:
     def _must_go(self, old: Claim, new: Claim) -> bool:
         """A team's blocked claim cannot keep up another team's record that a person wants to be gone now."""
         is_blocked = new.condition("Programmed")["reason"] in {"ProviderConflict", *REFUSALS}
+        is_blocked |= new.key.type == "DS" and not at(self.write.after, Key(new.key.name, "NS"))
         has_no_delay = old.may_be_immediate or not is_protected(old, self.objects)
         return is_blocked and (has_no_delay or old.wait_ended_at <= self.write.sent_at)
 
