@@ -12,7 +12,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from libdnsapi.api._deletion_delay import ACME_TOKEN
-from libdnsapi.api._lifecycle import ItemState, state_of, successor_of
+from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api._released_waits import released_cause
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
@@ -229,7 +229,7 @@ def _item(
         adoption_permitted=bool(item.adoption_permitted),
         preview=is_preview(item.adoption),
         allowed=item.is_allowed,
-        leaving=state_of(item) is ItemState.DELETING,
+        leaving=item.is_leaving,
         revoked=item.is_revoked,
         yields_to=item.yields_to or "",
         successor=ObjectKey(*successor) if (successor := successor_of(item)) else None,
