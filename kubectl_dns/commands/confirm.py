@@ -1,18 +1,15 @@
 """`kubectl dns confirm`: confirm deletions that are held because they are many, or wait in a protected Zone."""
 
 import sys
-from collections.abc import Iterator
 
 import click
 
-from kubectl_dns.confirmation import deletions
 from kubectl_dns.confirmation.deletions import Deletions
+from kubectl_dns.confirmation.reviews import Confirmation, confirmation
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, connected
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.keeping import unsaved
-from kubectl_dns.objects import claims, zone_facts
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -55,19 +52,14 @@ def command(  # noqa: PLR0913 — one argument an option
         raise CommandError("NAME is empty", "To confirm all deletions, leave it out.")
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
-        found = cluster.get("zones", key[1], key[0])
-        going = deletions.read(cluster, found, name or "")
+        found = confirmation(cluster, key, name or "")
+        going = found.deletions
         if going.count and zone not in {key[1], "/".join(key)}:
             output.say(f"{zone} is Zone {'/'.join(key)}.")
-        _show(going, found, shape, everything=everything)
-        if not going.count:
-            none = "No deletions are held" + " or waiting" * zone_facts.delays_deletions(found)
-            output.say(f"{f'No deletion of {name} waits' if name else none} in Zone {'/'.join(key)}.")
-            return ExitCode.DONE
-        for note in _notes(going, found):
+        _show(found, key, shape, everything=everything)
+        for note in found.notes:
             output.say(note)
-        unsaved.warn(going.record_sets, found, "confirming")
-        if dry_run:
+        if dry_run or not going.count:
             return ExitCode.DONE
         if not _agreed(going, token, yes=yes, is_named=bool(name)):
             output.say("Nothing was confirmed.")
@@ -77,10 +69,10 @@ def command(  # noqa: PLR0913 — one argument an option
     return ExitCode.DONE
 
 
-def _show(going: Deletions, zone: Document, shape: str, *, everything: bool) -> None:
-    records = claims.records(going.record_sets, claims.domains([zone]))
+def _show(found: Confirmation, zone: ZoneKey, shape: str, *, everything: bool) -> None:
+    going, records = found.deletions, found.records
     if shape == "json":
-        fields = {"zone": "/".join(claims.key_of(zone)), "token": going.token, "since": going.since}
+        fields = {"zone": "/".join(zone), "token": going.token, "since": going.since}
         listed = [one.as_json() for one in records]
         output.document("HeldDeletions", {**fields, "count": going.count, "recordSets": listed})
         return
@@ -94,14 +86,6 @@ def _show(going: Deletions, zone: Document, shape: str, *, everything: bool) -> 
         output.line(f"  {one.name}  {one.title}  {', '.join(one.values)}  {'/'.join(one.owner)}{why}".rstrip())
     if len(shown) < len(records):
         output.line(f"  ... {len(records) - len(shown)} more (--all)")
-
-
-def _notes(going: Deletions, zone: Document) -> Iterator[str]:
-    yield from going.notes
-    if going.since and (zone["status"].get("markers") or {}).get("removing"):
-        yield "The held deletions include the TXT markers of ExternalDNS that are to be removed from this Zone."
-    if zone_facts.is_paused(zone):
-        yield "The Zone is paused, so nothing is deleted until you resume it."
 
 
 def _agreed(going: Deletions, token: str, *, yes: bool, is_named: bool) -> bool:

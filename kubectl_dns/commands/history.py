@@ -1,22 +1,20 @@
 """`kubectl dns history`: what dnsapi wrote at the provider, with old and new content."""
 
 from collections.abc import Sequence
-from datetime import datetime
 
 import click
 
-from kubectl_dns.history import events, reading
-from kubectl_dns.history.writes import Subject, Write, key_of, shown_content, shown_gap, shown_time, start_of
+from kubectl_dns.history import reading, timeline
+from kubectl_dns.history.timeline import Timeline
+from kubectl_dns.history.writes import Subject, Write, shown_content, shown_time, start_of
 from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, members, waiting
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
 
 HEAD = ("TIME", "NAME", "TYPE", "CAUSE", "OLD", "NEW", "RECORDSET", "GENERATION", "ZONE")
-Writes = Sequence[tuple[ZoneKey, Write]]
 
 
 @click.command
@@ -42,48 +40,31 @@ def command(
         reading.subject_of(name, namespace) if name else Subject(namespace="" if zone or all_namespaces else namespace)
     )
     with connection.open() as cluster:
-        since = start_of(start, cluster.now()) if start else None
-        found, told = reading.read(cluster, subject, zone, namespace, exact=False), None
-        writes = [
-            (history.key, write)
-            for history in found.readable
-            for write in history.writes()
-            if history.key[0] == subject.namespace or subject.covers(write)
-        ]
-        is_known = bool(writes) or not name
-        is_hidden, own = bool(found.forbidden or not found.readable), list[Document]()
-        if is_hidden:
-            own = [*found.own.records, *claims.readable(cluster, "recordsets", [found.home])]
-            if (listed := events.read(cluster, found.home)) is not None:
-                told = events.selected(listed, own, subject, since, found.forbidden.__contains__)
-            own = [one for one in own if subject.has(reading.full_name(one), claims.key_of(one))]
-            is_known |= bool(told or own)
-    deleted = _deletions([one for one in own if claims.zone_of(one) in found.forbidden], since)
-    writes = sorted((one for one in writes if since is None or one[1].time >= since), key=lambda one: one[1].time)
-    gaps = [{"zone": as_reference(one.key), **gap} for one in found.readable for gap in one.gaps(since)]
+        found = timeline.read(cluster, subject, zone, namespace, start_of(start, cluster.now()) if start else None)
     if shape == "json":
-        entries = [{"zone": as_reference(key), **write.entry} for key, write in writes]
-        deletions = [{"deletedAt": time, **one.as_json()} for time, one in deleted]
-        output.document("History", {"entries": entries, "gaps": gaps, "events": told, "deletions": deletions})
+        output.document("History", _as_json(found))
     else:
-        _print(writes, gaps, told or (), with_zone=len(found.readable) > 1)
-        _print_deletions(deleted, name)
-    if found.readable:
-        output.say(f"{output.count(len(writes), 'write')}, {output.count(len(gaps), 'gap')}.")
-    if is_hidden:
-        _say_what_is_hidden(found, subject, told)
-    if is_hidden and told is None and not (writes or deleted):
+        _print(found)
+        _print_deletions(found.deletions, name)
+    if found.zones:
+        output.say(f"{output.count(len(found.writes), 'write')}, {output.count(len(found.gaps), 'gap')}.")
+    for note in found.hidden:
+        output.say(note)
+    if found.hidden and found.events is None and not (found.writes or found.deletions):
         return ExitCode.UNKNOWN
-    if not is_known:
+    if name and not found.is_known:
         output.say(f"Nothing was found for {name}. Write a full name such as www.example.com, or NAMESPACE/OBJECT.")
-    return ExitCode.DONE if is_known else ExitCode.NO
+        return ExitCode.NO
+    return ExitCode.DONE
 
 
-def _deletions(own: Sequence[Document], since: datetime | None) -> list[tuple[str, ClaimedRecord]]:
-    """Return the deletions that have not reached the provider, each with its time, oldest first."""
-    deleted = (one for one in own if one["metadata"].get("deletionTimestamp") and claims.has_name(one))
-    chosen = (one for one in deleted if since is None or waiting.since(one) >= since.replace(microsecond=0))
-    return [(shown_time(waiting.since(one)), claims.record(one, {})) for one in sorted(chosen, key=waiting.since)]
+def _as_json(found: Timeline) -> Document:
+    return {
+        "entries": [{"zone": as_reference(key), **write.entry} for key, write in found.writes],
+        "gaps": [{"zone": as_reference(gap.zone), **gap.stored} for gap in found.gaps],
+        "events": found.events and [one.as_json() for one in found.events],
+        "deletions": [{"deletedAt": time, **one.as_json()} for time, one in found.deletions],
+    }
 
 
 def _print_deletions(deleted: Sequence[tuple[str, ClaimedRecord]], name: str) -> None:
@@ -94,47 +75,27 @@ def _print_deletions(deleted: Sequence[tuple[str, ClaimedRecord]], name: str) ->
         output.say(f"To print the manifests: kubectl dns undo {name or f'--since {deleted[0][0]}'}")
 
 
-def _say_what_is_hidden(found: reading.Histories, subject: Subject, told: Sequence[Document] | None) -> None:
-    output.say(_why_events(found, subject))
-    if told is None:
-        ask = "Ask for the role dnsapi-tenant-view, or ask the Zone's owner to run this command."
-        output.say(f"You may not list the Events of {found.home}, which show your recent changes. {ask}")
-    else:
-        gaps = "Events last about an hour. A change of many records at once has none."
-        output.say(f"{output.count(len(told), 'Event')} of your RecordSets. {gaps}")
-    if found.own.omitted:
-        output.say(found.own.doubt)
-
-
-def _why_events(found: reading.Histories, subject: Subject) -> str:
-    if found.forbidden:
-        return f"You may not read the history of Zone {', '.join(map('/'.join, found.forbidden))}."
-    if subject.namespace:
-        return f"Found no Zone or RecordSet in namespace {subject.namespace}. Try --all-namespaces, --zone or a name."
-    return "No Zone was found whose history you may read."
-
-
-def _print(writes: Writes, gaps: Sequence[Document], told: Sequence[Document], *, with_zone: bool) -> None:
-    columns = len(HEAD) if with_zone else -1
-    if writes:
-        output.table(HEAD[:columns], (_row(key, write)[:columns] for key, write in writes))
-    for gap in gaps:
-        output.line(output.Sign("! "), f"Gap in Zone {'/'.join(key_of(gap['zone']))}. {shown_gap(gap)}")
-    if told:
-        rows = ((shown_time(one["time"]), one["recordSet"]["name"], one["reason"], one["message"]) for one in told)
+def _print(found: Timeline) -> None:
+    columns = len(HEAD) if found.zones > 1 else -1
+    if found.writes:
+        output.table(HEAD[:columns], (_row(key, write)[:columns] for key, write in found.writes))
+    for gap in found.gaps:
+        output.line(output.Sign("! "), str(gap))
+    if found.events:
+        rows = ((shown_time(one.time), one.record_set[1], one.reason, one.message) for one in found.events)
         output.table(("TIME", "RECORDSET", "REASON", "MESSAGE"), rows)
 
 
 def _row(zone: ZoneKey, write: Write) -> tuple[str, ...]:
-    name, type_, identifier = write.key
+    name, type_, _ = write.key
     return (
         shown_time(write.time),
         name,
-        members.titled(type_, identifier),
-        write.entry["cause"] + " (unconfirmed)" * bool(write.entry.get("unconfirmed")),
+        write.title,
+        write.cause,
         shown_content(type_, write.old),
         shown_content(type_, write.new),
-        "/".join(key_of(write.record_set)) if write.record_set else "-",
+        "/".join(write.owner) if write.owner else "-",
         str(write.record_set.get("generation", "-")),
         "/".join(zone),
     )

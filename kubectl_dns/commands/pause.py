@@ -4,9 +4,8 @@ import click
 
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
-from kubectl_dns.objects.zone_actions import annotate
+from kubectl_dns.objects.zone_actions import PAUSE, annotate
 from kubectl_dns.terminal import output
-from libdnsapi.api.names import PAUSED_ANNOTATION
 
 
 @click.command
@@ -16,5 +15,5 @@ def command(connection: ConnectionOptions, zone: str) -> None:
     """Pause a Zone: its controller still compares, but changes nothing at the provider."""
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
-        annotate(cluster, "zones", key, {PAUSED_ANNOTATION: "true"})
+        annotate(cluster, "zones", key, PAUSE)
     output.say(f"Zone {'/'.join(key)} is paused. To resume: kubectl dns resume {'/'.join(key)}")

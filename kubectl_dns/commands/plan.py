@@ -7,18 +7,12 @@ import click
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.plans import (
-    changes,
-    dry_run,
-    evaluation,
     manifests,
     markdown,
-    targets,
+    planning,
     texts,
 )
-from kubectl_dns.plans.changes import PlannedAction, PlannedChange
-from kubectl_dns.plans.endpoints import EndpointPlan
-from kubectl_dns.plans.evaluation import Planned
-from kubectl_dns.plans.manifests import Key, Manifests
+from kubectl_dns.plans.changes import PlannedChange
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 
@@ -87,13 +81,18 @@ def command(  # noqa: PLR0913 — one argument an option
         raise CommandError(
             f"there are no Zones, ZoneClasses, RecordSets and DNSEndpoints in these files: {', '.join(files)}"
         )
-    found, notes, domains = _offline(new, before) if offline else _online(connection, new, before, prune, ask=ask)
-    found = [one.in_file(new.files.get(one.key, "")) for one in found]
-    for one in new.unnamed:
-        after = None if one.key[0] == "DNSEndpoint" else one.spec
-        found.append(PlannedChange(PlannedAction.CREATE, one.key, after=after, file=one.file).refused(one.problem))
-    notes += [*changes.guarded(found), *(() if offline else targets.dangling(found))]
-    domains = texts.marked(domains)
+    if offline:
+        plan = planning.offline(new, before)
+    else:
+        with connection.open() as cluster:
+            plan = planning.online(cluster, new, before, prune, ask=ask)
+    _print(plan, shape, name, limit)
+    output.say(plan.summary)
+    return _code(plan.changes, exit_code=exit_code)
+
+
+def _print(plan: planning.Plan, shape: str, name: str, limit: int) -> None:
+    found, notes, domains = plan.changes, plan.notes, plan.domains
     if shape == "json":
         listed = [texts.as_json(one, domains) for one in found]
         output.document("Plan", {"summary": texts.totals(found), "changes": listed, "notes": notes})
@@ -104,25 +103,6 @@ def command(  # noqa: PLR0913 — one argument an option
             output.line(line[:2], output.Sign(line[2]), line[3:])
         for note in notes:
             output.line(note)
-    checked = len(new.unplanned) if offline else 0
-    others = {"only checked": checked, "skipped": new.others - checked}
-    output.say(texts.summary(found) + "".join(f" {n} of other kinds {how}." for how, n in others.items() if n))
-    return _code(found, exit_code=exit_code)
-
-
-def _online(connection: ConnectionOptions, new: Manifests, old: Manifests, prune: str, *, ask: bool) -> Planned:
-    gone: list[Key] = [key for key in old.objects if key not in new.objects]
-    with connection.open() as cluster:
-        if prune:
-            gone += [key for key in dry_run.labelled(cluster, prune) if key not in new.objects and key not in gone]
-        entries = EndpointPlan(cluster, new, old, prune)
-        gone += [key for key in entries.gone if key not in gone]
-        return entries.merged(*evaluation.online(cluster, entries.with_record_sets(new), old, gone, ask=ask))
-
-
-def _offline(new: Manifests, old: Manifests) -> Planned:
-    entries = EndpointPlan(None, new, old)
-    return entries.merged(*evaluation.offline(entries.with_record_sets(new), old))
 
 
 def _code(found: Sequence[PlannedChange], *, exit_code: bool) -> ExitCode:

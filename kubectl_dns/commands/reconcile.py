@@ -9,7 +9,7 @@ import click
 from kubectl_dns.client.cluster import Cluster, conditions
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import claims, drift, sharing, zone_facts
+from kubectl_dns.objects import claims, drift
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.terminal import output
@@ -45,7 +45,7 @@ def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: s
         known = drift.reported(cluster, namespaces)[0] if waits else Counter[ZoneKey]()
         annotate(cluster, "zones", key, {RECONCILE_REQUEST_ANNOTATION: request})
         if not waits:
-            output.say(f"{called} is being compared. {_limits(cluster, before) or 'Events report differences.'}")
+            output.say(f"{called} is being compared. {drift.limits(cluster, before) or 'Events report differences.'}")
             return ExitCode.DONE
         if _is_troubled(before):
             output.say(f"Waiting for {called} to recover. {_state(before)}")
@@ -88,21 +88,10 @@ def _report(cluster: Cluster, zone: Document, drifted: set[ZoneKey]) -> None:
         output.table(("NAME", "TYPE", "OWNER", "RESULT"), rows[:SHOWN])
     found = f"{output.count(len(rows), 'record set')} differed" if rows else "No difference was reported"
     cut = f"; the first {SHOWN} are listed" if len(rows) > SHOWN else ""
-    said = (f"Zone {'/'.join(key)} was compared. {found}{cut}.", _limits(cluster, zone), _state(zone))
+    said = (f"Zone {'/'.join(key)} was compared. {found}{cut}.", drift.limits(cluster, zone), _state(zone))
     output.say(" ".join(filter(None, said)))
     if not whole:
         output.say(f"You may not list RecordSets in all namespaces, so only those of {key[0]} are listed.")
-
-
-def _limits(cluster: Cluster, zone: Document) -> str:
-    """Return why differences are not corrected in this Zone, if they are not."""
-    if zone_facts.is_paused(zone):
-        return f"It is paused, so nothing is corrected. To resume: kubectl dns resume {'/'.join(claims.key_of(zone))}"
-    if claims.is_preview(zone):
-        return "It is a preview, so nothing is corrected."
-    if sharing.is_shared(cluster, zone):
-        return "It is shared: missing records are restored, but other content is not overwritten."
-    return ""
 
 
 def verdict(before: Document, now: Document, request: str) -> ExitCode | None:

@@ -1,11 +1,12 @@
 """`kubectl dns records`: lists records with their owners and states."""
 
 from collections import Counter
+from collections.abc import Sequence
 from itertools import compress
 
 import click
 
-from kubectl_dns.inputs import record_filters, typed_names
+from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import (
     FULL_NAME,
     RECORD_SET,
@@ -16,10 +17,10 @@ from kubectl_dns.inputs.options import (
     namespace_of,
 )
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, members, unclaimed, zone_facts
+from kubectl_dns.listings import records
+from kubectl_dns.listings.filters import RecordFilter
+from kubectl_dns.objects import members
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.objects.waiting import beside
 from kubectl_dns.terminal import output
 from libdnsapi.api.states import State
 
@@ -44,14 +45,19 @@ SHOWN = 60
 @output_option("table", "wide", "json", "yaml", "name")
 @all_namespaces
 @connected
-def command(
+def command(  # noqa: PLR0913 — one argument an option
     connection: ConnectionOptions,
     *,
     all_namespaces: bool,
     shape: str,
     pattern: str | None,
     selector: str,
-    **filters: str | bool | None,
+    zone: str | None,
+    type_: str | None,
+    state: str | None,
+    owner: str | None,
+    points_to: str | None,
+    problems: bool,
 ) -> None:
     """List record sets with their full names.
 
@@ -61,47 +67,38 @@ def command(
     """
     namespace = namespace_of(connection, everywhere=all_namespaces)
     is_object = pattern is not None and typed_names.without_kind("recordsets", pattern) != pattern
-    tests = record_filters.tests_of(None if is_object else pattern, filters)
+    name, named = (None, pattern) if is_object else (pattern, None)
+    tests = RecordFilter(name or "", type_ or "", state or "", points_to or "", problems).tests()
+    owners = [one for one in (owner, named) if one]
     with connection.open() as cluster:
-        found = claims.requested(cluster, "recordsets", namespace, selector, exact=False)
-        left = unclaimed.Visible() if selector else unclaimed.visible(cluster, namespace)
-        found += [one for one in beside(found, left.records) if namespace in ("", one["metadata"]["namespace"])]
-        if filters["zone"]:
-            zone = record_filters.zone(cluster, str(filters["zone"]), namespace, found)
-            tests.append(lambda one: record_filters.matches(one.zone, zone))
-        zones = claims.zones_of(cluster, found)
-        domains = claims.known_domains(cluster, zones.values(), found) if any(map(_lacks_name, found)) else {}
-    records = claims.records(found, domains, zones)
-    owners = filter(None, (filters["owner"], is_object and pattern))
-    tests += [record_filters.owned_by(str(owner), namespace, records) for owner in owners]
-    shown = [one for one in records if all(test(one) for test in tests)]
-    _print(shown, shape, namespace, problems=bool(filters["problems"]))
-    may_miss = filters["points_to"] or not shown or any(map(zone_facts.waiting_deletions, zones.values()))
-    if left.doubt and (may_miss or left.omitted):
-        output.say(left.doubt)
-    if left.has_grants and filters["points_to"]:
-        output.say("Records that were kept without a RecordSet are not listed. The Zone's owner sees them.")
+        found = records.read(cluster, namespace, tests, zone=zone or "", owners=owners, selector=selector)
+    if found.hint:
+        output.say(found.hint)
+    _print(found.items, shape, namespace, problems=problems)
+    if found.doubt and (points_to or not found.items or found.expects_waiting):
+        output.say(found.doubt)
+    if found.lacks_kept and points_to:
+        output.say(records.KEPT_UNSEEN)
     if shape != "json":
-        output.say(f"{output.count(len(shown), 'record set')} of {len(found)} in {namespace or 'all namespaces'}.")
-        if filters["problems"] and (causes := _causes(shown)):
-            output.say(f"Waiting for: {causes}. To see who can act: kubectl dns explain NAME")
-        if number := sum(bool(one.unclaimed) for one in shown):
-            output.say(f"{output.count(number, 'has', 'have')} no RecordSet. To see why: kubectl dns explain NAME")
-        if not shown and not all_namespaces and not connection.namespace:
+        _sum_up(found, namespace, problems=problems)
+        if not found.items and not all_namespaces and not connection.namespace:
             output.say("For the other namespaces, add --all-namespaces.")
 
 
-def _causes(shown: list[ClaimedRecord]) -> str:
+def _sum_up(found: records.RecordList, namespace: str, *, problems: bool) -> None:
+    output.say(f"{output.count(len(found.items), 'record set')} of {found.total} in {namespace or 'all namespaces'}.")
+    if problems and (causes := _causes(found.items)):
+        output.say(f"Waiting for: {causes}. To see who can act: kubectl dns explain NAME")
+    if number := sum(bool(one.unclaimed) for one in found.items):
+        output.say(f"{output.count(number, 'has', 'have')} no RecordSet. To see why: kubectl dns explain NAME")
+
+
+def _causes(shown: Sequence[ClaimedRecord]) -> str:
     counts = Counter(one.summary.waits_for for one in shown)
     return ", ".join(f"{cause} ({number})" for cause, number in counts.most_common() if cause)
 
 
-def _lacks_name(claim: Document) -> bool:
-    """Return True if a RecordSet's status does not have its full name."""
-    return "fqdn" not in (claim.get("status") or {})
-
-
-def _print(shown: list[ClaimedRecord], shape: str, namespace: str, *, problems: bool) -> None:
+def _print(shown: Sequence[ClaimedRecord], shape: str, namespace: str, *, problems: bool) -> None:
     if shape == "json":
         output.document("RecordList", {"items": [one.as_json() for one in shown], "namespaces": [namespace or "*"]})
     elif shape == "name":
@@ -111,7 +108,7 @@ def _print(shown: list[ClaimedRecord], shape: str, namespace: str, *, problems: 
         _table(shown, wide=shape == "wide", problems=problems)
 
 
-def _table(shown: list[ClaimedRecord], *, wide: bool, problems: bool) -> None:
+def _table(shown: Sequence[ClaimedRecord], *, wide: bool, problems: bool) -> None:
     """Print the table, with the columns ROUTING and ZONE only if rows cannot be told apart without them."""
     zones = {one.name: one.zone for one in shown}
     needed = {

@@ -4,15 +4,12 @@ import sys
 
 import click
 
+from kubectl_dns.confirmation.reviews import resumption
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
-from kubectl_dns.keeping import selection, unsaved
-from kubectl_dns.objects import claims, zone_facts
-from kubectl_dns.objects.zone_actions import annotate
+from kubectl_dns.objects.zone_actions import RESUME, annotate
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api.names import PAUSED_ANNOTATION
-from libdnsapi.api.reasons import WarningReason
 
 
 @click.command
@@ -28,15 +25,12 @@ def command(connection: ConnectionOptions, *, zone: str, yes: bool) -> int:
     """
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
-        found = claims.readable_zone(cluster, key)
-        listed = selection.listed_in(cluster, key) if found and zone_facts.is_paused(found) else []
-        is_risky = found is not None and unsaved.warn(listed, found, "resuming")
-        if is_risky and not yes and sys.stdin.isatty() and not click.confirm("Resume anyway?", err=True):
+        found = resumption(cluster, key)
+        for line in found.warning:
+            output.say(line)
+        if found.warning and not yes and sys.stdin.isatty() and not click.confirm("Resume anyway?", err=True):
             output.say("The Zone stays paused.")
             return ExitCode.NO
-        annotate(cluster, "zones", key, {PAUSED_ANNOTATION: None})
-    effect = "Waiting changes are sent to the provider."
-    if found is not None and WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(found):
-        effect = "Changes still wait for a restore. To finish it: kubectl dns restore"
-    output.say(f"Zone {'/'.join(key)} is resumed. {effect}")
+        annotate(cluster, "zones", key, RESUME)
+    output.say(f"Zone {'/'.join(key)} is resumed. {found.effect}")
     return ExitCode.DONE

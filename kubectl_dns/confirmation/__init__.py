@@ -1,1 +1,1 @@
-"""What `kubectl dns confirm` deletes."""
+"""What the owner of a Zone sees before deletions are confirmed, or a pause ends."""

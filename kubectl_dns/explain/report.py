@@ -52,19 +52,21 @@ def _record(record: ClaimedRecord) -> Document:
     return record.as_json() | {"name": known_part(record.name), "nameIsRelative": not record.has_full_name}
 
 
-def show_request(one: Unserved) -> None:
-    """Print why a name has no RecordSet, and who can act."""
+def request_headline(one: Unserved) -> str:
+    """Say in one line what has become of an object's request for a name."""
     title = f"{one.name} {one.type}".strip()
     if not one.name:
-        output.line(f"{one.source} has no RecordSet.")
-    elif one.idle:
-        output.line(f"{title} is not needed now. {one.source} asks for it at each renewal.")
-    elif one.source.kind == "RecordSet":
-        output.line(f"{title} is not live. {one.source} was meant for it.")
-    else:
-        output.line(
-            f"{title} {'is not live (no RecordSet)' if one.stopped else 'may be live'}. {one.source} asks for it."
-        )
+        return f"{one.source} has no RecordSet."
+    if one.idle:
+        return f"{title} is not needed now. {one.source} asks for it at each renewal."
+    if one.source.kind == "RecordSet":
+        return f"{title} is not live. {one.source} was meant for it."
+    return f"{title} {'is not live (no RecordSet)' if one.stopped else 'may be live'}. {one.source} asks for it."
+
+
+def show_request(one: Unserved) -> None:
+    """Print why a name has no RecordSet, and who can act."""
+    output.line(request_headline(one))
     _show_steps(one.steps, one.actions)
     output.line()
 
@@ -79,8 +81,8 @@ def _show_steps(steps: Sequence[Step], actions: Sequence[Action]) -> None:
         output.line(f"  Who can act: {action.who}. {action.text}")
 
 
-def show(one: Explanation, *, with_zone: bool) -> None:
-    """Print the result, the steps, who can act and who else asks for the name."""
+def headline(one: Explanation, *, with_zone: bool) -> str:
+    """Say in one line whether a record set is live, and who asks for it."""
     record, stopped = one.record, one.stopped
     word = "" if record.summary.state is State.LIVE else f" ({record.summary.state})"
     state = "is live" if stopped is None else f"is not live{word}"
@@ -95,7 +97,12 @@ def show(one: Explanation, *, with_zone: bool) -> None:
     origin = f"It is left over from {owner}" if record.unclaimed else f"{owner} asks for it"
     if not record.has_full_name:
         where = f" in Zone {'/'.join(record.zone)}"
-    output.line(f"{known_part(record.name)} {record.title}{where} {state}. {origin}.")
+    return f"{known_part(record.name)} {record.title}{where} {state}. {origin}."
+
+
+def show(one: Explanation, *, with_zone: bool) -> None:
+    """Print the result, the steps, who can act and who else asks for the name."""
+    output.line(headline(one, with_zone=with_zone))
     _show_steps(one.steps, one.actions)
     if one.others:
         output.line()

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from datetime import datetime
 
 from kubectl_dns.client.cluster import Cluster, collection
@@ -11,6 +12,21 @@ from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+
+
+@dataclass(frozen=True, slots=True)
+class Event:
+    """An Event of a RecordSet."""
+
+    time: str
+    record_set: ZoneKey
+    reason: str
+    message: str
+
+    def as_json(self) -> Document:
+        """Return the fields that scripts read."""
+        about = as_reference(self.record_set)
+        return {"time": self.time, "recordSet": about, "reason": self.reason, "message": self.message}
 
 
 def read(cluster: Cluster, namespace: str) -> list[Document] | None:
@@ -30,7 +46,7 @@ def selected(
     subject: Subject,
     since: datetime | None,
     is_wanted: Callable[[ZoneKey], bool],
-) -> list[Document]:
+) -> list[Event]:
     """Return the Events of the RecordSets that the user asked about, in the wanted Zones, oldest first.
 
     The Zone of a deleted RecordSet is unknown, and its DNS name can only be read from an Event's message.
@@ -42,7 +58,7 @@ def selected(
     owners = {key for key, one in existing.items() if subject.has(full_name(one), key)}
     owners |= {key for key, one in listed if key not in existing and _is_about(one, key, subject)}
     owners -= {key for key, one in existing.items() if not is_wanted(claims.zone_of(one))}
-    found = [_as_json(one, key) for key, one in listed if key in owners]
+    found = [_event(one, key) for key, one in listed if key in owners]
     return sorted((one for one in found if since is None or _time(one) >= since), key=_time)
 
 
@@ -51,15 +67,10 @@ def _is_about(event: Document, key: ZoneKey, subject: Subject) -> bool:
     return subject.has("", key) if not subject.name else subject.name in words or key == subject.owner
 
 
-def _as_json(event: Document, key: ZoneKey) -> Document:
+def _event(event: Document, key: ZoneKey) -> Event:
     last = (event.get("series") or {}).get("lastObservedTime") or event.get("lastTimestamp") or event.get("eventTime")
-    return {
-        "time": last or event["metadata"]["creationTimestamp"],
-        "recordSet": as_reference(key),
-        "reason": event.get("reason", ""),
-        "message": event.get("message", ""),
-    }
+    return Event(last or event["metadata"]["creationTimestamp"], key, event.get("reason", ""), event.get("message", ""))
 
 
-def _time(event: Document) -> datetime:
-    return datetime.fromisoformat(event["time"])
+def _time(event: Event) -> datetime:
+    return datetime.fromisoformat(event.time)

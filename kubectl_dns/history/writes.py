@@ -45,6 +45,21 @@ class Write:
         return self.entry["name"], self.entry["type"], self.entry.get("setIdentifier", "")
 
     @property
+    def title(self) -> str:
+        """The record type, with the set identifier if there is one."""
+        return members.titled(*self.key[1:])
+
+    @property
+    def cause(self) -> str:
+        """Why it was written, and whether the provider's answer was lost."""
+        return str(self.entry["cause"]) + " (unconfirmed)" * bool(self.entry.get("unconfirmed"))
+
+    @property
+    def owner(self) -> ZoneKey | None:
+        """The key of `record_set`."""
+        return key_of(self.record_set) if self.record_set else None
+
+    @property
     def old(self) -> Document | None:
         """The content before, or None if there was no record."""
         return self.entry.get("old")

@@ -5,24 +5,20 @@ from collections.abc import Sequence
 from kubectl_dns.keeping import selection
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.terminal import output
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 
-def warn(record_sets: Sequence[Document], zone: Document, action: str) -> bool:
-    """Warn of RecordSets whose records may be deleted despite an attempt to retain them. Return True if any exist."""
+def warning(record_sets: Sequence[Document], zone: Document, action: str) -> list[str]:
+    """Return the lines about RecordSets whose records may be deleted despite an attempt to retain them."""
     unsaved = [one for one in selection.waiting(record_sets) if _asks_in_vain(one, zone)]
-    if unsaved:
-        output.say(
-            f"Warning: {action} may delete the records of these RecordSets in spite of their deletion policy. A label "
-            "or a misspelt key stops no deletion. A misspelt or unpermitted value stops it once core (0.4.0 or "
-            "later) has seen it. To keep their records, they need "
-            f"the annotation {DELETION_POLICY_ANNOTATION}=Retain, and for other namespaces the Zone needs "
-            f"{ALLOW_RETAIN_ANNOTATION}=true:"
-        )
-    for one in unsaved:
-        output.say(f"  {'/'.join(claims.key_of(one))}")
-    return bool(unsaved)
+    text = (
+        f"Warning: {action} may delete the records of these RecordSets in spite of their deletion policy. A label "
+        "or a misspelt key stops no deletion. A misspelt or unpermitted value stops it once core (0.4.0 or "
+        "later) has seen it. To keep their records, they need "
+        f"the annotation {DELETION_POLICY_ANNOTATION}=Retain, and for other namespaces the Zone needs "
+        f"{ALLOW_RETAIN_ANNOTATION}=true:"
+    )
+    return [text, *(f"  {'/'.join(claims.key_of(one))}" for one in unsaved)] if unsaved else []
 
 
 def _asks_in_vain(claim: Document, zone: Document) -> bool:

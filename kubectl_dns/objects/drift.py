@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from kubectl_dns.client.cluster import Cluster, collection
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, sharing, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
@@ -54,3 +54,14 @@ def differences(
             yield one, f"Changed at the provider. Not restored: {message}"
         else:
             yield one, "Changed at the provider. dnsapi writes it again."
+
+
+def limits(cluster: Cluster, zone: Document) -> str:
+    """Return why differences are not corrected in this Zone, if they are not."""
+    if zone_facts.is_paused(zone):
+        return f"It is paused, so nothing is corrected. To resume: kubectl dns resume {'/'.join(claims.key_of(zone))}"
+    if claims.is_preview(zone):
+        return "It is a preview, so nothing is corrected."
+    if sharing.is_shared(cluster, zone):
+        return "It is shared: missing records are restored, but other content is not overwritten."
+    return ""

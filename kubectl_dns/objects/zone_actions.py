@@ -4,8 +4,10 @@ from collections.abc import Mapping
 
 from kubectl_dns.client.cluster import Cluster, collection
 from kubectl_dns.objects.claims import ZoneKey
+from libdnsapi.api.names import PAUSED_ANNOTATION
 
 MERGE = "application/merge-patch+json"
+PAUSE, RESUME = {PAUSED_ANNOTATION: "true"}, {PAUSED_ANNOTATION: None}
 
 
 def annotate(cluster: Cluster, resource: str, key: ZoneKey, annotations: Mapping[str, str | None]) -> None:

@@ -1,7 +1,7 @@
 """Reads manifests from files and folders. Objects of other projects are only counted."""
 
 import sys
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -58,13 +58,18 @@ class Manifests:
 
 def read(paths: Sequence[str], namespace: str, *, recursive: bool = False) -> Manifests:
     """Read files, folders, and - for standard input; `namespace` is for objects that name none."""
+    return parsed(_texts(paths, recursive=recursive), namespace)
+
+
+def parsed(texts: Iterable[tuple[str, str]], namespace: str) -> Manifests:
+    """Return the manifests in texts, each given with the name of its file."""
     objects: dict[Key, Document] = {}
     files: dict[Key, str] = {}
     labels: dict[str, Mapping[str, str]] = {}
     unnamed: list[Unnamed] = []
     unplanned: dict[Key, Document] = {}
     others = 0
-    for file, one in _documents(paths, recursive=recursive):
+    for file, one in _documents(texts):
         metadata = _object(one.get("metadata"))
         if one.get("kind") == "Namespace":
             given = _object(metadata.get("labels"))
@@ -115,10 +120,10 @@ def spec_of(document: Document) -> Document:
     return _object(document.get("spec"))
 
 
-def _documents(paths: Sequence[str], *, recursive: bool) -> Iterator[tuple[str, Document]]:
+def _documents(texts: Iterable[tuple[str, str]]) -> Iterator[tuple[str, Document]]:
     """Yield each object with the name of its file. All files share one limit for aliases."""
     expansion = Expansion()
-    for name, text in _texts(paths, recursive=recursive):
+    for name, text in texts:
         with hints(text):
             found = documents(text, name, expansion=expansion)
         yield from ((name, _without_nulls(one)) for one in _flat(found, name))

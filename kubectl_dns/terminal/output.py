@@ -55,8 +55,7 @@ def _too_wide(row: Sequence[str], widths: Mapping[int, int], room: int) -> list[
 
 def document(kind: str, fields: Mapping[str, Any]) -> None:
     """Print the answer as one JSON object with its version."""
-    content = {"apiVersion": API_VERSION, "kind": kind, **fields}
-    text = _json(content)
+    text = json_text(kind, fields)
     context = click.get_current_context(silent=True)
     if context is not None and context.meta.get(YAML):
         from kubectl_dns.terminal import yaml_output  # noqa: PLC0415 — a slow import that JSON does not need
@@ -65,8 +64,9 @@ def document(kind: str, fields: Mapping[str, Any]) -> None:
     sys.stdout.buffer.write(text.encode())
 
 
-def _json(content: Mapping[str, Any]) -> str:
+def json_text(kind: str, fields: Mapping[str, Any]) -> str:
     """Return JSON in which all terminal control characters are escaped. Plain JSON escapes only some of them."""
+    content = {"apiVersion": API_VERSION, "kind": kind, **fields}
     with suppress(orjson.JSONEncodeError):  # it refuses long numbers, and file names that are not Unicode
         text = orjson.dumps(content, option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE).decode()
         if text.replace("\n", "").isprintable():

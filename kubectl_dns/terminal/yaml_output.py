@@ -35,6 +35,12 @@ def text(document: object, *, sort_keys: bool = False, width: int = 120) -> str:
     return written
 
 
+def joined(manifests: Iterable[dict[str, Any]]) -> str:
+    """Return manifests, one document each, in ASCII."""
+    written: str = yaml.dump_all(manifests, None, _FAST, sort_keys=False, width=120, explicit_start=True)
+    return written
+
+
 def write(manifests: Iterable[dict[str, Any]]) -> None:
     """Print manifests, one document each."""
-    yaml.dump_all(manifests, sys.stdout, _FAST, sort_keys=False, width=120, explicit_start=True)
+    sys.stdout.write(joined(manifests))

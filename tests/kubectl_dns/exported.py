@@ -6,7 +6,8 @@ from collections.abc import Sequence
 
 from hypothesis import strategies as st
 
-from kubectl_dns.commands.export import export
+from kubectl_dns.commands.export import show
+from kubectl_dns.exports import backup
 from kubectl_dns.generated.built_in import PROVIDERS as PROVIDER_OBJECTS
 from kubectl_dns.objects.claims import Document
 from libdnsapi.api._providers import BUILT_IN
@@ -128,6 +129,6 @@ def all_stored(provider: str, specs: Sequence[Document]) -> list[Document]:
 def exported(provider: str, record_sets: Sequence[Document], shape: str) -> Ended:
     out, err = io.TextIOWrapper(io.BytesIO(), "utf-8", newline=""), io.StringIO()
     with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
-        export(zone(provider), record_sets, shape)
+        show(backup.of(zone(provider), record_sets, shape))
     out.seek(0)
     return Ended(0, out.read(), err.getvalue())

@@ -2,6 +2,7 @@
 
 import ipaddress
 from collections.abc import Callable
+from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
 from kubectl_dns.client.cluster import Cluster
@@ -9,23 +10,52 @@ from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError
 
 Test = Callable[[ClaimedRecord], bool]
 
 
-def zone(cluster: Cluster, text: str, namespace: str, found: list[Document]) -> ZoneKey:
-    """Return the Zone of --zone. A name that RecordSets refer to comes first, even if there is no such Zone."""
+@dataclass(frozen=True, slots=True)
+class RecordFilter:
+    """The filters that a record alone decides. They ignore case and the final dot of names. "" matches all."""
+
+    pattern: str = ""
+    type: str = ""
+    state: str = ""
+    points_to: str = ""
+    problems: bool = False
+
+    def tests(self) -> list[Test]:
+        """Return a predicate for each filter. Raises CommandError if one is invalid."""
+        tests: list[Test] = []
+        if self.pattern:
+            wanted = typed_names.dns_name(self.pattern)
+            tests.append(lambda one: fnmatchcase(one.name, wanted) or one.name == wanted)
+        if type_ := self.type.upper():
+            tests.append(lambda one: one.type == type_)
+        if state := self.state.lower():
+            tests.append(lambda one: one.summary.state.lower() == state)
+        if self.points_to:
+            tests.append(points_to(self.points_to))
+        if self.problems:
+            tests.append(lambda one: bool(one.problem))
+        return tests
+
+
+def zone(cluster: Cluster, text: str, namespace: str, found: list[Document]) -> tuple[ZoneKey, str]:
+    """Return the Zone of --zone, and a hint if another one may be meant.
+
+    A name that RecordSets refer to comes first, even if there is no such Zone.
+    """
     referred = set(map(claims.zone_of, found))
     for reading in (text, typed_names.without_kind("zones", text)):
         wanted = claims.named(reading, namespace)
         if any(matches(one, wanted) for one in referred):
-            return wanted
+            return wanted, ""
     wanted = typed_names.find_zone(cluster, text, namespace, listed=found)
     if wanted not in referred and (others := sorted("/".join(one) for one in referred if one[1] == wanted[1])):
-        output.say(f"No RecordSet is in Zone {'/'.join(wanted)}. Do you mean --zone {' or '.join(others)}?")
-    return wanted
+        return wanted, f"No RecordSet is in Zone {'/'.join(wanted)}. Do you mean --zone {' or '.join(others)}?"
+    return wanted, ""
 
 
 def owned_by(text: str, namespace: str, records: list[ClaimedRecord]) -> Test:
@@ -37,25 +67,6 @@ def owned_by(text: str, namespace: str, records: list[ClaimedRecord]) -> Test:
     within, typed = claims.named(typed_names.without_kind("recordsets", text), namespace)
     name = typed_names.dns_name(typed)
     return lambda one: one.name == name and within in ("", one.owner[0])
-
-
-def tests_of(pattern: str | None, filters: dict[str, str | bool | None]) -> list[Test]:
-    """Return a predicate for each filter of `kubectl dns records`. They ignore case and the final dot of names."""
-    tests: list[Test] = []
-    if pattern:
-        wanted = typed_names.dns_name(pattern)
-        tests.append(lambda one: fnmatchcase(one.name, wanted) or one.name == wanted)
-    if filters["type_"]:
-        type_ = str(filters["type_"]).upper()
-        tests.append(lambda one: one.type == type_)
-    if filters["state"]:
-        state = str(filters["state"]).lower()
-        tests.append(lambda one: one.summary.state.value.lower() == state)
-    if filters["points_to"]:
-        tests.append(points_to(str(filters["points_to"])))
-    if filters["problems"]:
-        tests.append(lambda one: bool(one.problem))
-    return tests
 
 
 def points_to(text: str) -> Test:

@@ -1,0 +1,61 @@
+"""The effects of `confirm` and `resume`, to be shown before they act."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.confirmation import deletions
+from kubectl_dns.confirmation.deletions import Deletions
+from kubectl_dns.keeping import selection, unsaved
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
+from libdnsapi.api.reasons import WarningReason
+
+
+@dataclass(frozen=True, slots=True)
+class Confirmation:
+    """What confirming would delete."""
+
+    deletions: Deletions
+    records: Sequence[ClaimedRecord]
+    notes: Sequence[str]
+
+
+@dataclass(frozen=True, slots=True)
+class Resumption:
+    """What the end of a pause would do."""
+
+    effect: str
+    warning: Sequence[str]
+
+
+def confirmation(cluster: Cluster, key: ZoneKey, name: str) -> Confirmation:
+    """Read a Zone's deletions at a full name, or all of them if it is ""."""
+    zone = cluster.get("zones", key[1], key[0])
+    going = deletions.read(cluster, zone, name)
+    if going.count:
+        notes = [*_notes(going, zone), *unsaved.warning(going.record_sets, zone, "confirming")]
+    else:
+        none = "No deletions are held" + " or waiting" * zone_facts.delays_deletions(zone)
+        notes = [f"{f'No deletion of {name} waits' if name else none} in Zone {'/'.join(key)}."]
+    return Confirmation(going, claims.records(going.record_sets, claims.domains([zone])), notes)
+
+
+def resumption(cluster: Cluster, key: ZoneKey) -> Resumption:
+    """Read what waits in a paused Zone. The right to read the Zone is not needed."""
+    zone, effect = claims.readable_zone(cluster, key), "Waiting changes are sent to the provider."
+    if zone is None:
+        return Resumption(effect, [])
+    if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
+        effect = "Changes still wait for a restore. To finish it: kubectl dns restore"
+    listed = selection.listed_in(cluster, key) if zone_facts.is_paused(zone) else []
+    return Resumption(effect, unsaved.warning(listed, zone, "resuming"))
+
+
+def _notes(going: Deletions, zone: Document) -> Iterator[str]:
+    yield from going.notes
+    if going.since and (zone["status"].get("markers") or {}).get("removing"):
+        yield "The held deletions include the TXT markers of ExternalDNS that are to be removed from this Zone."
+    if zone_facts.is_paused(zone):
+        yield "The Zone is paused, so nothing is deleted until you resume it."

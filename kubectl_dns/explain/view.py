@@ -1,0 +1,76 @@
+"""Reads the Zones and records from which any name can be explained."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.explain import availability
+from kubectl_dns.explain.availability import Place
+from kubectl_dns.explain.groups import Pair
+from kubectl_dns.explain.sources import marks
+from kubectl_dns.explain.sources.reading import SourceReader
+from kubectl_dns.explain.sources.unserved import Surroundings
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.objects import claims, unclaimed
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.waiting import beside
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+
+
+@dataclass(frozen=True, slots=True)
+class View:
+    """What the user may read. `pairs` and `known` have only the Zone of `--zone`."""
+
+    namespace: str
+    around: Surroundings
+    zones: Mapping[ZoneKey, Document]
+    pairs: Sequence[Pair]
+    known: Sequence[Place]
+    whole: bool
+    """True if it has the RecordSets of all namespaces."""
+    doubt: str
+    """Why waiting records can be missing, or ""."""
+
+    def through(self, cluster: Cluster) -> "View":
+        """Return the view for a later question, which reads source objects and Events anew."""
+        return replace(self, around=replace(self.around, reader=SourceReader(cluster)))
+
+
+def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
+    """Read all namespaces, or only this one if that is forbidden."""
+    reader = SourceReader(cluster)
+    listed, whole = claims.widest(cluster, "recordsets", namespace)
+    may_list = whole or bool(listed) or _may_list(cluster, namespace)
+    chosen = typed_names.find_zone(cluster, zone, namespace, listed=listed) if zone else None
+    zones, has_all_zones = _zones(cluster, namespace, chosen)
+    seen = availability.places(list(zones.values()), listed, reader.granted(namespace))
+    domains = {one.zone: one.domain for one in seen}
+    visible = unclaimed.visible(cluster, "" if whole else namespace, chosen[0] if chosen else namespace)
+    shown = listed + beside(listed, visible.records)
+    every = [(one, marks.with_full_name(one, claims.record(one, domains, zones))) for one in shown]
+    around = Surroundings(reader, [*zones.values()], listed, [one for _, one in every], has_all_zones, may_list)
+    pairs = [pair for pair in every if chosen in (None, pair[1].zone)]
+    return View(
+        namespace, around, zones, pairs, [one for one in seen if chosen in (None, one.zone)], whole, visible.doubt
+    )
+
+
+def _may_list(cluster: Cluster, namespace: str) -> bool:
+    try:
+        cluster.list("recordsets", namespace)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+        return False
+    return True
+
+
+def _zones(cluster: Cluster, namespace: str, chosen: ZoneKey | None) -> tuple[dict[ZoneKey, Document], bool]:
+    """Return the Zones that may be read, and whether these are all. Raises if the chosen one does not exist."""
+    found, whole = claims.widest(cluster, "zones", namespace)
+    try:
+        found += [cluster.get("zones", chosen[1], chosen[0])] if chosen else []
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+    return {claims.key_of(one): one for one in found}, whole

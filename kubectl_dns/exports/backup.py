@@ -1,0 +1,141 @@
+"""Makes the backup of a Zone, with notes on what it lacks."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.exports import files, manifests, selection
+from kubectl_dns.exports.files import Entry, ExportedZone
+from kubectl_dns.objects import claims, sharing, unclaimed, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal import output
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.api.states import State
+
+Remark = tuple[str, Entry, str]
+"""What happened to a record set, the record set, and why."""
+LEFT_OUT = "left out"
+SHOWN = 20
+"""How many record sets that are not Live are named."""
+
+
+@dataclass(frozen=True, slots=True)
+class Backup:
+    """The text of a file, and its summary."""
+
+    text: str
+    notes: Sequence[str]
+
+
+def read(cluster: Cluster, key: ZoneKey, shape: str) -> Backup:
+    """Return the backup of a Zone as manifests, bind, octodns or json."""
+    zone = cluster.get("zones", key[1], key[0])
+    listed, whole = claims.widest(cluster, "recordsets", key[0])
+    left, has_ledger = unclaimed.read(cluster, key[0])
+    found = of(zone, [one for one in listed if claims.zone_of(one) == key], shape)
+    notes = [
+        _remark(LEFT_OUT, one, f"only the ledger has it ({one.why_unclaimed}): {one.shown}")
+        for one in claims.records((one for one in left if claims.zone_of(one) == key), {})
+    ]
+    if not has_ledger:
+        notes.append(f"  {unclaimed.UNSEEN}")
+    if sharing.is_shared(cluster, zone):
+        notes.append("  The zone is shared: the records of other clusters are not in this backup.")
+        notes.append(f"  A restore needs {sharing.PERMISSION}.")
+    if not whole:
+        notes.append(f"You may not list RecordSets in all namespaces, so only those of {key[0]} are in this backup.")
+    return Backup(found.text, [*found.notes, *notes])
+
+
+def of(zone: Document, record_sets: Sequence[Document], shape: str) -> Backup:
+    """Return the backup of these objects."""
+    domain = zone["spec"]["domainName"]
+    why_not = selection.unwanted if shape == "manifests" else selection.unpublished
+    reasons = {claims.key_of(one): why_not(one) for one in record_sets}
+    everything = files.entries(record_sets, domain)
+    taken = [one for one in everything if not reasons[one.record.owner]]
+    remarks = [(LEFT_OUT, one, reasons[one.record.owner]) for one in everything if reasons[one.record.owner]]
+    if shape == "manifests":
+        text = _manifests(zone, [one for one in record_sets if not reasons[claims.key_of(one)]])
+    elif shape == "json":
+        text = _json(ExportedZone.of(zone), taken)
+    else:
+        text, further = _file(ExportedZone.of(zone), taken, shape)
+        remarks += further
+    left = {one.record.owner for what, one, _ in remarks if what == LEFT_OUT}
+    exported = [one.record for one in taken if one.record.owner not in left]
+    notes = [
+        f"{output.count(len(exported), 'RecordSet' if shape == 'manifests' else 'record set')} of {domain}.",
+        *(_remark(what, one.record, why) for what, one, why in remarks),
+        *_not_live([one for one in exported if one.summary.state is not State.LIVE]),
+        *(_lack_permission(zone, exported, record_sets) if shape == "manifests" else ()),
+        *(f"  {advice}" for advice in _advice(zone, shape)),
+    ]
+    return Backup(text, notes)
+
+
+def _remark(what: str, record: ClaimedRecord, why: str) -> str:
+    return f"  {what}  {record.name}  {record.title}  ({'/'.join(record.owner)})  {why}"
+
+
+def _advice(zone: Document, shape: str) -> Iterator[str]:
+    """Yield what a restore needs."""
+    if zone_facts.is_private(zone):
+        yield manifests.PRIVATE if shape == "manifests" else files.PRIVATE
+    if shape == "manifests" and manifests.lacks_zone_id(zone):
+        yield "The zone's id is not known. Before a restore, set the Zone's spec.adoption."
+
+
+def _lack_permission(
+    zone: Document, records: Sequence[ClaimedRecord], record_sets: Sequence[Document]
+) -> Iterator[str]:
+    """List the RecordSets whose manifests adopt a record, which a protected Zone refuses to other namespaces."""
+    tenants = (one for one in record_sets if sharing.needs_permission(zone, one["metadata"]["namespace"]))
+    keys = {claims.key_of(one) for one in tenants if "adoption" in manifests.of_record_set(one)["spec"]}
+    found = [one for one in records if one.owner in keys]
+    for one in found:
+        yield _remark("needs permission", one, "it is outside the protected Zone's namespace")
+    if found:
+        yield f"  For a restore, annotate the Zone with {ALLOW_ADOPTION_ANNOTATION}=true until these are live."
+
+
+def _not_live(records: Sequence[ClaimedRecord]) -> Iterator[str]:
+    """List the records that are not Live. They are in the backup, because they may have been published earlier."""
+    for state, number in Counter(one.summary.state for one in records).items():
+        yield f"  {number} {state}: DNS may have other values than this backup, or none"
+    for one in records[:SHOWN]:
+        why = ": ".join(filter(None, [one.summary.state, one.summary.reason]))
+        yield _remark("not live", one, why)
+    if len(records) > SHOWN:
+        yield f"  not live  and {len(records) - SHOWN} more: kubectl dns records --all-namespaces --problems"
+
+
+def _manifests(zone: Document, record_sets: Sequence[Document]) -> str:
+    from kubectl_dns.terminal.yaml_output import joined  # noqa: PLC0415 — a slow import that JSON does not need
+
+    head = f"# {manifests.PRIVATE}\n" if zone_facts.is_private(zone) else ""
+    return head + joined(
+        [manifests.of_zone(zone), *map(manifests.of_record_set, sorted(record_sets, key=claims.key_of))]
+    )
+
+
+def _json(zone: ExportedZone, entries: Sequence[Entry]) -> str:
+    items = [{**one.record.as_json(), "alias": bool(one.alias), "content": one.content} for one in entries]
+    return output.json_text("RecordList", {"domain": zone.domain, **zone.facts, "items": items})
+
+
+def _file(zone: ExportedZone, entries: Sequence[Entry], shape: str) -> tuple[str, list[Remark]]:
+    from kubectl_dns.exports import octodns, zone_file  # noqa: PLC0415 — slow imports that other formats do not need
+
+    file = (zone_file if shape == "bind" else octodns).write(entries, zone)
+    named = {one.record.owner for one, _ in (*file.commented, *file.left)}
+    reduced = (one for one in entries if one.has_other_options and one.record.owner not in named)
+    copied = (one for one in entries if one.record.from_zone and one.record.owner not in named)
+    return "\n".join(file.lines) + "\n", [
+        *(("comment", one, why) for one, why in file.commented),
+        *((LEFT_OUT, one, why) for one, why in file.left),
+        *(("changed", one, "its options are left out; manifests have them") for one in reduced),
+        *(("changed", one, "it has today's name servers of its child Zone; manifests keep fromZone") for one in copied),
+    ]

@@ -1,0 +1,1 @@
+"""The lists of records and of Zones, for the terminal and the console."""

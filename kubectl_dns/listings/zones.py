@@ -1,0 +1,159 @@
+"""Reads Zones with the states of their records, and what a namespace may use of other Zones."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import claims, grants, problems, zone_facts
+from kubectl_dns.objects.claimed_record import as_reference
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal import output
+from libdnsapi.api._deletion_delay import DEFAULT_DELAY
+from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
+
+_TOLD = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
+"""Warnings that are not listed, because other status fields report them in more detail."""
+
+_SELECTS = {"In": "{} in ({})", "NotIn": "{} notin ({})", "Exists": "{}", "DoesNotExist": "!{}"}
+
+
+@dataclass(frozen=True, slots=True)
+class Rule:
+    """Names and types that may be used. `namespaces` is a label selector as kubectl writes it."""
+
+    pattern: str
+    types: Sequence[str]
+    namespaces: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Grant:
+    """What a namespace may use of another namespace's Zone. `spec` is the ZoneGrant's, for scripts."""
+
+    key: ZoneKey
+    domain: str
+    visibility: str
+    rules: Sequence[Rule]
+    spec: Document
+
+
+@dataclass(frozen=True, slots=True)
+class ListedZone:
+    """A Zone as people see it."""
+
+    key: ZoneKey
+    domain: str
+    visibility: str
+    summary: Summary
+    zone_class: Mapping[str, str]
+    provider: str
+    name_servers: Sequence[str]
+    delegated: bool | None
+    """None if DNS was not asked, or could not tell."""
+    deletion_delay: str | None
+    """None if the Zone is not protected."""
+    rules: Sequence[Rule]
+    counts: Mapping[State, int]
+    notices: Sequence[str]
+    warnings: Mapping[str, str]
+    paused: bool
+    held: int
+    waiting: int
+
+    def as_json(self) -> Document:
+        """Return the fields that scripts read."""
+        return {
+            "domain": self.domain,
+            "zone": as_reference(self.key),
+            **as_reference(self.key),
+            "visibility": self.visibility or None,
+            "deletionDelay": self.deletion_delay,
+            "state": self.summary.state.value,
+            "reason": self.summary.reason,
+            "message": self.summary.message,
+            "class": self.zone_class,
+            "nameServers": self.name_servers,
+            "delegated": self.delegated,
+            "records": {state.lower(): count for state, count in self.counts.items()},
+            "notices": self.notices,
+        }
+
+
+def read(cluster: Cluster, namespace: str, *, ask: bool = False) -> list[ListedZone]:
+    """Return the Zones of a namespace ("" for all), by domain. With `ask`, DNS says whether they are delegated."""
+    zones = sorted(claims.requested(cluster, "zones", namespace), key=lambda one: str(one["spec"]["domainName"]))
+    by_key = {claims.key_of(zone): zone for zone in zones}
+    counts = {key: Counter[State]() for key in by_key}
+    for claim in claims.widest(cluster, "recordsets", namespace, exact=False)[0]:
+        if (key := claims.zone_of(claim)) in by_key:
+            counts[key][problems.summary_of(claim, by_key[key]).state] += 1
+    delegated = _delegated([one for one in zones if not zone_facts.is_private(one)]) if ask else {}
+    return [_listed(zone, counts[key], delegated.get(key)) for key, zone in by_key.items()]
+
+
+def granted(cluster: Cluster, namespace: str) -> list[Grant]:
+    """Return what the Zones of other namespaces allow a namespace, by domain."""
+    return [
+        Grant(grants.zone_of(spec), spec["domainName"], spec.get("visibility", ""), _rules(spec), spec)
+        for spec in grants.granted(cluster, namespace)
+    ]
+
+
+def _listed(zone: Document, counts: Counter[State], delegated: bool | None) -> ListedZone:
+    spec = zone["spec"]
+    return ListedZone(
+        key=claims.key_of(zone),
+        domain=spec["domainName"],
+        visibility=zone_facts.visibility(zone),
+        summary=summarise(zone, CONDITIONS["Zone"]),
+        zone_class=spec["zoneClassRef"],
+        provider=spec["provider"]["name"],
+        name_servers=(zone.get("status") or {}).get("nameServers") or [],
+        delegated=delegated,
+        deletion_delay=_delay(zone),
+        rules=[rule for one in spec.get("allowedRecordSets") or () for rule in _rules(one)],
+        counts={state: counts[state] for state in State if counts[state]},
+        notices=[*_notices(zone), *(["the parent zone does not delegate to it"] if delegated is False else [])],
+        warnings={reason: text for reason, text in zone_facts.warnings(zone).items() if reason not in _TOLD},
+        paused=zone_facts.is_paused(zone),
+        held=zone_facts.held_deletions(zone),
+        waiting=zone_facts.waiting_deletions(zone),
+    )
+
+
+def _rules(allowed: Document) -> list[Rule]:
+    """Read an entry of `allowedRecordSets`, or the spec of a ZoneGrant."""
+    selector = allowed.get("namespaces", {}).get("selector", {})
+    terms = [f"{key}={value}" for key, value in (selector.get("matchLabels") or {}).items()]
+    expressions = selector.get("matchExpressions") or ()
+    terms += (_SELECTS[one["operator"]].format(one["key"], ",".join(one.get("values") or ())) for one in expressions)
+    return [Rule(entry["name"]["pattern"], entry["types"], ",".join(terms)) for entry in allowed["records"]]
+
+
+def _delegated(zones: Sequence[Document]) -> dict[ZoneKey, bool | None]:
+    from kubectl_dns.check.delegations import DELEGATED, asked  # noqa: PLC0415 — slow imports that only --dns needs
+
+    return {claims.key_of(zone): DELEGATED.get(step.result) for zone, step in zip(zones, asked(zones), strict=True)}
+
+
+def _delay(zone: Document) -> str | None:
+    if not zone_facts.is_protected(zone):
+        return None
+    return str(zone["spec"]["protection"].get("deletionDelay", f"{DEFAULT_DELAY.seconds // 60}m"))
+
+
+def _notices(zone: Document) -> list[str]:
+    """Return the problems of a Zone that need attention, from its status."""
+    status = zone.get("status") or {}
+    found = []
+    if hold := status.get("heldDeletions"):
+        deletions, key = output.count(hold["count"], "deletion"), "/".join(claims.key_of(zone))
+        found.append(f"{deletions} held: kubectl dns confirm {key}, or kubectl dns keep {key}")
+    elif delayed := status.get("waitingDeletions"):
+        found.append(f"{output.count(delayed['count'], 'deletion')} waiting")
+    if paused := status.get("paused"):
+        found.append(f"paused since {paused['since']}")
+    reasons = (one["reason"] for one in status.get("warnings") or ())
+    return [*found, *(reason for reason in reasons if reason not in _TOLD)]

@@ -1,0 +1,57 @@
+"""Makes the whole plan for manifests, with a cluster or without one."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.plans import (
+    changes,
+    dry_run,
+    evaluation,
+    targets,
+    texts,
+)
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange
+from kubectl_dns.plans.endpoints import EndpointPlan
+from kubectl_dns.plans.evaluation import Planned
+from kubectl_dns.plans.manifests import Key, Manifests
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """What manifests would do. `notes` are about whole Zones."""
+
+    changes: Sequence[PlannedChange]
+    notes: Sequence[str]
+    domains: texts.Domains
+    summary: str
+
+
+def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *, ask: bool = False) -> Plan:
+    """Plan with dry runs. Objects in `old` or with the labels of `prune` are deleted if `new` lacks them."""
+    gone: list[Key] = [key for key in old.objects if key not in new.objects]
+    if prune:
+        gone += [key for key in dry_run.labelled(cluster, prune) if key not in new.objects and key not in gone]
+    entries = EndpointPlan(cluster, new, old, prune)
+    gone += [key for key in entries.gone if key not in gone]
+    planned = evaluation.online(cluster, entries.with_record_sets(new), old, gone, ask=ask)
+    return _completed(entries.merged(*planned), new, is_online=True)
+
+
+def offline(new: Manifests, old: Manifests) -> Plan:
+    """Check manifests, and compare them with the old ones."""
+    entries = EndpointPlan(None, new, old)
+    return _completed(entries.merged(*evaluation.offline(entries.with_record_sets(new), old)), new, is_online=False)
+
+
+def _completed(planned: Planned, new: Manifests, *, is_online: bool) -> Plan:
+    judged, notes, domains = planned
+    found = [one.in_file(new.files.get(one.key, "")) for one in judged]
+    for one in new.unnamed:
+        after = None if one.key[0] == "DNSEndpoint" else one.spec
+        found.append(PlannedChange(PlannedAction.CREATE, one.key, after=after, file=one.file).refused(one.problem))
+    notes = [*notes, *changes.guarded(found), *(targets.dangling(found) if is_online else ())]
+    checked = 0 if is_online else len(new.unplanned)
+    others = {"only checked": checked, "skipped": new.others - checked}
+    summary = texts.summary(found) + "".join(f" {n} of other kinds {how}." for how, n in others.items() if n)
+    return Plan(found, notes, texts.marked(domains), summary)
