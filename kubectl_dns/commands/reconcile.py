@@ -6,16 +6,14 @@ from datetime import UTC, datetime
 
 import click
 
-from kubectl_dns.client.cluster import Cluster, conditions
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import claims, drift
+from kubectl_dns.objects import claims, drift, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api._waits import UNREAD_CAUSES
-from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, State, summarise
@@ -108,17 +106,15 @@ def verdict(before: Document, now: Document, request: str) -> ExitCode | None:
 
 def _is_troubled(zone: Document) -> bool:
     found = summarise(zone, CONDITIONS["Zone"])
-    is_unread = found.reason == Reason.PROVIDER_IDENTITY_NOT_READY or bool(_unread(zone))
+    is_unread = found.reason == Reason.PROVIDER_IDENTITY_NOT_READY or bool(zone_facts.why_unread(zone))
     return is_unread or found.state in {State.REFUSED, State.CONFLICT, State.FAILED}
-
-
-def _unread(zone: Document) -> str:
-    """Return why the provider of a live Zone cannot be read, "" if it can."""
-    is_unread = summarise(zone, [ConditionType.PROGRAMMED]).waits_for in UNREAD_CAUSES
-    return str(conditions(zone)[ConditionType.PROGRAMMED]["message"]) if is_unread else ""
 
 
 def _state(zone: Document) -> str:
     """Return what is wrong with a Zone, "" if nothing is."""
     found = summarise(zone, CONDITIONS["Zone"])
-    return _unread(zone) if found.state is State.LIVE else f"It is {found.state}: {found.message or 'not decided yet'}"
+    return (
+        zone_facts.why_unread(zone)
+        if found.state is State.LIVE
+        else f"It is {found.state}: {found.message or 'not decided yet'}"
+    )

@@ -7,9 +7,10 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.confirmation import deletions
 from kubectl_dns.confirmation.deletions import Deletions
 from kubectl_dns.keeping import selection, unsaved
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, ledgers, waiting, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import WarningReason
 
 
@@ -27,7 +28,9 @@ class Resumption:
     """What the end of a pause would do."""
 
     effect: str
-    warning: Sequence[str]
+    warning: Sequence[str] = ()
+    records: Sequence[ClaimedRecord] = ()
+    """The records whose change or deletion waits."""
 
 
 def confirmation(cluster: Cluster, key: ZoneKey, name: str) -> Confirmation:
@@ -46,11 +49,15 @@ def resumption(cluster: Cluster, key: ZoneKey) -> Resumption:
     """Read what waits in a paused Zone. The right to read the Zone is not needed."""
     zone, effect = claims.readable_zone(cluster, key), "Waiting changes are sent to the provider."
     if zone is None:
-        return Resumption(effect, [])
+        return Resumption(effect)
     if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
         effect = "Changes still wait for a restore. To finish it: kubectl dns restore"
     listed = selection.listed_in(cluster, key) if zone_facts.is_paused(zone) else []
-    return Resumption(effect, unsaved.warning(listed, zone, "resuming"))
+    ledger = ledgers.readable(cluster, key) if zone_facts.waiting_deletions(zone) else None
+    delayed = waiting.beside(listed, waiting.of(ledger)) if ledger else []
+    records = claims.records([*listed, *delayed], claims.domains([zone]), {key: zone})
+    held = [one for one in records if one.deleted or one.summary.waits_for == WaitCause.RESUME]
+    return Resumption(effect, unsaved.warning(listed, zone, "resuming"), held)
 
 
 def _notes(going: Deletions, zone: Document) -> Iterator[str]:

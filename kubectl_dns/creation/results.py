@@ -39,10 +39,15 @@ def options(command: F) -> F:
     return command
 
 
+def warnings(adjustments: Iterable[str]) -> list[str]:
+    """Return how the typed values were changed on reading."""
+    return [f"Warning: {one.partition(', which')[0]}." for one in adjustments]
+
+
 def warn_of(adjustments: Iterable[str]) -> None:
-    """Say how the typed values were changed on reading."""
-    for one in adjustments:
-        output.say(f"Warning: {one.partition(', which')[0]}.")
+    """Print the `warnings`."""
+    for line in warnings(adjustments):
+        output.say(line)
 
 
 def show(claim: Document, shape: str | None, result: str) -> None:

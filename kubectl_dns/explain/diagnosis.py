@@ -2,20 +2,21 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain import availability, refusals, relations, subjects
-from kubectl_dns.explain.explanation import Explanation, Step, is_zone_missing, steps
-from kubectl_dns.explain.groups import Group
+from kubectl_dns.explain.explanation import Explanation, ExplanationResult, Step, is_zone_missing, steps
+from kubectl_dns.explain.groups import Group, Pair
 from kubectl_dns.explain.offers import offer, usual_type
-from kubectl_dns.explain.sources import served, unserved
+from kubectl_dns.explain.sources import marks, served, unserved
 from kubectl_dns.explain.sources.unserved import Unserved
 from kubectl_dns.explain.subjects import Subject
 from kubectl_dns.explain.view import View
 from kubectl_dns.objects import claims, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api.advice import AUTHOR, ZONE_OWNER
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
 
@@ -63,6 +64,31 @@ def diagnose(cluster: Cluster, view: View, name: str, type_: str, servers: Seque
         code = ExitCode.DONE if explained or (source and all(one.idle for one in waiting)) else ExitCode.UNKNOWN
     unread = [one.name for one in reader.unread]
     return Diagnosis(subjects.known_part(subject.name), explained, waiting, offers, unread, notes, code)
+
+
+class Problem(NamedTuple):
+    """A record that needs a person, with who should act first."""
+
+    actor: str
+    why: str
+    record: ClaimedRecord
+
+
+def problem_of(pair: Pair, view: View) -> Problem:
+    """Explain a record's problem in one sentence. It makes no request, so it suits long lists."""
+    claim, record = pair
+    zone, source = view.zones.get(record.zone), next(iter(marks.contributors(claim)), None)
+    found = Explanation(
+        record,
+        [*steps(claim, record, zone), *relations.parent(zone, view.zones)],
+        zone_missing=is_zone_missing(claim, zone),
+        own_action=refusals.of(pair, view.known, (), source).action,
+    )
+    is_about_zone = record.problem == WarningReason.NOT_DELEGATED or record.summary.state is State.HELD
+    actors = [one.who for one in found.actions] or [ZONE_OWNER if is_about_zone else AUTHOR]
+    step = found.stopped or next((one for one in found.steps if one.result is ExplanationResult.WARN), None)
+    # The first advice for a waiting deletion is the way back.
+    return Problem(actors[-1 if record.due_at else 0], step.message if step else record.summary.message, record)
 
 
 def _without_record_set(subject: Subject, type_: str, namespace: str, view: View) -> list[Unserved]:

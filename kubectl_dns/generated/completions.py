@@ -73,6 +73,27 @@ zones|--as|text|User to impersonate.
 zones|--request-timeout|text|How long to wait for one request, such as 30s.
 zones|-h||Show this message and exit.
 zones|--help||Show this message and exit.
+ui|--zone|zone|Show only this Zone.
+ui|--allow-changes||Offer to confirm deletions, pause, resume and reconcile.
+ui|--port|text|Port on 127.0.0.1. Default: a free one.
+ui|--open||Start a browser.
+ui|--no-open||Start a browser.
+ui|--dns||Offer to query DNS for a name.
+ui|--no-dns||Offer to query DNS for a name.
+ui|--name-server|text|Query this name server instead.
+ui|-n|namespace|Show only this namespace. Default: all, or else that of the kubeconfig context.
+ui|--namespace|namespace|Show only this namespace. Default: all, or else that of the kubeconfig context.
+ui|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
+ui|--as-group|text|Group to impersonate; can be given several times.
+ui|--kubeconfig|files|Path of the kubeconfig file to use.
+ui|--context|text|The kubeconfig context to use.
+ui|--cluster|text|The kubeconfig cluster to use.
+ui|--user|text|The kubeconfig user to use.
+ui|--token|text|Bearer token for authentication to the API server.
+ui|--as|text|User to impersonate.
+ui|--request-timeout|text|How long to wait for one request, such as 30s.
+ui|-h||Show this message and exit.
+ui|--help||Show this message and exit.
 create|0|text|
 create|1|text|
 create|*|text|

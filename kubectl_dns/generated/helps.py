@@ -18,6 +18,7 @@ Commands:
   explain    Say why a name is live or not, and who can act.
   records    List record sets with their full names, owners and states.
   zones      List Zones with their domains, and what needs attention.
+  ui         Open a console in your browser.
   create     Create a RecordSet from a name, a type and values.
   set        Change the values or the TTL of a record.
   wait       Wait until RecordSets are live.
@@ -152,6 +153,41 @@ Options:
   --request-timeout TEXT          How long to wait for one request, such as
                                   30s.
   -h, --help                      Show this message and exit.
+""",
+    "ui": """\
+Usage: kubectl dns ui [OPTIONS]
+
+  Open a console in your browser: problems, names, Zones, waiting deletions
+  and previews.
+
+  It runs on this machine with your own rights, and installs nothing in the
+  cluster. The printed address works once. From a remote shell, choose a
+  --port, and forward the same port with ssh -L. Press Ctrl-C to stop.
+
+Options:
+  --zone [NAMESPACE/]ZONE      Show only this Zone.
+  --allow-changes              Offer to confirm deletions, pause, resume and
+                               reconcile.
+  --port PORT                  Port on 127.0.0.1. Default: a free one.
+                               [1024<=x<=65535]
+  --open / --no-open           Start a browser.  [default: open]
+  --dns / --no-dns             Offer to query DNS for a name.  [default: dns]
+  --name-server HOST[:PORT]    Query this name server instead.
+  -n, --namespace NAMESPACE    Show only this namespace. Default: all, or else
+                               that of the kubeconfig context.
+  --color [auto|always|never]  Colour the output. Default: on terminals,
+                               unless NO_COLOR is set.
+  --as-group TEXT              Group to impersonate; can be given several
+                               times.
+  --kubeconfig TEXT            Path of the kubeconfig file to use.
+  --context TEXT               The kubeconfig context to use.
+  --cluster TEXT               The kubeconfig cluster to use.
+  --user TEXT                  The kubeconfig user to use.
+  --token TEXT                 Bearer token for authentication to the API
+                               server.
+  --as TEXT                    User to impersonate.
+  --request-timeout TEXT       How long to wait for one request, such as 30s.
+  -h, --help                   Show this message and exit.
 """,
     "create": """\
 Usage: kubectl dns create [OPTIONS] NAME TYPE VALUE...

@@ -58,9 +58,16 @@ class ListedZone:
     counts: Mapping[State, int]
     notices: Sequence[str]
     warnings: Mapping[str, str]
+    unread: str
+    """Why the provider cannot be read, or ""."""
     paused: bool
     held: int
     waiting: int
+
+    @property
+    def needs_attention(self) -> bool:
+        """True if the Zone is not live, has a warning, or holds back changes."""
+        return self.summary.state is not State.LIVE or any((self.paused, self.held, self.warnings, self.unread))
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""
@@ -117,6 +124,7 @@ def _listed(zone: Document, counts: Counter[State], delegated: bool | None) -> L
         counts={state: counts[state] for state in State if counts[state]},
         notices=[*_notices(zone), *(["the parent zone does not delegate to it"] if delegated is False else [])],
         warnings={reason: text for reason, text in zone_facts.warnings(zone).items() if reason not in _TOLD},
+        unread=zone_facts.why_unread(zone),
         paused=zone_facts.is_paused(zone),
         held=zone_facts.held_deletions(zone),
         waiting=zone_facts.waiting_deletions(zone),

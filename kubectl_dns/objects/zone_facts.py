@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from libdnsapi.api._waits import UNREAD_CAUSES
+from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
@@ -57,6 +59,13 @@ def is_gone(zone: Zone) -> bool:
     """Return True if the provider does not find a Zone's hosted zone."""
     said = (zone.get("status") or {}).get("conditions") or ()
     return any(one.get("reason") == Reason.EXTERNAL_RESOURCE_NOT_FOUND for one in said)
+
+
+def why_unread(zone: Zone) -> str:
+    """Return why the provider of a live Zone cannot be read, "" if it can."""
+    if summarise(zone, [ConditionType.PROGRAMMED]).waits_for not in UNREAD_CAUSES:
+        return ""
+    return next(str(one["message"]) for one in zone["status"]["conditions"] if one["type"] == ConditionType.PROGRAMMED)
 
 
 def is_undelegated(zone: Zone, others: Iterable[Zone]) -> bool:

@@ -6,6 +6,7 @@ COMMANDS = {
     "explain": "Say why a name is live or not, and who can act.",
     "records": "List record sets with their full names, owners and states.",
     "zones": "List Zones with their domains, and what needs attention.",
+    "ui": "Open a console in your browser.",
     "create": "Create a RecordSet from a name, a type and values.",
     "set": "Change the values or the TTL of a record.",
     "wait": "Wait until RecordSets are live.",

@@ -1,0 +1,1 @@
+"""One function for each page. It calls the code of a command, and decides nothing about DNS itself."""

@@ -1,0 +1,81 @@
+"""The pages that need only the snapshot: Start, Names and Deletions."""
+
+import ipaddress
+from contextlib import suppress
+from dataclasses import replace
+
+from kubectl_dns.console.visit import Page, Visit
+from kubectl_dns.inputs.typed_names import dns_name
+from kubectl_dns.listings.filters import RecordFilter
+from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api.states import State
+
+PROBLEMS = "Needs attention"
+"""A choice beside the states."""
+
+
+def start(visit: Visit) -> Page:
+    """Show what needs somebody, the Zones, and where the namespace may publish."""
+    snapshot = visit.snapshot
+    zones = sorted(snapshot.zones or (), key=lambda one: not one.needs_attention)
+    commands = [
+        visit.command("records", "--problems", zone=visit.chosen_zone, namespace=snapshot.namespace),
+        visit.command("zones", namespace=snapshot.namespace),
+    ]
+    values = {
+        "problems": visit.rows(snapshot.problems),
+        "zones": visit.rows(zones, "zones"),
+        "grants": visit.rows(snapshot.grants or (), "grants"),
+        "deleted": sum(one.deleted for one in snapshot.records or ()),
+    }
+    return Page("start", "Start", commands, values)
+
+
+def names(visit: Visit) -> Page:
+    """List the records that match a search and the filters."""
+    every, zone, namespace = visit.snapshot.records or (), visit.chosen_zone, visit.text("namespace")
+    state = visit.text("state")
+    chosen = RecordFilter(type=visit.text("type"), state="" if state == PROBLEMS else state, problems=state == PROBLEMS)
+    readings = _readings(visit.text("q"), chosen)
+    alternatives = [one.tests() for one in readings]
+    within = (one for one in every if namespace in ("", one.owner[0]) and zone in ("", "/".join(one.zone)))
+    found = [one for one in within if any(all(test(one) for test in tests) for tests in alternatives)]
+    where = {"zone": zone, "namespace": namespace or visit.snapshot.namespace}
+    choices = {
+        "zone": sorted(map("/".join, {one.zone for one in every})),
+        "namespace": sorted({one.owner[0] for one in every}),
+        "type": sorted({one.type for one in every}),
+        "state": [PROBLEMS, *State],
+    }
+    commands = [_records_command(visit, one, **where) for one in readings]
+    return Page(
+        "names", "Names", commands, {"rows": visit.rows(found), "choices": choices, "is_name": len(readings) > 1}
+    )
+
+
+def _readings(search: str, chosen: RecordFilter) -> list[RecordFilter]:
+    """Return what a search can mean: an address or network, a pattern, or else a part of a name and a target."""
+    with suppress(ValueError):
+        ipaddress.ip_network(search, strict=False)
+        return [replace(chosen, points_to=search)]
+    if not search or "*" in search:
+        return [replace(chosen, pattern=search)]
+    with suppress(CommandError):
+        search = dns_name(search)
+    by_name = replace(chosen, pattern=f"*{search}*")
+    return [by_name, replace(chosen, points_to=search)] if "." in search and "/" not in search else [by_name]
+
+
+def _records_command(visit: Visit, chosen: RecordFilter, **where: str) -> str:
+    words = filter(None, [chosen.pattern, "--problems" * chosen.problems])
+    return visit.command("records", *words, points_to=chosen.points_to, type=chosen.type, state=chosen.state, **where)
+
+
+def deletions(visit: Visit) -> Page:
+    """List the records whose deletion has not reached the provider, the next one first."""
+    snapshot = visit.snapshot
+    deleted = sorted((one for one in snapshot.records or () if one.deleted), key=lambda one: one.due_at)
+    zones = visit.rows([one for one in snapshot.zones or () if one.held or one.waiting], "zones")
+    commands = [visit.command("confirm", "/".join(one.key), "--dry-run") for one in zones.shown]
+    commands += [visit.command("records", zone=visit.chosen_zone, namespace=snapshot.namespace)]
+    return Page("deletions", "Deletions", commands, {"rows": visit.rows(deleted), "zones": zones})
