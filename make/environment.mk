@@ -38,20 +38,21 @@ $(VENV): pyproject.toml uv.lock | $(UV)
 	@python=$$($(FIND_PYTHON)); "$(UV)" sync --frozen --all-extras --quiet $${python:+--python "$$python"}
 	@touch $(VENV)
 
-binaries: programs promtool ## find or get the control plane programs, helm, promtool, DNS servers and Pebble, fetch the kinds of other projects
+binaries: programs promtool ## find or get the control plane programs, helm, promtool, DNS servers, Pebble and Chromium, fetch the kinds of other projects
 
 promtool: $(VENV)
 	$(call say,promtool)
 	@$(PY) -m e2e.toolchain.promtool
 
 programs: $(VENV)
-	$(call say,control plane programs$(COMMA) helm$(COMMA) DNS servers and Pebble)
+	$(call say,control plane programs$(COMMA) helm$(COMMA) DNS servers$(COMMA) Pebble and Chromium)
 	@$(PY) -m e2e.controlplane binaries
 	@$(PY) -m e2e.toolchain.helm
 	@$(PY) -m e2e.toolchain.helm --oldest
 	@$(PY) -m e2e.foreign
 	@$(PY) -m e2e.nameservers
 	@$(PY) -m e2e.toolchain.pebble
+	@$(PY) -m e2e.toolchain.chromium
 
 clean: ## remove the environment, caches of tools and .local (after down)
 	@if [ -x $(PY) ]; then $(PY) -m e2e.stack down; $(PY) -m e2e.stack down --directory .local/e2e; $(PY) -m e2e.stack down --directory .local/soak; $(PY) -m e2e.stack down --directory .local/green; $(PY) -m e2e.stack down --directory .local/demo-certificate; fi

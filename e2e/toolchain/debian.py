@@ -19,7 +19,7 @@ from e2e.toolchain.ways import UnreachableError
 
 _TOOLS = ("apt-get", "dpkg-deb")
 _PACKAGE = re.compile(r"/([^/_']+)_[^/']*\.deb'")
-_LIBRARY = re.compile(r"^lib(?!c6$|c-|perl|pam)|-libs$")
+_LIBRARY = re.compile(r"^lib(?!c6$|c-|perl|pam)|-libs$|^node-")
 """Packages that are taken along. The C library stays the machine's: its loader takes no other."""
 _LAUNCHER = """#!/bin/sh
 export LD_LIBRARY_PATH="{libraries}"
@@ -31,12 +31,14 @@ exec "{program}" {options}"$@"
 class DebianProgram:
     """The program at `path` in one of `packages`; `options` come before all others.
 
-    In them `{libraries}` is the folder of the libraries that were unpacked.
+    In them `{libraries}` is the folder of the libraries that were unpacked. `private_libraries` are folders
+    in it that the loader must search too.
     """
 
     path: str
     packages: tuple[str, ...]
     options: tuple[str, ...] = ()
+    private_libraries: tuple[str, ...] = ()
     label: str = "Debian's packages"
 
     @property
@@ -69,6 +71,7 @@ class DebianProgram:
             str(folder)
             for folder in sorted(self.root.glob("usr/lib/*-linux-*")) + sorted(self.root.glob("lib/*-linux-*"))
         ]
+        folders += [f"{folders[0]}/{name}" for name in self.private_libraries]
         options = "".join(f'"{option.format(libraries=folders[0])}" ' for option in self.options)
         draft.write_text(_LAUNCHER.format(libraries=":".join(folders), program=program, options=options))
 
