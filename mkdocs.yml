@@ -32,6 +32,7 @@ nav:
       - An Ingress or a route: teams/ingress.md
       - Get a certificate: teams/certificate.md
       - When a name does not work: teams/help.md
+      - The console: how-to/console.md
       - More:
           - DNSEndpoints: how-to/dnsendpoints.md
           - Records: how-to/records.md

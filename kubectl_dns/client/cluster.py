@@ -81,10 +81,10 @@ class Cluster:
         Without `exact` the server answers from its cache, which can be a moment behind. For long lists that takes a
         third of the time.
         """
-        pages = self.pages(resource, namespace, group, selector, exact=exact)
+        pages = self._pages(resource, namespace, group, selector, exact=exact)
         return [one for page in pages for one in page["items"]]
 
-    def pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
+    def _pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
         """Yield the server's answers to a list, each read only when it is needed."""
         query = {"limit": str(PAGE)} if exact else {"resourceVersion": "0"}
         query |= {"labelSelector": selector} if selector else {}

@@ -16,9 +16,8 @@ _Objects = list[Document]
 class LiveCluster(Cluster):
     """Reads RecordSets in pages, and drops `managedFields`, which is half of most objects."""
 
-    def pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
-        """Yield the pages of a list."""
-        for page in super().pages(resource, namespace, group, selector, exact=exact or resource == "recordsets"):
+    def _pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
+        for page in super()._pages(resource, namespace, group, selector, exact=exact or resource == "recordsets"):
             for one in page["items"] if group == DNS else ():
                 one["metadata"].pop("managedFields", None)
             yield page
@@ -49,7 +48,7 @@ class CachingCluster(LiveCluster):
 
     def _record_sets(self, namespace: str) -> _Objects:
         zone, found = self._session.zone, _Objects()
-        for page in self.pages("recordsets", namespace, DNS, "", exact=True):
+        for page in self._pages("recordsets", namespace, DNS, "", exact=True):
             found += (one for one in page["items"] if zone in (None, claims.zone_of(one)))
             if len(found) + (0 if zone else page["metadata"].get("remainingItemCount", 0)) > MOST_RECORDS:
                 raise self._too_many(namespace)

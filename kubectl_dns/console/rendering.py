@@ -10,6 +10,7 @@ from kubectl_dns.objects import members
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.terminal.output import COLOURS, count
 from libdnsapi.api.printable import printable
+from libdnsapi.api.states import State
 
 
 def render(template: str, /, **values: object) -> str:
@@ -23,8 +24,9 @@ def _shown(value: object) -> str:
 
 
 def _argument(record: ClaimedRecord) -> str:
-    """Return the NAME by which commands find a record."""
-    return record.name if record.has_full_name else f"rset/{'/'.join(record.owner)}"
+    """Return the NAME by which `explain` finds a record. For a full name, it explains only the winner of a conflict."""
+    may_have_lost = record.summary.state in {State.CONFLICT, State.REFUSED}
+    return record.name if record.has_full_name and not may_have_lost else f"rset/{'/'.join(record.owner)}"
 
 
 def _colour(word: str, problem: object = None) -> str:

@@ -24,20 +24,25 @@ class Node:
 def of(domain: str, records: Iterable[ClaimedRecord], room: int = ROWS) -> Node:
     """Return at most `room` names below the apex. Higher names come first; among them problems and large branches."""
     root = Node(domain, domain)
-    queue = deque([(root, [one for one in records if is_subdomain(one.name, domain)])])
+    queue = deque([(root, _branches(root, (one for one in records if is_subdomain(one.name, domain))))])
     while queue:
-        node, within = queue.popleft()
-        branches: dict[str, list[ClaimedRecord]] = {}
-        for one in within:
-            branches.setdefault(one.name[: -len(node.name) - 1].rpartition(".")[2], []).append(one)
-        node.records = branches.pop("", [])
+        node, branches = queue.popleft()
         ranked = sorted(branches, key=lambda label: _rank(label, branches[label]))
-        share = room if len(ranked) + len(queue) <= room else room // (len(queue) + 1)
+        share = max(room - sum(len(later) for _, later in queue), room // (len(queue) + 1))
         node.children = [Node(label, f"{label}.{node.name}") for label in sorted(ranked[:share])]
         node.omitted = sum(len(branches[label]) for label in ranked[share:])
         room -= len(node.children)
-        queue += ((child, branches[child.label]) for child in node.children)
+        queue += ((child, below) for child in node.children if (below := _branches(child, branches[child.label])))
     return root
+
+
+def _branches(node: Node, records: Iterable[ClaimedRecord]) -> dict[str, list[ClaimedRecord]]:
+    """Give a node its own records, and return the others by their next label."""
+    found: dict[str, list[ClaimedRecord]] = {}
+    for one in records:
+        found.setdefault(one.name[: -len(node.name) - 1].rpartition(".")[2], []).append(one)
+    node.records = found.pop("", [])
+    return found
 
 
 def _rank(label: str, records: list[ClaimedRecord]) -> tuple[bool, int, str]:

@@ -19,7 +19,7 @@ def explain(visit: Visit) -> Page:
         visit.command("explain", name, *dns, zone=zone, namespace=home),
         visit.command("history", name, zone=zone, namespace=home),
     ]
-    owners = (one.record for one, _ in found.records if not (one.sources or one.record.deleted or one.record.unclaimed))
+    owners = (one.record for one, _ in found.records if not (one.sources or one.stopped or one.record.unclaimed))
     values = {
         "name": name,
         "found": found,
