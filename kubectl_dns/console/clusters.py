@@ -1,6 +1,6 @@
 """Connections that need little memory, and that let several commands share their long lists."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.console.session import Session
@@ -14,20 +14,31 @@ _Objects = list[Document]
 
 
 class LiveCluster(Cluster):
-    """Reads RecordSets in pages, and drops `managedFields`, which is half of most objects."""
+    """Reads RecordSets in pages, without `managedFields`. It returns the `known` copy of an unchanged one."""
+
+    def __init__(self, session: Session, known: Sequence[Document] = ()) -> None:
+        super().__init__(session.socket)
+        self._known = known
 
     def _pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
-        for page in super()._pages(resource, namespace, group, selector, exact=exact or resource == "recordsets"):
-            for one in page["items"] if group == DNS else ():
+        if resource != "recordsets":
+            yield from super()._pages(resource, namespace, group, selector, exact=exact)
+            return
+        known = {claims.key_of(one): one for one in self._known}
+        for page in super()._pages(resource, namespace, group, selector, exact=True):
+            for one in page["items"]:
                 one["metadata"].pop("managedFields", None)
+            page["items"] = [
+                old if (old := known.get(claims.key_of(one), one)) == one else one for one in page["items"]
+            ]
             yield page
 
 
 class CachingCluster(LiveCluster):
     """Reads each list of our kinds only once. All other requests go to the API server."""
 
-    def __init__(self, session: Session, lists: Lists) -> None:
-        super().__init__(session.socket)
+    def __init__(self, session: Session, lists: Lists, known: Sequence[Document] = ()) -> None:
+        super().__init__(session, known)
         self._session = session
         self.lists = dict(lists)
         self.is_narrowed = False

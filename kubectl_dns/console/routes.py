@@ -59,7 +59,7 @@ def _visited(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, 
         cached = _current(snapshots)
         with (
             closing(CachingCluster(session, cached.snapshot.lists)) as caching,
-            closing(LiveCluster(session.socket)) as live,
+            closing(LiveCluster(session, cached.snapshot.view.around.listed)) as live,
         ):
             page = PAGES[method, path](Visit(session, path, fields, cached.snapshot, caching, live))
     except CommandError as error:
@@ -81,7 +81,7 @@ def _visited(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, 
 
 def _current(snapshots: Snapshots, *, early: bool = False) -> Cached:
     """Return the snapshot. Raises CommandError if the API server is lost, even while the snapshot is young."""
-    with closing(LiveCluster(snapshots.session.socket)) as cluster:
+    with closing(LiveCluster(snapshots.session)) as cluster:
         try:
             cluster.request("GET", "/version")
         except RequestError as error:

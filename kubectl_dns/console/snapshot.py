@@ -42,10 +42,10 @@ class Snapshot:
     """Changes with what the lists show."""
 
 
-def read(session: Session) -> Snapshot:
+def read(session: Session, before: Snapshot | None) -> Snapshot:
     """Read the cluster. Raises CommandError."""
     home, only = session.home, session.zone
-    with closing(CachingCluster(session, {})) as cluster:
+    with closing(CachingCluster(session, {}, before.view.around.listed if before else ())) as cluster:
         view = read_view(cluster, home, only and "/".join(only))
         namespace = "" if view.whole and not session.only_home else home
         found = _unless_forbidden(lambda: records.read(cluster, namespace, [lambda one: only in (None, one.zone)]))
@@ -116,7 +116,7 @@ class Snapshots:
             return found
         with self._reading:
             if not (found := self._usable(early=early)):
-                began, snapshot = self.clock(), read(self.session)
+                began, snapshot = self.clock(), read(self.session, self._newest.snapshot if self._newest else None)
                 lifetime = min((self.clock() - began) * LIFETIME_IN_READS, LONGEST_LIFETIME)
                 found = self._newest = Cached(snapshot, began, lifetime)
             return found

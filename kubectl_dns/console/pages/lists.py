@@ -7,7 +7,6 @@ from dataclasses import replace
 from kubectl_dns.console.visit import Page, Visit
 from kubectl_dns.inputs.typed_names import dns_name
 from kubectl_dns.listings.filters import RecordFilter
-from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.states import State
 
 PROBLEMS = "Needs attention"
@@ -60,8 +59,7 @@ def _readings(search: str, chosen: RecordFilter) -> list[RecordFilter]:
         return [replace(chosen, points_to=search)]
     if not search or "*" in search:
         return [replace(chosen, pattern=search)]
-    with suppress(CommandError):
-        search = dns_name(search)
+    search = dns_name(search)
     by_name = replace(chosen, pattern=f"*{search}*")
     return [by_name, replace(chosen, points_to=search)] if "." in search and "/" not in search else [by_name]
 
