@@ -56,7 +56,8 @@ def resumption(cluster: Cluster, key: ZoneKey) -> Resumption:
     ledger = ledgers.readable(cluster, key) if zone_facts.waiting_deletions(zone) else None
     delayed = waiting.beside(listed, waiting.of(ledger)) if ledger else []
     records = claims.records([*listed, *delayed], claims.domains([zone]), {key: zone})
-    held = [one for one in records if one.deleted or one.summary.waits_for == WaitCause.RESUME]
+    goes_on = {WaitCause.RESUME, WaitCause.DELETION_DELAY}
+    held = [one for one in records if one.summary.waits_for in goes_on]
     return Resumption(effect, unsaved.warning(listed, zone, "resuming"), held)
 
 

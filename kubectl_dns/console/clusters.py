@@ -11,10 +11,11 @@ MOST_RECORDS = 20_000
 Lists = dict[tuple[str, str], list[Document]]
 """Objects by resource and namespace ("" for all)."""
 _Objects = list[Document]
+_SPEC: Document = {"f:spec": {}}
 
 
 class LiveCluster(Cluster):
-    """Reads RecordSets in pages, without `managedFields`. It returns the `known` copy of an unchanged one."""
+    """Reads RecordSets in pages. It returns the `known` copy of an unchanged one."""
 
     def __init__(self, session: Session, known: Sequence[Document] = ()) -> None:
         super().__init__(session.socket)
@@ -27,7 +28,7 @@ class LiveCluster(Cluster):
         known = {claims.key_of(one): one for one in self._known}
         for page in super()._pages(resource, namespace, group, selector, exact=True):
             for one in page["items"]:
-                one["metadata"].pop("managedFields", None)
+                _trim(one["metadata"])
             page["items"] = [
                 old if (old := known.get(claims.key_of(one), one)) == one else one for one in page["items"]
             ]
@@ -71,3 +72,9 @@ class CachingCluster(LiveCluster):
             self.is_narrowed = True
             return RequestError(message, FORBIDDEN)
         return CommandError(message, "Choose a part with --zone or --namespace, or use `kubectl dns records`.")
+
+
+def _trim(metadata: Document) -> None:
+    """Cut `managedFields`, which is half of most objects. Commands only ask who has set the spec, and when."""
+    of_spec = (one for one in metadata.get("managedFields", ()) if "f:spec" in one.get("fieldsV1", ()))
+    metadata["managedFields"] = [one | {"fieldsV1": _SPEC} for one in of_spec]

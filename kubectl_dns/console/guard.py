@@ -17,7 +17,7 @@ HEADERS = {
     "Referrer-Policy": "same-origin",
 }
 """The headers of every response."""
-_AGAIN = "To get a new address, start `kubectl dns ui` again."
+_AGAIN = "If this browser had the console open, its history has the pages. Otherwise start `kubectl dns ui` again."
 
 
 class RefusedError(Exception):

@@ -69,7 +69,8 @@ def _visited(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, 
         snapshots.forget()
     if isinstance(page, Response):
         return page
-    kept = {name: value for name, value in fields.items() if method == "GET" or name == "zone"}
+    starts_again = method == "POST" or path in actions.ACTIONS
+    kept = {name: value for name, value in fields.items() if not starts_again or name in {"zone", "name"}}
     frame = {
         "session": session,
         "snapshot": cached and cached.snapshot,

@@ -34,7 +34,8 @@ def begin(
     cluster: Cluster, connection: ConnectionOptions, zone: str, servers: Sequence[str] | None, *, allow_changes: bool
 ) -> Session:
     """Sign in, and find the Zone of --zone. Raises CommandError."""
-    user, home = _user(cluster), namespace_of(connection)
+    user = _user(cluster, is_impersonating=any(flag.startswith("--as") for flag in connection.flags))
+    home = namespace_of(connection)
     return Session(
         socket=cluster.path,
         context=_context(connection),
@@ -48,12 +49,12 @@ def begin(
     )
 
 
-def _user(cluster: Cluster) -> str:
+def _user(cluster: Cluster, *, is_impersonating: bool) -> str:
     review = {"apiVersion": "authentication.k8s.io/v1", "kind": "SelfSubjectReview"}
     try:
         answer = cluster.request("POST", f"/apis/{review['apiVersion']}/selfsubjectreviews", review)
     except RequestError as error:
-        if error.status not in {FORBIDDEN, NOT_FOUND}:
+        if error.status not in {FORBIDDEN, NOT_FOUND} or is_impersonating:
             raise
         return "an unknown user"
     return str(answer.document["status"]["userInfo"]["username"])

@@ -16,6 +16,7 @@ from kubectl_dns.listings.records import RecordList
 from kubectl_dns.listings.zones import Grant, ListedZone
 from kubectl_dns.objects import grants, ledgers
 from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 
 T = TypeVar("T")
@@ -30,6 +31,8 @@ class Snapshot:
 
     namespace: str
     """The namespace of the records, "" for all."""
+    scope: str
+    """The namespace and the Zone of the records, for sentences."""
     records: Sequence[ClaimedRecord] | None
     problems: Sequence[Problem]
     zones: Sequence[ListedZone] | None
@@ -46,6 +49,8 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
     """Read the cluster. Raises CommandError."""
     home, only = session.home, session.zone
     with closing(CachingCluster(session, {}, before.view.around.listed if before else ())) as cluster:
+        if only and _unless_forbidden(lambda: not cluster.find("zones", only)):
+            raise _no_zone(only)
         view = read_view(cluster, home, only and "/".join(only))
         namespace = "" if view.whole and not session.only_home else home
         found = _unless_forbidden(lambda: records.read(cluster, namespace, [lambda one: only in (None, one.zone)]))
@@ -54,11 +59,12 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         granted = [one for one in zones.granted(cluster, home) if only in (None, one.key)]
         has_grants = grants.read(cluster, home) is not None
     if only and not (listed or granted or view.pairs):
-        raise CommandError(f"you can see no Zone {'/'.join(only)}", "To list your Zones: kubectl dns zones")
+        raise _no_zone(only)
     troubled = (pair for pair in view.pairs if pair[1].problem and namespace in ("", pair[1].owner[0]))
     problems = (problem_of(pair, view) for pair in troubled)
     return Snapshot(
         namespace=namespace,
+        scope=(namespace or "all namespaces") + (f", in Zone {'/'.join(only)}" if only else ""),
         records=found.items if found else None,
         problems=sorted(problems, key=lambda one: (one.actor, one.record.name.split(".")[::-1])),
         zones=listed,
@@ -68,6 +74,10 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         lists={key: one for key, one in cluster.lists.items() if key[0] not in ledgers.RESOURCES.values()},
         version=f"{hash(repr((found, listed, granted))):x}",
     )
+
+
+def _no_zone(key: ZoneKey) -> CommandError:
+    return CommandError(f"you can see no Zone {'/'.join(key)}", "To list your Zones: kubectl dns zones")
 
 
 def _unless_forbidden(reading: Callable[[], T]) -> T | None:

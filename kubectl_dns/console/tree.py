@@ -8,6 +8,9 @@ from kubectl_dns.console.visit import ROWS
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from libdnsapi.api._domains import is_subdomain
 
+SIBLINGS = 30
+"""The most names that are shown directly below one name."""
+
 
 @dataclass(slots=True)
 class Node:
@@ -29,6 +32,7 @@ def of(domain: str, records: Iterable[ClaimedRecord], room: int = ROWS) -> Node:
         node, branches = queue.popleft()
         ranked = sorted(branches, key=lambda label: _rank(label, branches[label]))
         share = max(room - sum(len(later) for _, later in queue), room // (len(queue) + 1))
+        share = min(share, SIBLINGS)
         node.children = [Node(label, f"{label}.{node.name}") for label in sorted(ranked[:share])]
         node.omitted = sum(len(branches[label]) for label in ranked[share:])
         room -= len(node.children)

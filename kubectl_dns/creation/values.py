@@ -16,7 +16,7 @@ from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns import _quoting, _rdata
 
-_EXAMPLES = {
+EXAMPLES = {
     "A": "192.0.2.10",
     "AAAA": "2001:db8::10",
     "CNAME": "shops.example.net",
@@ -110,7 +110,7 @@ def _record(name: str, type_: str, value: str, ttl: int) -> Found:
             raise ValueError(found.left)  # noqa: TRY301 — the readers report in two ways
     except (ValueError, zone_lines.LineError) as error:
         problem = re.sub(r"^(line \d+|a value cannot be read): ", "", str(error))
-        hint = f"Write each value as one argument, such as: {type_} {shlex.quote(_EXAMPLES[type_])}"
+        hint = f"Write each value as one argument, such as: {type_} {shlex.quote(EXAMPLES[type_])}"
         raise CommandError(problem if problem.startswith("`") else f"`{value[:80]}`: {problem}", hint) from error
     return found
 

@@ -1,9 +1,10 @@
 """Writes YAML in which every string stays a string, also for kubectl, and control characters are escaped."""
 
+import io
 import re
 import sys
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, TextIO
 
 import yaml
 
@@ -35,12 +36,12 @@ def text(document: object, *, sort_keys: bool = False, width: int = 120) -> str:
     return written
 
 
-def joined(manifests: Iterable[dict[str, Any]]) -> str:
-    """Return manifests, one document each, in ASCII."""
-    written: str = yaml.dump_all(manifests, None, _FAST, sort_keys=False, width=120, explicit_start=True)
-    return written
-
-
-def write(manifests: Iterable[dict[str, Any]]) -> None:
+def write(manifests: Iterable[dict[str, Any]], to: TextIO | None = None) -> None:
     """Print manifests, one document each."""
-    sys.stdout.write(joined(manifests))
+    yaml.dump_all(manifests, to or sys.stdout, _FAST, sort_keys=False, width=120, explicit_start=True)
+
+
+def joined(manifests: Iterable[dict[str, Any]]) -> str:
+    """Return what `write` prints."""
+    write(manifests, written := io.StringIO())
+    return written.getvalue()

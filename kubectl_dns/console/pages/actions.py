@@ -1,7 +1,7 @@
 """The only changes that the console makes. Each shows its effect first, and then annotates the Zone."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
 from kubectl_dns.confirmation import reviews
@@ -52,7 +52,8 @@ def _pause(_: Visit) -> Effect:
 
 def _resume(visit: Visit) -> Effect:
     found = reviews.resumption(visit.live, visit.zone)
-    return Effect("Resume the Zone", [found.effect], zone_actions.RESUME, found.warning, found.records)
+    notes = [found.effect, "Deletions in a protected Zone keep their delay, and held ones still need a confirmation."]
+    return Effect("Resume the Zone", notes, zone_actions.RESUME, found.warning, found.records)
 
 
 def _reconcile(visit: Visit) -> Effect:
@@ -84,7 +85,10 @@ def review(visit: Visit) -> Page:
     """Show the effect of an action, with its button."""
     action, zone, effect = visit.path, "/".join(visit.zone), ACTIONS[visit.path](visit)
     name = visit.text("name") if action == "confirm" else ""
-    values = {"action": action, "key": zone, "name": name, "effect": effect, "rows": visit.rows(effect.records)}
+    if visit.text("token") not in ("", effect.token):
+        raise _changed()
+    rows = replace(visit, fields={**visit.fields, "token": effect.token}).rows(effect.records)  # all pages of one list
+    values = {"action": action, "key": zone, "name": name, "effect": effect, "rows": rows}
     values |= {"obstacle": obstacle(visit), "keep": visit.command("keep", zone)}
     title = f"{'Confirm deletions in' if action == 'confirm' else action.title()} Zone {zone}"
     return Page("action", title, [visit.command(action, zone, *filter(None, [name]))], values)
@@ -96,6 +100,10 @@ def perform(visit: Visit) -> Response:
         raise CommandError(reason, _NOTHING)
     effect = ACTIONS[visit.path](visit)
     if effect.token != visit.text("token") or not effect.annotations:
-        raise CommandError("the deletions have changed since they were shown", _NOTHING, "Refresh to see them again.")
+        raise _changed()
     zone_actions.annotate(visit.live, "zones", visit.zone, effect.annotations)
     return redirect(link("zone", zone=visit.chosen_zone, done=visit.path))
+
+
+def _changed() -> CommandError:
+    return CommandError("the deletions have changed since they were shown", _NOTHING, "Refresh to see them again.")

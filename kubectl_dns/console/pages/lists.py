@@ -1,16 +1,21 @@
 """The pages that need only the snapshot: Start, Names and Deletions."""
 
 import ipaddress
+import re
 from contextlib import suppress
 from dataclasses import replace
+from datetime import datetime
 
 from kubectl_dns.console.visit import Page, Visit
+from kubectl_dns.history.writes import shown_time
 from kubectl_dns.inputs.typed_names import dns_name
 from kubectl_dns.listings.filters import RecordFilter
+from kubectl_dns.objects import waiting
 from libdnsapi.api.states import State
 
 PROBLEMS = "Needs attention"
 """A choice beside the states."""
+_URL = re.compile(r"^https?://([^/:?#]+).*")
 
 
 def start(visit: Visit) -> Page:
@@ -35,7 +40,7 @@ def names(visit: Visit) -> Page:
     every, zone, namespace = visit.snapshot.records or (), visit.chosen_zone, visit.text("namespace")
     state = visit.text("state")
     chosen = RecordFilter(type=visit.text("type"), state="" if state == PROBLEMS else state, problems=state == PROBLEMS)
-    readings = _readings(visit.text("q"), chosen)
+    readings = _readings(search := _URL.sub(r"\1", visit.text("q")), chosen)
     alternatives = [one.tests() for one in readings]
     within = (one for one in every if namespace in ("", one.owner[0]) and zone in ("", "/".join(one.zone)))
     found = [one for one in within if any(all(test(one) for test in tests) for tests in alternatives)]
@@ -48,7 +53,10 @@ def names(visit: Visit) -> Page:
     }
     commands = [_records_command(visit, one, **where) for one in readings]
     return Page(
-        "names", "Names", commands, {"rows": visit.rows(found), "choices": choices, "is_name": len(readings) > 1}
+        "names",
+        "Names",
+        commands,
+        {"rows": visit.rows(found), "choices": choices, "search": search, "is_name": len(readings) > 1},
     )
 
 
@@ -76,4 +84,10 @@ def deletions(visit: Visit) -> Page:
     zones = visit.rows([one for one in snapshot.zones or () if one.held or one.waiting], "zones")
     commands = [visit.command("confirm", "/".join(one.key), "--dry-run") for one in zones.shown]
     commands += [visit.command("records", zone=visit.chosen_zone, namespace=snapshot.namespace)]
-    return Page("deletions", "Deletions", commands, {"rows": visit.rows(deleted), "zones": zones})
+    rows, began = visit.rows(deleted), dict[str, datetime]()
+    for claim, record in snapshot.view.pairs:
+        if record.deleted:
+            began[record.owner[0]] = min(since := waiting.since(claim), began.get(record.owner[0], since))
+    teams = sorted({one.owner[0] for one in rows.shown} & began.keys())
+    undos = [visit.command("undo", since=shown_time(began[team]), namespace=team) for team in teams]
+    return Page("deletions", "Deletions", commands, {"rows": rows, "zones": zones, "undos": undos})

@@ -14,6 +14,8 @@ def explain(visit: Visit) -> Page:
     name, home, zone = _name(visit), visit.session.home, "/".join(visit.session.zone or ())
     servers = visit.session.servers if visit.text("dns") else None
     found = diagnose(visit.cached, visit.snapshot.view.through(visit.cached), name, "", servers)
+    if zone and not (found.records or found.requests or found.offers):
+        raise CommandError(f"{name} is not in Zone {zone}", "To see other Zones, start the console without --zone.")
     dns = ["--no-dns"] if servers is None else [f"--name-server={one}" for one in servers]
     commands = [
         visit.command("explain", name, *dns, zone=zone, namespace=home),
@@ -49,7 +51,7 @@ def undo(visit: Visit) -> Page:
     except CommandError as error:
         values = {"error": error}
     command = visit.command("undo", name, zone=zone, namespace=namespace)
-    return Page("undo", f"Undo the last change of {name}", [command], values)
+    return Page("undo", f"Undo the last change of {name.replace('rset/', 'RecordSet ')}", [command], values)
 
 
 def _name(visit: Visit) -> str:

@@ -1,6 +1,8 @@
 """The page that says what a record or some manifests would do. It makes only dry runs."""
 
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 from kubectl_dns.console.visit import Page, Visit
 from kubectl_dns.creation import neighbours, placement, results, submission, values
@@ -41,18 +43,33 @@ def result(visit: Visit) -> Page:
     except CommandError as error:
         return form(visit, error=error)
     changes = [(one, texts.described(one, plan.domains)) for one in texts.told(plan.changes)]
-    return form(visit, plan=plan, changes=changes, **outcome)
+    touched = {one.place[0] for one in plan.changes if one.place}
+    paused = [one for one in visit.snapshot.zones or () if one.paused and one.key in touched]
+    return form(visit, plan=plan, changes=changes, paused=paused, **outcome)
 
 
 def _record_set(visit: Visit) -> tuple[Document, list[str]]:
     """Return the manifest that `create` would send, and how it differs from what was typed."""
     if not (given := _values(visit)):
         raise CommandError("the record has no value", "Write one value in each line.")
-    found = values.read(visit.text("name"), visit.text("type"), given, visit.text("ttl") or DEFAULT_TTL)
+    name, type_ = values.full_name(visit.text("name")), visit.text("type")
+    example = '"one text"' if type_ == "TXT" else values.EXAMPLES.get(type_, "192.0.2.10")
+    with _advice(f"Write a TTL such as 300 or 1h, and one value in each line, such as: {example}"):
+        found = values.read(name, type_, given, visit.text("ttl") or DEFAULT_TTL)
     place, own = placement.find(visit.live, found.name, placement.ZoneOptions(visit.namespace, visit.chosen_zone))
     claim = submission.manifest(found, place, visit.namespace, "", own)
-    neighbours.check_unclaimed(claim, own)
-    return claim, results.warnings(found.changes)
+    with _advice("To try a change of it, paste its edited manifest."):
+        neighbours.check_unclaimed(claim, own)
+    return claim, [*results.warnings(found.changes), *neighbours.excluding(claim, own)[:1]]
+
+
+@contextmanager
+def _advice(text: str) -> Iterator[None]:
+    """Replace the hints of an error, which are about a command line."""
+    try:
+        yield
+    except CommandError as error:
+        raise CommandError(error.message, text) from error
 
 
 def _values(visit: Visit) -> list[str]:
@@ -60,7 +77,8 @@ def _values(visit: Visit) -> list[str]:
 
 
 def _pasted(visit: Visit) -> Manifests:
-    found = manifests.parsed([("the pasted text", decoded(visit.fields.get("yaml", "").encode()))], visit.namespace)
+    text = decoded(visit.fields.get("yaml", "").encode()).replace("\n\ufeff", "\n")  # several files of a Windows editor
+    found = manifests.parsed([("the pasted text", text)], visit.namespace)
     number = len(found.objects) + len(found.unnamed) + len(found.endpoints)
     if not number:
         raise CommandError("the pasted text has no Zone, ZoneClass, RecordSet or DNSEndpoint")

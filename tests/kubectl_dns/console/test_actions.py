@@ -75,3 +75,26 @@ def test_a_deletion_that_was_not_shown_is_never_confirmed(start: Start, monkeypa
     assert "have changed" in client.post("confirm", **form).text
     assert "have changed" in client.post("confirm", zone=ZONE).text
     assert cluster.writes == []
+
+
+def test_the_next_page_of_a_confirmation_belongs_to_the_same_list(
+    start: Start, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    items = [{"recordSetName": f"r{number}", "name": f"r{number}"} for number in range(101)]
+    client = start(cluster := MemoryCluster(monkeypatch, DELAYING, ledger(*items)), allow_changes=True)
+    first = client.get("confirm", zone=ZONE)
+    assert client.get(first.link("Next")).form == first.form
+    cluster.objects["zoneunits", "dns", "public"] = ledger(*items, {"name": "aaa", "waitingSince": at(12)})
+
+    second = client.get(first.link("Next"))
+
+    assert (second.form, "have changed" in second.text) == ({}, True)
+    assert "aaa.example.com" in client.get(client.get(second.link("Refresh")).headers["Location"]).text
+
+
+def test_resuming_does_not_list_held_deletions(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    zone = changed(HOLDING, metadata__annotations={PAUSED_ANNOTATION: "true"})
+
+    seen = start(MemoryCluster(monkeypatch, zone, ledger(held=True))).get("resume", zone=ZONE)
+
+    assert (seen.table("Records"), "held ones still need a confirmation" in seen.text) == ([], True)

@@ -30,11 +30,12 @@ def refusal(reason: str, message: str = "No.") -> list[Document]:
     return [{"type": "Accepted", "status": "False", "reason": reason, "message": message, "observedGeneration": 1}]
 
 
+APPLIED = {"manager": "flux", "operation": "Apply", "time": at(0), "fieldsV1": {"f:spec": {"f:ttl": {}}}}
 OBJECTS = (
     DELAYING,
     ledger(),
     grant(deletion()),
-    record("api", "192.0.2.2"),
+    record("api", "192.0.2.2", metadata__managedFields=[APPLIED]),
     record("api", "198.51.100.1", metadata__namespace="team-b", status__conditions=refusal("RecordSetConflict")),
     record("blog", "203.0.113.1", status__conditions=refusal("NotAllowedByZone")),
     record("old.sub", "203.0.113.2", status__warnings=[{"reason": "HiddenByDelegation", "message": "It is hidden."}]),
@@ -84,6 +85,7 @@ def test_a_problem_leads_to_its_own_advice_for_the_same_actor(owner: Client, nam
         ({"q": " BLO "}, {"blog"}),
         ({"q": "api.example.com."}, {"api", "shop"}),
         ({"q": "*.sub.example.com"}, {"old"}),
+        ({"q": "https://blog.example.com/a?b"}, {"blog"}),
         ({"q": "192.0.2.2"}, {"api"}),
         ({"q": "203.0.113.0/24", "zone": ZONE}, {"blog", "old"}),
         ({"type": "CNAME"}, {"shop"}),
@@ -124,6 +126,8 @@ def test_the_owner_sees_old_and_new_values_and_the_manifest_of_undo(owner: Clien
     assert row[3:6] == ["Edited", "192.0.2.1 (ttl 300)", "192.0.2.2 (ttl 300)"]
     assert undo.manifest == undo.run().out
     assert yaml.safe_load(undo.manifest)["spec"]["a"] == a(1)["a"]
+    assert "server-side apply" in undo.text
+    assert " ".join(undo.run().err.split()) in undo.text
 
 
 def test_a_waiting_deletion_has_its_deadline_and_a_manifest_that_brings_it_back(client: Client) -> None:
@@ -145,7 +149,8 @@ def test_an_export_says_what_it_lacks_before_it_gives_the_commands_file(owner: C
 
 @pytest.mark.parametrize("page", ["names?q=old", "name?name=old.sub.example.com"])
 def test_a_live_record_with_a_problem_is_not_green(client: Client, page: str) -> None:
-    assert [one.get("class") for one in client.get(page).root.iter("span") if one.text == "Live"] == ["badge yellow"]
+    badges = (one for one in client.get(page).root.iter("span") if one.text in {"Live", "HiddenByDelegation"})
+    assert [one.get("class") for one in badges] == ["badge yellow"]
 
 
 @pytest.mark.parametrize(
@@ -170,6 +175,7 @@ def test_a_preview_has_the_manifest_of_create_and_the_verdict_of_plan(
         ({"type": "A", "name": "new.example.org", "values": "192.0.2.1"}, "in no Zone that you can see"),
         ({"type": "A", "name": "api.example.com", "values": "192.0.2.1"}, "already has this name and type"),
         ({"yaml": "a:\n\tb: ["}, "line 2"),
+        ({"type": "MX", "name": "example.com", "values": "mx.example.com"}, "such as: 10 mail.example.com"),
         ({"yaml": "kind: Secret"}, "has no Zone"),
         ({"yaml": yaml.safe_dump_all(record(f"r{number}") for number in range(101))}, "at most 100 objects"),
     ],
@@ -207,7 +213,9 @@ def test_every_page_says_what_the_user_may_not_read(
         in seen.text
     )
     assert not [
-        claim for claim in ("0 record sets", "No record in", "No deletion waits", "team-b") if claim in seen.text
+        claim
+        for claim in ("0 record sets", "No record needs", "are no records", "No deletion waits", "team-b")
+        if claim in seen.text
     ]
 
 

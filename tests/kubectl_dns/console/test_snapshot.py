@@ -88,3 +88,11 @@ def test_the_tree_shows_or_counts_every_name(names: str, room: int, drawn: str) 
         return node.label + (f"({' '.join(below)})" if below else "")
 
     assert draw(tree.of("example.com", claims.records(map(record, names.split()), {}), room)) == drawn
+
+
+def test_a_console_for_one_zone_says_nothing_about_the_others(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    client = start(RecordedCluster(monkeypatch, PUBLIC, record("a")), zone=("dns", "public"))
+
+    assert "No record needs attention in all namespaces, in Zone dns/public." in client.get().text
+    assert "www.example.org is not in Zone dns/public" in client.get("name", name="www.example.org").text
+    assert "you can see no Zone dns/typo" in start(client.api.cluster, zone=("dns", "typo")).get().text
