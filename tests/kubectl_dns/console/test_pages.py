@@ -13,7 +13,7 @@ from libdnsapi.api.printable import printable
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import PIECES, called
 from tests.kubectl_dns.console.clients import Client, Start
-from tests.kubectl_dns.histories import RecordedCluster, a, page, write
+from tests.kubectl_dns.histories import RecordedCluster, a, at, page, write
 from tests.kubectl_dns.memory_cluster import claim
 from tests.kubectl_dns.protected import DELAYING, DUE, ledger
 from tests.kubectl_dns.teams import TeamCluster, deletion, event, grant
