@@ -1,0 +1,40 @@
+"""`python -m tools.headlamp_states [--check]`: the table of states for the Headlamp plugin."""
+
+import json
+import sys
+from pathlib import Path
+
+from libdnsapi.api._released_waits import _BEGINNINGS
+from libdnsapi.api._waits import WAITS
+from libdnsapi.api.condition_types import ConditionStatus
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import CONDITIONS, state_of_condition
+from tools.generated import ROOT, run
+
+TABLE = ROOT / "headlamp" / "src" / "states.json"
+
+
+def _condition(type_: str) -> dict[str, object]:
+    """Return the states of a False condition: the usual one, and the reasons that have another."""
+    usual = state_of_condition(type_, ConditionStatus.FALSE, "")
+    states = {reason: state_of_condition(type_, ConditionStatus.FALSE, reason) for reason in sorted(Reason)}
+    others = {reason: state for reason, state in states.items() if state is not usual}
+    return {"type": type_, "whenFalse": usual, "byReason": others}
+
+
+def files() -> dict[Path, str]:
+    """Return the table. Zones have the same conditions as RecordSets."""
+    table = {
+        "generatedBy": "python -m tools.headlamp_states",
+        "conditions": [_condition(type_) for type_ in CONDITIONS["RecordSet"]],
+        "releasedWaits": [
+            {"reason": reason, "beginning": beginning, "cause": cause, "needsPerson": WAITS[cause].needs_person}
+            for reason, causes in _BEGINNINGS.items()
+            for beginning, cause in causes.items()
+        ],
+    }
+    return {TABLE: json.dumps(table, indent=2) + "\n"}
+
+
+if __name__ == "__main__":
+    sys.exit(run("tools.headlamp_states", files()))
