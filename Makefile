@@ -28,6 +28,7 @@ include make/unit.mk
 include make/simulation.mk
 include make/servers.mk
 include make/interop.mk
+include make/headlamp.mk
 include make/cluster.mk
 include make/release.mk
 include make/benchmarks.mk

@@ -3,7 +3,8 @@
 .PHONY: dist images
 
 PUSH ?= 1
-dist: $(VENV) ## the files of a release in dist/: charts, manifests, wheel and checksums; REGISTRY=HOST/PATH has the images
+# The plugin for Headlamp needs Node.js, so it is included only if it was built before. That build may be stale.
+dist: $(VENV) $(if $(wildcard headlamp/dist/main.js),headlamp-build) ## the files of a release in dist/: charts, manifests, wheel and checksums; REGISTRY=HOST/PATH has the images
 	$(call say,a release in dist/)
 	@$(PY) -m tools.release.dist --registry="$(REGISTRY)"
 

@@ -1,7 +1,9 @@
 """The files of `make dist`. tests/apiserver/test_documented_commands.py installs them."""
 
 import hashlib
+import json
 import re
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -13,7 +15,7 @@ from libdnsapi import __version__
 from tests.charts.conftest import CHART, Render
 from tests.charts.values import OPTIONAL, switched
 from tools.generated import ROOT
-from tools.release import dist, images
+from tools.release import dist, headlamp, images
 
 REGISTRY = "localhost:5000/dns"
 PACKAGED = f"dnsapi-{__version__}.tgz"
@@ -27,7 +29,13 @@ def pulled(text: str) -> set[str]:
 def release(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("dist")
     (folder / "dnsapi-0.0.1.tgz").touch()
-    dist.build(folder, REGISTRY)
+    plugin = tmp_path_factory.mktemp("headlamp")
+    shutil.copy(headlamp.PLUGIN / "package.json", plugin)
+    (plugin / "dist").mkdir()
+    (plugin / "dist" / "main.js").write_text("// built")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(headlamp, "PLUGIN", plugin)
+        dist.build(folder, REGISTRY)
     return folder
 
 
@@ -37,10 +45,26 @@ def test_a_release_has_a_checksum_for_each_file_and_no_file_of_an_earlier_build(
 
     assert sums == {file.name: hashlib.sha256(file.read_bytes()).hexdigest() for file in files}
     assert set(sums) == {
-        *(PACKAGED, f"dnsapi-crds-{__version__}.tgz", "values-small.yaml"),
+        *(PACKAGED, f"dnsapi-crds-{__version__}.tgz", "values-small.yaml", "dnsapi-headlamp.tar.gz"),
         *("dnsapi.yaml", "dnsapi-crds.yaml", f"dnsapi-{__version__}-py3-none-any.whl"),
     }
     assert REGISTRY not in (CHART / "Chart.yaml").read_text()
+
+
+def test_the_plugin_for_headlamp_unpacks_into_one_folder_and_has_the_version(release: Path, tmp_path: Path) -> None:
+    shutil.unpack_archive(release / "dnsapi-headlamp.tar.gz", tmp_path, filter="data")
+    package = json.loads((tmp_path / "dnsapi" / "package.json").read_text())
+
+    assert (tmp_path / "dnsapi" / "main.js").read_text() == "// built"
+    assert package["version"] == __version__
+    assert "@kinvolk/headlamp-plugin" in package["devDependencies"], "without it, Headlamp disables the plugin"
+
+
+def test_a_plugin_for_headlamp_that_is_not_built_is_left_out(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(headlamp, "PLUGIN", tmp_path)
+
+    assert headlamp.pack(tmp_path) is None
+    assert list(tmp_path.iterdir()) == []
 
 
 def test_every_pod_and_hook_pulls_an_image_that_make_images_pushes(release: Path, render: Render) -> None:

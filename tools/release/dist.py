@@ -15,6 +15,7 @@ from uv import find_uv_bin
 from e2e.toolchain.helm import HelmMissingError, find_helm
 from libdnsapi import __version__
 from tools.generated import ROOT
+from tools.release import headlamp
 from tools.release.inputs import ReleaseError, checked_registry
 
 CHARTS = ROOT / "charts"
@@ -43,6 +44,7 @@ def build(folder: Path, registry: str) -> None:
         (output / "dnsapi-crds.yaml").write_text(_manifests(charts / "dnsapi-crds"))
         (output / "dnsapi.yaml").write_text(namespace + _manifests(charts / "dnsapi"))
         _run(Path(find_uv_bin()), "build", "--wheel", "--no-create-gitignore", "--out-dir", output, ROOT)
+        headlamp.pack(output)
         (output / "SHA256SUMS").write_text("".join(map(_checksum, sorted(output.iterdir()))))
         shutil.move(output, folder)
 
