@@ -55,5 +55,5 @@ programs: $(VENV)
 	@$(PY) -m e2e.toolchain.chromium
 
 clean: ## remove the environment, caches of tools and .local (after down)
-	@if [ -x $(PY) ]; then $(PY) -m e2e.stack down; $(PY) -m e2e.stack down --directory .local/e2e; $(PY) -m e2e.stack down --directory .local/soak; $(PY) -m e2e.stack down --directory .local/green; $(PY) -m e2e.stack down --directory .local/demo-certificate; fi
+	@if [ -x $(PY) ]; then $(PY) -m e2e.stack down; $(PY) -m e2e.stack down --directory .local/e2e; $(PY) -m e2e.stack down --directory .local/soak; $(PY) -m e2e.stack down --directory .local/green; $(PY) -m e2e.stack down --directory .local/demo-certificate; $(PY) -m e2e.stack down --directory .local/demo-ui; fi
 	rm -rf .venv .local .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis dist site

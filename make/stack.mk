@@ -1,6 +1,6 @@
 ##@ The stack on this machine
 
-.PHONY: demo demo-certificate up down status
+.PHONY: demo demo-certificate demo-ui up down status
 
 demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart example; KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
 	$(call say,demo: manifests in and records out)
@@ -10,6 +10,10 @@ demo-certificate: $(VENV) ## a team gets a wildcard certificate from a local CA,
 	$(call say,demo: a certificate without cloud keys)
 	@$(PY) -m e2e.certificates.demo $(if $(KEEP),--keep)
 
+demo-ui: $(VENV) ## the console, on a stack with two teams, a conflict and a waiting deletion; Ctrl-C stops both
+	$(call say,demo: the console)
+	@$(PY) -m e2e.browser.demo
+
 up: $(VENV) ## the same stack without the example; .local/env says where everything is; VALUES=file sets chart values
 	$(call say,local stack up)
 	@$(PY) -m e2e.stack up $(if $(VALUES),--values "$(VALUES)")
@@ -18,6 +22,7 @@ down: $(VENV) ## end what up or demo started, and nothing else
 	$(call say,local stack down)
 	@$(PY) -m e2e.stack down
 	@if [ -e .local/demo-certificate/env ]; then $(PY) -m e2e.stack down --directory .local/demo-certificate; fi
+	@if [ -e .local/demo-ui/env ]; then $(PY) -m e2e.stack down --directory .local/demo-ui; fi
 
 status: $(VENV) ## what of the local stack runs
 	@$(PY) -m e2e.stack status
