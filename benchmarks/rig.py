@@ -122,13 +122,18 @@ class Usage:
 
 
 def usage(name: str, pids: Path) -> Usage:
-    """Return a process's figures from /proc."""
+    """Return the figures of a stack's process."""
     running = daemons.running(name, pids)
     assert running is not None, f"{name} does not run"
-    stat = Path(f"/proc/{running.pid}/stat").read_text().rpartition(")")[2].split()
-    status = Path(f"/proc/{running.pid}/status").read_text()
+    return usage_of(running.pid)
+
+
+def usage_of(pid: int) -> Usage:
+    """Return a process's figures from /proc."""
+    stat = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    status = Path(f"/proc/{pid}/status").read_text()
     peak = re.search(r"VmHWM:\s+(\d+) kB", status)
-    rss = int(Path(f"/proc/{running.pid}/statm").read_text().split()[1]) * PAGE
+    rss = int(Path(f"/proc/{pid}/statm").read_text().split()[1]) * PAGE
     return Usage((int(stat[11]) + int(stat[12])) / TICKS, rss / MIB, int(peak.group(1)) / 1024 if peak else 0.0)
 
 
