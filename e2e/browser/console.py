@@ -1,4 +1,4 @@
-"""Runs `kubectl dns ui` as a child process."""
+"""Runs `kubectl dns ui` as a child process, and reads its pages without a browser."""
 
 import os
 import subprocess
@@ -6,7 +6,10 @@ import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from http.cookiejar import CookieJar
 from pathlib import Path
+from urllib.parse import urlencode, urljoin
+from urllib.request import HTTPCookieProcessor, ProxyHandler, Request, build_opener
 
 from e2e.toolchain.progress import ProgramError
 
@@ -20,6 +23,24 @@ class Console:
 
     address: str
     process: subprocess.Popen[str]
+
+
+class Client:
+    """Has the cookie of one console."""
+
+    def __init__(self, address: str) -> None:
+        """Use up the key in the address."""
+        cookies = CookieJar()
+        self._opener = build_opener(ProxyHandler({}), HTTPCookieProcessor(cookies))
+        self._opener.open(address).close()
+        (cookie,) = cookies
+        self._origin, self._root = urljoin(address, "/").removesuffix("/"), cookie.path
+
+    def read(self, path: str, **form: str) -> str:
+        """Return a page. With a form, send it by POST. Raises HTTPError."""
+        url, body = f"{self._origin}{self._root}{path}", urlencode(form).encode() or None
+        with self._opener.open(Request(url, body, {"Origin": self._origin})) as response:  # noqa: S310 — our console
+            return str(response.read().decode())
 
 
 @contextmanager

@@ -6,8 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from e2e.browser import console
 from libdnsapi import __version__
 from libdnsapi.api._providers import BUILT_IN
+from tests.package.empty_cluster import empty_cluster
 from tests.package.installed import ROOT, Done, Environment, build, install, repository, run
 
 MODULES = {"dnsapi": "dnsapi", "dnsapi-core": "core_controller", "dnsapi-webhook": "webhook", "kubectl-dns": "dnsapi"}
@@ -30,6 +32,12 @@ def from_wheel(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Environ
 def from_git(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Environment:
     """The package from git, with two extras."""
     return install(tmp_path_factory.mktemp("git") / "env", f"dnsapi[cli,route53] @ {repository(wheel)}")
+
+
+@pytest.fixture(scope="module")
+def cli_from_wheel(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Environment:
+    """The wheel with only the extra of the command line."""
+    return install(tmp_path_factory.mktemp("cli") / "env", f"{wheel}[cli]")
 
 
 @pytest.fixture(params=["from_wheel", "from_git"])
@@ -87,6 +95,23 @@ def test_the_extras_that_are_asked_for_come_along(from_git: Environment) -> None
     assert from_git.run("kubectl-dns", "records", "--help").out.startswith("Usage: kubectl dns records ")
     assert from_git.run("kubectl_complete-dns", "rec").out.startswith("records\t")
     assert "kubeconfig absent does not exist" in from_git.run("dnsapi-route53", "--kubeconfig=absent").err
+
+
+@pytest.mark.parametrize("source", ["cli_from_wheel", "from_git"])
+def test_the_console_serves_a_page_with_its_style_sheet(
+    source: str, request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    program = request.getfixturevalue(source).commands / "kubectl-dns"
+    monkeypatch.delenv("PYTHONPATH", raising=False)
+    with empty_cluster(tmp_path) as kubeconfig, console.running(kubeconfig, "--no-dns", program=program) as running:
+        client = console.Client(running.address)
+        page = client.read("")
+
+        assert "<h1>Start</h1>" in page
+        for name in ("style.css", "script.js", "icon.svg"):
+            assert f'"{name}"' in page
+            assert client.read(name) == (ROOT / "kubectl_dns/console/static" / name).read_text()
+    assert running.process.returncode == 0
 
 
 def test_type_checkers_see_the_library(from_git: Environment, tmp_path: Path) -> None:
