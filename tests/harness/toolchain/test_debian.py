@@ -46,6 +46,12 @@ def test_a_program_starts_with_its_own_libraries_but_the_c_library(root: Path) -
     ]
 
 
+def test_the_loader_also_searches_the_folders_of_private_libraries() -> None:
+    program = DebianProgram("usr/sbin/server", ("server",), private_libraries=("sound",))
+    libraries = f"{program.root}/usr/lib/x86_64-linux-gnu"
+    assert subprocess.check_output([program.get()], text=True).strip() == f"{libraries}:{libraries}/sound"  # noqa: S603 — our own script
+
+
 def test_packages_are_unpacked_once(root: Path) -> None:
     SERVER.get()
     (root / "unpacked").unlink()
