@@ -2,7 +2,7 @@
 
 .PHONY: bench-zone bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
-.PHONY: bench-history bench-plan bench-sources
+.PHONY: bench-history bench-plan bench-sources bench-console
 
 N ?= 10000
 ZONES ?= 200
@@ -67,3 +67,6 @@ bench-plan: $(VENV) ## planning one changed claim at three sizes of zone; JSON l
 bench-sources: $(VENV) ## 5,000 routes to record sets, without a server, then at a real one at three sizes; JSON lines
 	@$(PY) -m benchmarks.sources
 	@$(PY) -m benchmarks.sources --server
+
+bench-console: $(VENV) ## CPU and memory of `kubectl dns ui` with N record sets, and its refusal of too many; JSON lines
+	@$(PY) -m benchmarks.console --records $(N)
