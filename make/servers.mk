@@ -1,7 +1,7 @@
 ##@ Tests with real servers on this machine
 
 .PHONY: served apiserver dns-servers charts charts-others alerts e2e gitops certificates kubernetes-versions faults
-.PHONY: acceptance faults-and-upgrade upgrade upgrade-first upgrade-later soak
+.PHONY: acceptance faults-and-upgrade upgrade upgrade-first upgrade-later soak browser
 
 # These need promtool, whose first build takes minutes.
 ALERT_TESTS := tests/charts/test_alerts.py tests/charts/incidents \
@@ -50,6 +50,11 @@ certificates: $(VENV) ## Pebble issues certificates through the solver, with the
 	$(call say,certificates$(COMMA) with the requests of cert-manager)
 	@unset CERT_MANAGER; $(CERTIFICATES)
 	@$(if $(E2E_ARGS),echo "rights: only a run of all tests tells",$(PY) -m e2e.rights .local/certificates)
+
+browser: $(VENV) ## the console in Chromium, with screenshots in .local/browser; SCREENSHOT=1 renews the one of README
+	$(call say,the console in Chromium)
+	@mkdir -p .local && $(GUARDED) $(PY) -m e2e.stack run --directory .local/browser -- $(PY) -m pytest -q $(E2E_ARGS) e2e/browser
+	$(if $(call given,SCREENSHOT,screenshot),cp .local/browser/screenshots/owner-zone.png docs/images/console.png)
 
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others

@@ -57,11 +57,15 @@ def record_set(key: str, spec: Document) -> Document:
 
 def delete(kube: Kube, team: str, name: str) -> None:
     """Delete an A record of the shared Zone. Return when its team and the owner can see that it waits."""
-    address = kube.get(DNS, "RecordSet", team, name)["spec"]["a"]["addresses"][0]
+
+    def waiting() -> int:
+        return int(kube.get(DNS, "Zone", PLATFORM, DOMAIN)["status"].get("waitingDeletions", {}).get("count", 0))
+
+    before, address = waiting(), kube.get(DNS, "RecordSet", team, name)["spec"]["a"]["addresses"][0]
     kube.delete(DNS, "RecordSet", team, name)
     eventually(lambda: kube.find(DNS, "RecordSet", team, name) is None, what=f"the end of {name}")
     await_text(kube, "ZoneGrant", team, address)
-    await_text(kube, "Zone", PLATFORM, "waitingDeletions")
+    eventually(lambda: waiting() > before, what="the deletion in the Zone's status")
 
 
 def await_text(kube: Kube, kind: str, namespace: str, text: str) -> None:

@@ -1,0 +1,86 @@
+"""Asserts that the open page agrees with the `-o json` of a command."""
+
+from e2e.browser.person import Person
+from e2e.kube import Document
+
+
+def records(person: Person, items: list[Document]) -> None:
+    """Compare a list of records, in its order."""
+    rows = person.table("Records", "Name", "Type", "TTL", "Values", "Zone", "State", "Owner")
+    assert [(*row[:-1], row[-1].split()[0]) for row in rows] == [
+        (
+            one["name"],
+            one["type"],
+            str(one["ttl"]),
+            " ".join(one["values"]),
+            _key(one["zone"]),
+            _state(one),
+            _key(one["owner"]),
+        )
+        for one in items
+    ]
+
+
+def problems(person: Person, options: str = "") -> None:
+    """Compare the problems of the start page."""
+    items = person.json(f"records --problems {options}")["items"]
+    expected = [(one["name"], _key(one["owner"]), _state(one)) for one in items]
+    assert sorted(person.table("Problems", "Name", "Owner", "State")) == sorted(expected)
+
+
+def zones(person: Person) -> None:
+    """Compare the Zones of the start page."""
+    items = person.json("zones --all-namespaces")["items"]
+    rows = sorted(person.table("Zones", "Domain", "Zone", "State", "Protection", "RecordSets"))
+    assert [row[:-1] for row in rows] == [
+        (one["domain"], _key(one["zone"]), one["state"], one["deletionDelay"]) for one in items
+    ]
+    counts = [{f"{number} {state}" for state, number in one["records"].items()} for one in items]
+    assert [set(row[-1].lower().split(", ")) for row in rows] == counts
+
+
+def grant(person: Person, table: str) -> None:
+    """Compare the names and types that a team may use."""
+    (found,) = person.json("zones")["grants"]
+    expected = [(rule["name"]["pattern"], ", ".join(rule["types"])) for rule in found["records"]]
+    assert person.table(table, "Names (pattern)", "Types") == expected
+
+
+def explanation(person: Person, arguments: str) -> None:
+    """Compare the steps and the advice of a name."""
+    found = person.json(f"explain {arguments}")
+    steps = [
+        (one["result"], one["id"], f"{one['reason']}: {one['message']}".removeprefix(": ")) for one in found["steps"]
+    ]
+    assert person.table("Steps", "Result", "Step", "Detail") == steps
+    for action in found["actions"]:
+        assert f"{action['who']}. {action['text']}" in person.text
+
+
+def writes(person: Person, arguments: str) -> None:
+    """Compare a history. The page has the newest write first."""
+    entries = reversed(person.json(f"history {arguments}")["entries"])
+    expected = [(one["name"], one["type"], one["cause"], _key(one["recordSet"])) for one in entries]
+    assert person.table("Writes", "Name", "Type", "Cause", "RecordSet") == expected
+
+
+def deletions(person: Person, items: list[Document]) -> None:
+    """Compare the waiting deletions with those among these records."""
+    expected = [(one["name"], " ".join(one["values"]), one["deletionDueAt"]) for one in items if one["deletionDueAt"]]
+    assert sorted(person.table("Deletions", "Name", "Values", "Due")) == sorted(expected)
+
+
+def plan(person: Person, manifests: str) -> None:
+    """Compare the verdicts and notes of a preview."""
+    changes = person.json("plan --filename -", manifests)["changes"]
+    assert person.table("Changes", "Verdict", "Action") == [(one["verdict"], one["action"]) for one in changes]
+    for note in (note for one in changes for note in one["notes"]):
+        assert note in person.text
+
+
+def _key(reference: Document) -> str:
+    return f"{reference['namespace']}/{reference['name']}"
+
+
+def _state(record: Document) -> str:
+    return f"{record['state']} {record['problem'] or ''}".strip()
