@@ -83,9 +83,8 @@ def _publish(kube: Kube) -> None:
     ]
     records = {key: record_set(key, spec) for key, spec in _specs("records").items()}
     refused = [records.pop(key) for key in _REFUSALS]
-    # The older RecordSet wins the conflict. Both come before the Zone, or the webhook would refuse the second.
-    kube.apply_all([records["payments/checkout"], *refused])
     demo.apply_and_wait(kube, [identity, zone_class, *zones, *records.values()])
+    kube.apply_all(refused)  # last, so that the conflict has a known loser
     for key, expected in _REFUSALS.items():
         eventually(partial(_accepted, kube, key), expected.__eq__, what=f"{expected} for {key}")
 

@@ -57,6 +57,8 @@ def test_the_owner_finds_out_whose_name_it_is_and_what_changed(sign_in: SignIn) 
     owner.inspect("owner-start")
 
     owner.click("checkout.example.com")
+    agreement.explanation(owner, "rset/shop/checkout --no-dns")
+    owner.click("checkout.example.com", row="payments/checkout")
     agreement.explanation(owner, "checkout.example.com --no-dns")
     assert owner.table("Also requested by", "Owner") == [("shop/checkout",)]
     assert owner.control("Ask DNS").count() == 0
