@@ -49,7 +49,7 @@ def running(kubeconfig: Path, *options: str, program: Path = PROGRAM) -> Iterato
     command = [str(program), "ui", "--no-open", *options]
     environment = dict(os.environ, KUBECONFIG=str(kubeconfig))
     with subprocess.Popen(  # noqa: S603 — our own program
-        command, env=environment, cwd=kubeconfig.parent, stdout=subprocess.PIPE, text=True, start_new_session=True
+        command, env=environment, cwd=kubeconfig.parent, stdout=subprocess.PIPE, text=True
     ) as process:
         try:
             assert process.stdout is not None
