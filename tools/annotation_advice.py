@@ -88,6 +88,11 @@ ANNOTATIONS: dict[str, Marking] = {
         "`true`, in any case",
         "The Zone's deletion does not wait for delegations with `ns.fromZone`. Others can take over a remaining one.",
     ),
+    names.DS_REMOVED_ANNOTATION: Marking(
+        "Zone",
+        "the token in `status.dnssec.message`",
+        "Confirms that the registrar has no DS any more. With `state: Unsigned`, signing stops 48 hours later.",
+    ),
     names.ALLOW_ADOPTION_ANNOTATION: Marking(
         "Zone",
         "`true`, in any case",

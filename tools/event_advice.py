@@ -77,6 +77,17 @@ WARNINGS: dict[str, Advice] = {
         "A delegation has none of the name servers of the Zone for this domain, or that zone is gone.",
         "Name that Zone in `ns.fromZone`, or write its `status.nameServers` into the delegation, or delete it.",
     ),
+    WarningReason.DS_MISMATCH: Advice(
+        "The parent's DS fits no key of the child Zone, so validating resolvers answer SERVFAIL.",
+        "Sign the child with the old key again, or correct or delete the DS. Only a person gives up security.",
+    ),
+    WarningReason.INSECURE_DELEGATION: Advice(
+        "The parent Zone is signed, but has no DS for this Zone, so resolvers cannot validate its names.",
+        "Sign this Zone, and add a DS RecordSet with `rdata.fromZone` to the parent.",
+    ),
+    WarningReason.SIGNING_STALLED: Advice(
+        "Signing fails, or what `spec.dnssec` asks for waits for a person.", "Follow the message in `status.dnssec`."
+    ),
     WarningReason.NOT_DELEGATED: Advice(
         "The Zone above a public Zone does not delegate to its name servers. Source objects get this Event too.",
         "Create or correct the NS record there. One that you write at the provider is seen at the next comparison.",

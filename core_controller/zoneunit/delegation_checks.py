@@ -53,4 +53,4 @@ class DelegationChecks:
 
 
 def _state(zone: Zone) -> tuple[object, ...]:
-    return zone.metadata.uid, zone.metadata.deleting, zone.status.name_servers, is_failing(zone)
+    return zone.metadata.uid, zone.metadata.deleting, zone.status.name_servers, zone.status.dnssec, is_failing(zone)

@@ -1,4 +1,4 @@
-"""Links parent and child Zones through `ns.fromZone`. When one side changes, it marks the other for a new pass."""
+"""Links parent and child Zones through `fromZone`. When one side changes, it marks the other for a new pass."""
 
 from collections.abc import Iterator
 
@@ -12,6 +12,7 @@ from core_controller.zoneunit.caches import (
 )
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Mark
+from core_controller.zoneunit.plan.status.signing import is_signed
 from core_controller.zoneunit.plan.status.undelegated import current_reports
 from core_controller.zoneunit.snapshot import ParentClaim
 from libdnsapi.api._domains import relative_name
@@ -34,7 +35,7 @@ def parent_zones(caches: CoreCaches, child: Zone) -> Iterator[tuple[Zone, str]]:
 
 
 def parent_claims(caches: CoreCaches, child: Zone) -> Iterator[ParentClaim]:
-    """Yield the claims with `ns.fromZone` at a Zone's domain whose namespace may name it, and delayed items."""
+    """Yield the claims with `fromZone` at a Zone's domain whose namespace may name it, and delayed items."""
     for parent, name in parent_zones(caches, child):
         entries = LedgerEntries(caches, parent.key)
         keys = caches.record_sets.by_index(BY_ZONE_AND_NAME, unit_and_name(parent.key, name))
@@ -65,6 +66,10 @@ class Delegations:
     def _zone(self, change: Change[Zone]) -> None:
         self._mark_followers(change.key)
         reports = set(current_reports(change.old)) ^ set(current_reports(change.new))
+        if is_signed(change.old) != is_signed(change.new):
+            reports.update(current_reports(change.new))
+        if change.new is not None and (signed := {one.domain_name for one in reports if one.dnssec}):
+            self._mark(change.key, {relative_name(domain, change.new.spec.domain_name) for domain in signed})
         for domain in sorted({report.domain_name for report in reports}):
             for key in self._caches.zones.by_index(BY_DOMAIN, domain):
                 self._mark(key, ())

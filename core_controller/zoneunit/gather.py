@@ -10,7 +10,7 @@ from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME
 from core_controller.zoneunit.delegations import parent_claims, parent_zones
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import VisibleZone
-from core_controller.zoneunit.plan.acceptance.child_zones import child_servers, placed_servers
+from core_controller.zoneunit.plan.acceptance.child_zones import child_values, is_ds, placed_values
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
 from core_controller.zoneunit.plan.acceptance.zones import keeps
 from core_controller.zoneunit.snapshot import (
@@ -122,7 +122,7 @@ class CoreGatherer:
         )
 
     def _ending(self, parent: Zone, name: str, items: Iterable[PlacedItem]) -> tuple[Zone, ...]:
-        if not any(each.item is not None and each.item.is_delayed and each.item.ns for each in items):
+        if not any(each.item and each.item.is_delayed and each.item.type in ("NS", "DS") for each in items):
             return ()
         zones = self._caches.zones
         children = filter(None, map(zones.fitting, zones.by_index(BY_DOMAIN, fqdn(name, parent.spec.domain_name))))
@@ -147,9 +147,12 @@ class CoreGatherer:
             namespace_deleting=namespace is not None and namespace.metadata.deleting,
             child=self._child(claim, zone),
             has_lost_zone=view is not None and view.has_lost_zone(claim),
+            has_wrong_ds=view is not None and view.has_wrong_ds(claim),
             comes_back=claim.key.namespace in delayed,
         )
-        return facts if view is None or facts.child is None else replace(facts, visibility=_following(facts, view))
+        if view is None or facts.child is None or is_ds(claim):
+            return facts
+        return replace(facts, visibility=_following(facts, view))
 
     def _child(self, claim: RecordSet, parent: Zone | None) -> ChildZone | None:
         key = claim.child_key
@@ -230,8 +233,8 @@ class CoreGatherer:
 
 def _following(facts: ClaimFacts, view: VisibleZone) -> Visibility:
     """Return the DNS visibility of an `ns.fromZone` RecordSet, judged by its child Zone and no other of that domain."""
-    servers = child_servers(facts)
-    seen = visibility(PublishedClaim(facts.claim, servers or placed_servers(facts)), view)
+    servers = child_values(facts)
+    seen = visibility(PublishedClaim(facts.claim, servers or placed_values(facts)), view)
     if servers:
         return replace(seen, delegates_past=None, delegation=Delegation.SERVED)
-    return seen if placed_servers(facts) else replace(seen, delegates_past=None)
+    return seen if placed_values(facts) else replace(seen, delegates_past=None)

@@ -8,7 +8,6 @@ from collections import OrderedDict
 
 from core_controller.zoneunit.plan.acceptance.deletion_policy import DELETE
 from libdnsapi.api._deletion_delay import IMMEDIATE
-from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
@@ -61,7 +60,7 @@ class LateFinalizers:
 def _is_admitted(old: RecordSet, new: RecordSet) -> bool:
     """Return whether a claim that never had an item got the finalizer."""
     is_added = RECORDSET_FINALIZER in new.metadata.finalizers and RECORDSET_FINALIZER not in old.metadata.finalizers
-    return is_added and find_condition(old.status.conditions, ConditionType.PROGRAMMED) is None
+    return is_added and not old.shows_item
 
 
 def _leaves_only_its_own_record(claim: RecordSet) -> bool:

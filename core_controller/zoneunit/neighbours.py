@@ -9,10 +9,12 @@ from dataclasses import dataclass, field
 from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
 from core_controller.zoneunit.snapshot import PublishedClaim
 from libdnsapi.api._domains import relative_name
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns._child_zones import is_gone, name_servers
 from libdnsapi.dns._other_zones import first_seen, may_see, served, visibility_of
 from libdnsapi.dns.names import fqdn
@@ -80,7 +82,11 @@ def _published(claim: RecordSet | None) -> _PublishedName | None:
 
 def _shown(zone: Zone | None) -> tuple[object, ...]:
     """Return the properties of a Zone on which warnings in other Zones depend."""
-    return () if zone is None else (served(zone), is_gone(zone), visibility_of(zone))
+    return () if zone is None else (served(zone), is_gone(zone), visibility_of(zone), _has_wrong_ds(zone))
+
+
+def _has_wrong_ds(zone: Zone | None) -> bool:
+    return zone is not None and any(one.reason == WarningReason.DS_MISMATCH for one in zone.status.warnings or ())
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,6 +138,11 @@ class VisibleZone:
         servers = set(claim.name_servers)
         zones = filter(None, self._of_domain(fqdn(claim.spec.name, self.domain))) if servers else ()
         return {is_gone(zone) for zone in zones if not servers.isdisjoint(name_servers(zone))} == {True}
+
+    def has_wrong_ds(self, claim: RecordSet) -> bool:
+        """Return whether a claim is the DS of a Zone that resolvers refuse because of its DS."""
+        zones = self._of_domain(fqdn(claim.spec.name, self.domain)) if claim.spec.type is RecordType.DS else ()
+        return any(map(_has_wrong_ds, zones))
 
     def _of_domain(self, domain: str) -> Iterator[Zone | None]:
         return map(self.caches.zones.fitting, self.caches.zones.by_index(BY_DOMAIN, domain))

@@ -161,7 +161,7 @@ class OwnerState(Enum):
 
 @dataclass(frozen=True, slots=True)
 class ChildZone:
-    """The Zone that a claim's `ns.fromZone` refers to."""
+    """The Zone that a claim's `fromZone` refers to."""
 
     domain: str
     """The domain that the claim delegates."""
@@ -173,7 +173,7 @@ class ChildZone:
 
 @dataclass(frozen=True, slots=True)
 class ParentClaim:
-    """A claim with `ns.fromZone` at the domain of a deleted Zone."""
+    """A claim with `fromZone` at the domain of a deleted Zone."""
 
     key: ObjectKey
     claim: RecordSet | None
@@ -198,9 +198,11 @@ class ClaimFacts:
     """What resolvers see of the claim and of its neighbours."""
     namespace_deleting: bool = False
     child: ChildZone | None = None
-    """The Zone that `ns.fromZone` names. None if the field or the parent Zone is missing, or the child is forbidden."""
+    """The Zone that `fromZone` names. None if the field or the parent Zone is missing, or the child is forbidden."""
     has_lost_zone: bool = False
     """The claim delegates to a Zone whose hosted zone is gone."""
+    has_wrong_ds: bool = False
+    """The claim is a DS, and the Zone of its name has the warning DSMismatch."""
     comes_back: bool = False
     """True if a record of the RecordSet's namespace waits for deletion at the same DNS name."""
 

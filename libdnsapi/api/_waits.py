@@ -29,6 +29,9 @@ class WaitCause(StrEnum):
     PUT_BACK = "PutBack"
     MEMBER = "Member"
     DELEGATION = "Delegation"
+    CHILD_KEYS = "ChildKeys"
+    DS_MISMATCH = "DSMismatch"
+    CACHED_DELEGATION = "CachedDelegation"
     DUPLICATE = "Duplicate"
     POLICY = "Policy"
     ACCEPTANCE = "Acceptance"
@@ -120,6 +123,20 @@ WAITS: Mapping[WaitCause, WaitText] = {
         "Waiting for an NS record at this name: a DS record is published only with its delegation. Create the NS "
         "RecordSet, or check its status.",
         needs_person=True,
+    ),
+    WaitCause.CHILD_KEYS: WaitText(
+        _DEFERRED,
+        "Waiting for the DNSSEC keys of the child Zone; see its status.dnssec.{}",
+    ),
+    WaitCause.DS_MISMATCH: WaitText(
+        _DEFERRED,
+        "The change waits, because resolvers would refuse the child zone: {}",
+        needs_person=True,
+        meaning="The DS does not fit the Zone that the delegation leads to. Correct or delete the DS.",
+    ),
+    WaitCause.CACHED_DELEGATION: WaitText(
+        _DEFERRED,
+        "Resolvers may have an earlier DS or NS of this name, and would refuse the child zone. The change waits {}.",
     ),
     WaitCause.DUPLICATE: WaitText(
         _DEFERRED,

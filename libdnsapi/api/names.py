@@ -50,6 +50,8 @@ CONFIRM_ADOPTIONS_ANNOTATION = f"{GROUP}/confirm-adoptions"
 """On a Zone: tokens of the ledger's status fields `adoptable`, separated by commas. Each confirms one takeover."""
 IGNORE_DELEGATIONS_ANNOTATION = f"{GROUP}/ignore-delegations"
 """On a Zone: "true" lets its deletion continue while a RecordSet with `ns.fromZone` still delegates to it."""
+DS_REMOVED_ANNOTATION = f"{GROUP}/ds-removed"
+"""On a Zone that is to be unsigned: the token from its status confirms that the parent has no DS any more."""
 PREVIEW_ANNOTATION = f"{GROUP}/preview"
 """On a Zone: "true" says that it was made for a preview. Nothing is written at the provider, not even a tag."""
 LIST_MARKERS_ANNOTATION = f"{GROUP}/list-markers"
@@ -65,6 +67,7 @@ COPIED_ANNOTATIONS = (
     CONFIRM_ADOPTIONS_ANNOTATION,
     CONFIRM_DELETIONS_ANNOTATION,
     RECREATE_ZONE_ANNOTATION,
+    DS_REMOVED_ANNOTATION,
     LIST_MARKERS_ANNOTATION,
     REMOVE_MARKERS_ANNOTATION,
     _certificates.REMOVE_TOKENS_ANNOTATION,

@@ -53,14 +53,16 @@ def name_problem(claim: RecordSet) -> Problem | None:
 
 
 def child_problem(claim: RecordSet) -> Problem | None:
-    """Return why a RecordSet may not name the Zone in `ns.fromZone`, or None. That Zone is not read."""
+    """Return why a RecordSet may not name the Zone in `fromZone`, or None. That Zone is not read."""
     child, namespace = claim.child_key, claim.metadata.namespace
     if child == claim.zone_key:
-        return Problem("spec.ns.fromZone", "must name the child Zone, not the parent Zone of spec.zoneRef")
+        return Problem(
+            f"spec.{claim.spec.type.body}.fromZone", "must name the child Zone, not the parent Zone of spec.zoneRef"
+        )
     if child is None or namespace in {child.namespace, claim.zone_key.namespace}:
         return None
     text = "must be this RecordSet's namespace. Only a RecordSet in the parent Zone's namespace may name another one"
-    return Problem("spec.ns.fromZone.namespace", text)
+    return Problem(f"spec.{claim.spec.type.body}.fromZone.namespace", text)
 
 
 def claim_content_problems(

@@ -1,16 +1,21 @@
-"""The child Zone that `ns.fromZone` names: whether it fits the delegation, and its name servers."""
+"""The child Zone that `fromZone` names: whether it fits the delegation, and its name servers."""
+
+from collections.abc import Collection
 
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns._child_report import ChildReport
+from libdnsapi.api.dns._dnssec import DNSSECStatus
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import Reason
+from libdnsapi.dns._ds import fits
 from libdnsapi.dns._other_zones import has_condition
 
 _LOST = frozenset({Reason.EXTERNAL_RESOURCE_NOT_FOUND, Reason.EXTERNAL_RESOURCE_MISMATCH})
 
 
-def child_mismatch(child: Zone, domain: str) -> str | None:
+def child_mismatch(child: Zone, domain: str, body: str = "ns") -> str | None:
     """Return why a Zone cannot be the child for a delegated domain, or None. The text is for readers of that Zone."""
-    named = f"spec.ns.fromZone: Zone {child.key}"
+    named = f"spec.{body}.fromZone: Zone {child.key}"
     if child.spec.domain_name != domain:
         return f"{named} has the domain {child.spec.domain_name}, but this RecordSet delegates {domain}."
     if child.status.visibility is not None:
@@ -27,6 +32,14 @@ def is_failing(child: Zone) -> bool:
     """Return True if a Zone is not accepted or its hosted zone was lost, so its name servers may not serve it."""
     programmed = find_condition(child.status.conditions, ConditionType.PROGRAMMED)
     return not has_condition(child, ConditionType.ACCEPTED) or (programmed is not None and programmed.reason in _LOST)
+
+
+def has_wrong_ds(report: ChildReport, servers: Collection[str], signing: DNSSECStatus | None) -> bool:
+    """Return True if a parent delegates to these name servers with a DS that fits none of their zone's keys."""
+    ds = report.dnssec.ds if report.dnssec is not None and report.reaches(servers) else None
+    if not ds or signing is None or signing.keys is None:
+        return False
+    return not fits(report.domain_name, ds, signing.keys)
 
 
 def is_gone(child: Zone) -> bool:

@@ -18,8 +18,8 @@ _WRITER = _rdata.writer(string=_quoting.display, strings=_quoting.display)
 
 
 def child_of(spec: Mapping[str, Any], namespace: str) -> tuple[str, str] | None:
-    """Return the Zone whose name servers a RecordSet of this namespace publishes. The spec may be invalid."""
-    body = spec.get("ns") if spec.get("type") == "NS" else None
+    """Return the Zone whose name servers or DS a RecordSet of this namespace publishes. The spec may be invalid."""
+    body = spec.get(_rdata.body_field(spec["type"])) if spec.get("type") in ("NS", "DS") else None
     reference = body.get("fromZone") if isinstance(body, dict) else None
     if not isinstance(reference, dict):
         return None

@@ -18,6 +18,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.signing import Signing
 from libdnsapi.engine.words import Terms as Terms  # noqa: PLC0414 — adapters import the whole interface from here
 
 IdentityT_contra = TypeVar("IdentityT_contra", bound=Identity, contravariant=True)
@@ -247,6 +248,8 @@ class ZonePolicy:
     """The networks to associate. A zone is created with the first one."""
     authorized: tuple[Network, ...] = ()
     """The networks of other accounts to authorize. If both lists are empty, associations stay as they are."""
+    signing_key: str = field(default="", kw_only=True)
+    """Identifies the key for `Service.set_signing`, if the provider needs one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -503,6 +506,19 @@ class Service(Protocol):
     async def change_tags(self, zone_id: str, add: Mapping[str, str], remove: Sequence[str]) -> None:
         """Set and remove tags of a zone."""
         raise ServiceError(Failure.INVALID_REQUEST, f"the provider has no tags for zones such as {zone_id}")
+
+    async def signing(self, zone_id: str) -> Signing | None:
+        """Return a zone's DNSSEC signing, or None if the provider cannot tell. It may run beside other calls."""
+        del zone_id
+        return None
+
+    async def set_signing(self, zone_id: str, key: str, *, signed: bool) -> str:
+        """Turn signing on or off, and return the same as `submit`. `key` is `ZonePolicy.signing_key`.
+
+        The engine keeps all waiting times. It repeats the call until `signing` shows the result, so read first and
+        make only the missing steps.
+        """
+        raise ServiceError(Failure.INVALID_REQUEST, f"the provider does not sign zones such as {zone_id}")
 
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
         """Return how many changes this zone may send now. This call uses no budget.

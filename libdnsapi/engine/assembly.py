@@ -18,6 +18,7 @@ from libdnsapi.engine._history.writer import HistoryWriter
 from libdnsapi.engine._late_secrets import AfterSecrets
 from libdnsapi.engine._scope import Unserved, scope_of, serves_all
 from libdnsapi.engine._zone.apply.inuse import InUseReconciler, UseKeeper, UseKey
+from libdnsapi.engine._zone.apply.signing import SigningCalls
 from libdnsapi.engine._zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, Stores, claim_of
 from libdnsapi.engine._zone.metrics import ZoneMetrics
 from libdnsapi.engine._zone.reconciler import Dependencies, ZoneUnitReconciler
@@ -54,6 +55,8 @@ ZONE_UNIT_CONTROLLER = "zoneunit"
 IN_USE_CONTROLLER = "in-use"
 HISTORY_CONTROLLER = "history"
 HISTORY_WORKERS = 2
+_SIGNING_CONTROLLER = "dnssec"
+_SIGNING_WORKERS = 4
 PARSED_LEDGERS = 2
 """The number of parsed ledger objects in the cache. Each takes half a MiB, and planning keeps its own short form."""
 LEDGERS_PER_PAGE = 10
@@ -183,6 +186,9 @@ def add_zone_units(
     caches = unit_caches(manager, shared)
     stores = caches.stores
     queue = manager.queue(ZONE_UNIT_CONTROLLER)
+    signing_queue = manager.queue(_SIGNING_CONTROLLER)
+    signing = SigningCalls(signing_queue.add, queue.add, manager.clock, settings.zone_units)
+    manager.controller(_SIGNING_CONTROLLER, signing, signing_queue, workers=_SIGNING_WORKERS)
     means = Dependencies(
         dialect,
         names,
@@ -196,6 +202,7 @@ def add_zone_units(
         random,
         ZoneMetrics(manager.metrics.registry, names.metrics),
         history=_add_history(dialect, settings, manager, stores),
+        signing=signing,
         unserved=scope_of(adapter),
         enqueue=queue.add,
     )

@@ -4,7 +4,8 @@ A unit is enqueued when something changes that its reconcile reads: the unit, it
 identity and Provider, the labels of its namespace, or its Zone. It is also enqueued when another unit of its domain is
 deleted, or one below it comes or goes. During its own deletion, changes of its RecordSets count too.
 
-A change of status alone enqueues nothing, except a change of an identity's conditions.
+A change of status alone enqueues nothing, except a change of an identity's conditions, and what the units above and
+below say about DNSSEC.
 """
 
 from dataclasses import dataclass
@@ -15,7 +16,7 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, Namespace, ObjectKey, PartialObject
-from libdnsapi.engine._zone.gather.domains_below import domains_above
+from libdnsapi.engine._zone.gather.relatives import affected_domains
 from libdnsapi.engine._zone.gather.stores import (
     BY_CLASS,
     BY_DELETING,
@@ -84,9 +85,8 @@ class UnitMappers:
             self._add(change.key)
         if change.new is None and change.old is not None:
             add_all(self._caches.units.store.by_index(BY_DOMAIN, change.old.spec.zone.domain_name), self._add)
-        if (change.before is None or change.after is None) and (unit := change.new or change.old):
-            for domain in domains_above(unit):
-                add_all(self._caches.units.store.by_index(BY_DOMAIN, domain), self._add)
+        for domain in affected_domains(change):
+            add_all(self._caches.units.store.by_index(BY_DOMAIN, domain), self._add)
 
     def on_slice(self, change: Change[ZoneUnitSlice]) -> None:
         """Enqueue the unit that owns the slice."""

@@ -102,8 +102,8 @@ class Ledgers:
         return await self._live_claims(unit, lambda item: claim_key(item) in wanted) if wanted else frozenset()
 
     async def delegating(self, unit: ObjectKey, name: str) -> frozenset[ObjectKey]:
-        """Return the RecordSets with an NS item of this owner name in the live ledger. The caches are updated."""
-        return await self._live_claims(unit, lambda item: (item.get("name"), item.get("type")) == (name, "NS"))
+        """Return the RecordSets with an NS or DS item of this owner name in the live ledger. Updates the caches."""
+        return await self._live_claims(unit, lambda item: item.get("name") == name and item.get("type") in ("NS", "DS"))
 
     async def _live_claims(self, unit: ObjectKey, matches: Callable[[JsonObject], bool]) -> frozenset[ObjectKey]:
         def claims_in(raw: bytes) -> set[ObjectKey]:

@@ -69,7 +69,11 @@ def delegations(zone: Zone, record_sets: KnownRecordSets, zones: Store[Zone]) ->
             if parent is None:
                 continue
             for found in record_sets.named(key, relative_name(domain, above)):
-                if found.held and (found.child == zone.key or not servers.isdisjoint(found.servers)):
+                if (
+                    found.held
+                    and found.type is RecordType.NS
+                    and (found.child == zone.key or not servers.isdisjoint(found.servers))
+                ):
                     yield parent, found
 
 
@@ -84,8 +88,9 @@ def reviewed(review: Review, zone: Zone) -> KnownRecordSet | None:
 
 
 def own_child(review: Review, zones: Store[Zone]) -> Zone | None:
-    """Return the Zone that `ns.fromZone` of the reviewed RecordSet names, if it is in the same namespace."""
-    namespace, name = (text_at(review.object, "spec", "ns", "fromZone", part) for part in ("namespace", "name"))
+    """Return the Zone that `fromZone` of the reviewed RecordSet names, if it is in the same namespace."""
+    body = "rdata" if text_at(review.object, "spec", "type") == RecordType.DS else "ns"
+    namespace, name = (text_at(review.object, "spec", body, "fromZone", part) for part in ("namespace", "name"))
     return zones.fitting(ObjectKey(review.namespace, name)) if namespace in {"", review.namespace} else None
 
 

@@ -35,7 +35,9 @@ def surroundings(review: Review, mine: KnownRecordSet, zone: Zone, snapshot: Sna
     """Yield warnings about names that resolvers will not see: the RecordSet's own, and others because of it."""
     reader = TenantReader(review.namespace, snapshot.labels.get(review.namespace), zone, snapshot.other_zones)
     domain = zone.spec.domain_name
-    if snapshot.child is not None and (mismatch := child_mismatch(snapshot.child, fqdn(mine.name, domain))):
+    if snapshot.child is not None and (
+        mismatch := child_mismatch(snapshot.child, fqdn(mine.name, domain), mine.type.body)
+    ):
         yield mismatch
     for advice in lasting_advice(mine, snapshot.visibility, domain, reader):
         yield advice.message

@@ -232,9 +232,27 @@ spec:
                     maxItems: 400
                     minItems: 1
                     type: array
-                required:
-                - values
+                  fromZone:
+                    description: 'For type DS: the child Zone, whose status.dnssec.ds is published. Its namespace
+                      is limited as in ns.fromZone.'
+                    properties:
+                      namespace:
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                        description: The namespace; defaults to the namespace of the object that holds this reference.
+                      name:
+                        description: The object's name.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
                 type: object
+                x-kubernetes-validations:
+                - message: must have values or, for type DS, fromZone, but not both
+                  rule: has(self.values) != has(self.fromZone)
               options:
                 type: object
                 description: Provider-specific options, in the shape that the Provider version declares.
@@ -383,6 +401,9 @@ spec:
                 types need it or an alias
               rule: '(self.type in [''A'', ''AAAA'', ''TXT'', ''CNAME'', ''MX'', ''CAA'', ''NS''] ? !has(self.rdata)
                 : has(self.rdata) || has(self.options)) || !has(self.type)'
+            - fieldPath: .rdata
+              message: must have values or, for type DS, fromZone, but not both
+              rule: (self.type == 'DS' || !has(self.rdata) || !has(self.rdata.fromZone)) || !has(self.type)
             - fieldPath: .name
               message: 'an NS record set delegates a child name: neither @ nor a wildcard'
               rule: ((self.type != 'NS' || !(self.name == '@' || self.name.startsWith('*'))) || !has(self.type))
@@ -477,6 +498,14 @@ spec:
                 type: array
                 description: 'With ns.fromZone: the name servers that were accepted last. Programmed says whether
                   they are published.'
+              ds:
+                items:
+                  maxLength: 1024
+                  type: string
+                maxItems: 16
+                type: array
+                description: 'With rdata.fromZone: the values that were accepted last. Empty while the child Zone
+                  offers no DS.'
               conditions:
                 description: Accepted (the object is valid and allowed) and Programmed (the provider matches it).
                 items:

@@ -328,8 +328,24 @@ spec:
                               maxItems: 400
                               minItems: 1
                               type: array
-                          required:
-                          - values
+                            fromZone:
+                              description: 'For type DS: the child Zone, whose status.dnssec.ds is published. Its
+                                namespace is limited as in ns.fromZone.'
+                              properties:
+                                namespace:
+                                  maxLength: 63
+                                  minLength: 1
+                                  type: string
+                                  description: The namespace; defaults to the namespace of the object that holds
+                                    this reference.
+                                name:
+                                  description: The object's name.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - name
+                              type: object
                           type: object
                         options:
                           type: object

@@ -210,6 +210,18 @@ spec:
                       rule: self != '' && self.matches('^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && duration(self)
                         <= duration('168h')
                 type: object
+              dnssec:
+                description: If present, even empty, status.dnssec reports the zone's signing. Removing it never
+                  stops signing.
+                properties:
+                  state:
+                    enum:
+                    - Signed
+                    - Unsigned
+                    type: string
+                    description: 'Turns signing on, or off once no resolver has a DS. Omitted: signing is only watched,
+                      and never stopped.'
+                type: object
             required:
             - domainName
             - zoneClassRef
@@ -489,6 +501,69 @@ spec:
                       maxItems: 32
                       type: array
                       description: The values of the NS record, whoever created it.
+                    dnssec:
+                      description: Present if a DS is published, wanted or cached, or if the Zone below has spec.dnssec.
+                      properties:
+                        ds:
+                          items:
+                            maxLength: 1024
+                            type: string
+                          maxItems: 16
+                          type: array
+                          description: The published values, whoever wrote them.
+                        ttl:
+                          minimum: 0
+                          type: integer
+                          description: Their TTL.
+                          format: int64
+                        former:
+                          items:
+                            description: A DS record set that is no longer published in this form.
+                            properties:
+                              ds:
+                                description: Its values.
+                                items:
+                                  maxLength: 1024
+                                  type: string
+                                maxItems: 16
+                                type: array
+                              until:
+                                description: Until when resolvers may have it.
+                                format: date-time
+                                type: string
+                            required:
+                            - ds
+                            - until
+                            type: object
+                          maxItems: 16
+                          type: array
+                          description: Earlier record sets whose TTL has not passed.
+                        delegationTTL:
+                          minimum: 0
+                          type: integer
+                          description: The TTL of the NS record plus the largest TTL of the zone that it leads to.
+                          format: int64
+                        movedUntil:
+                          format: date-time
+                          type: string
+                          description: Until when resolvers may have answers from the delegation's earlier name
+                            servers.
+                        pending:
+                          maxLength: 1024
+                          type: string
+                          description: A digest of the NS and DS that are wanted, but not published.
+                        askedAt:
+                          format: date-time
+                          type: string
+                          description: When the child was asked to read its keys again, because pending has changed.
+                        answers:
+                          items:
+                            format: date-time
+                            type: string
+                          maxItems: 16
+                          type: array
+                          description: The askedAt of the children for which the delegation was read again.
+                      type: object
                   required:
                   - domainName
                   type: object
@@ -534,6 +609,56 @@ spec:
                 - count
                 - nextDueAt
                 - newestSince
+                type: object
+              dnssec:
+                description: Present with spec.dnssec, and while a parent Zone has a DS for this domain.
+                properties:
+                  state:
+                    description: Unsigned, Settling, Ready, Leaving, Failing or Unknown.
+                    maxLength: 32
+                    type: string
+                  ds:
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 16
+                    type: array
+                    description: The DS values for the parent or the registrar. Absent while the parent should have
+                      none.
+                  keys:
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 16
+                    type: array
+                    description: The DNSKEY values that a DS can refer to, as last read. Absent if they could never
+                      be read.
+                  message:
+                    description: What the state means, and what happens next.
+                    maxLength: 1024
+                    type: string
+                  waitsFor:
+                    description: What the next state waits for.
+                    properties:
+                      cause:
+                        description: A CamelCase word for machines, such as Confirmation. Later releases may add
+                          causes.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      needsPerson:
+                        description: True if somebody must act; false if the wait ends without help.
+                        type: boolean
+                    required:
+                    - cause
+                    - needsPerson
+                    type: object
+                  until:
+                    format: date-time
+                    type: string
+                    description: When the present waiting time ends.
+                required:
+                - state
                 type: object
             type: object
             default:

@@ -131,6 +131,17 @@ spec:
                         description: 'How long a record stays after its RecordSet is deleted: 0s to 168h. Omitted:
                           5m.'
                     type: object
+                  dnssec:
+                    description: The Zone's spec.dnssec.
+                    properties:
+                      state:
+                        enum:
+                        - Signed
+                        - Unsigned
+                        type: string
+                        description: 'Turns signing on, or off once no resolver has a DS. Omitted: signing is only
+                          watched, and never stopped.'
+                    type: object
                 required:
                 - ref
                 - domainName
@@ -775,6 +786,72 @@ spec:
                           maxItems: 32
                           type: array
                           description: The values of the NS record, whoever created it.
+                        dnssec:
+                          description: Present if a DS is published, wanted or cached, or if the Zone below has
+                            spec.dnssec.
+                          properties:
+                            ds:
+                              items:
+                                maxLength: 1024
+                                type: string
+                              maxItems: 16
+                              type: array
+                              description: The published values, whoever wrote them.
+                            ttl:
+                              minimum: 0
+                              type: integer
+                              description: Their TTL.
+                              format: int64
+                            former:
+                              items:
+                                description: A DS record set that is no longer published in this form.
+                                properties:
+                                  ds:
+                                    description: Its values.
+                                    items:
+                                      maxLength: 1024
+                                      type: string
+                                    maxItems: 16
+                                    type: array
+                                  until:
+                                    description: Until when resolvers may have it.
+                                    format: date-time
+                                    type: string
+                                required:
+                                - ds
+                                - until
+                                type: object
+                              maxItems: 16
+                              type: array
+                              description: Earlier record sets whose TTL has not passed.
+                            delegationTTL:
+                              minimum: 0
+                              type: integer
+                              description: The TTL of the NS record plus the largest TTL of the zone that it leads
+                                to.
+                              format: int64
+                            movedUntil:
+                              format: date-time
+                              type: string
+                              description: Until when resolvers may have answers from the delegation's earlier name
+                                servers.
+                            pending:
+                              maxLength: 1024
+                              type: string
+                              description: A digest of the NS and DS that are wanted, but not published.
+                            askedAt:
+                              format: date-time
+                              type: string
+                              description: When the child was asked to read its keys again, because pending has
+                                changed.
+                            answers:
+                              items:
+                                format: date-time
+                                type: string
+                              maxItems: 16
+                              type: array
+                              description: The askedAt of the children for which the delegation was read again.
+                          type: object
                       required:
                       - domainName
                       type: object
@@ -831,6 +908,98 @@ spec:
                     required:
                     - token
                     - found
+                    type: object
+                  dnssec:
+                    description: The zone's signing, if it is watched; core copies a part to the Zone.
+                    properties:
+                      state:
+                        description: Unsigned, Settling, Ready, Leaving, Failing or Unknown.
+                        maxLength: 32
+                        type: string
+                      ds:
+                        items:
+                          maxLength: 1024
+                          type: string
+                        maxItems: 16
+                        type: array
+                        description: The DS values for the parent or the registrar. Absent while the parent should
+                          have none.
+                      keys:
+                        items:
+                          maxLength: 1024
+                          type: string
+                        maxItems: 16
+                        type: array
+                        description: The DNSKEY values that a DS can refer to, as last read. Absent if they could
+                          never be read.
+                      message:
+                        description: What the state means, and what happens next.
+                        maxLength: 1024
+                        type: string
+                      waitsFor:
+                        description: What the next state waits for.
+                        properties:
+                          cause:
+                            description: A CamelCase word for machines, such as Confirmation. Later releases may
+                              add causes.
+                            maxLength: 128
+                            minLength: 1
+                            type: string
+                          needsPerson:
+                            description: True if somebody must act; false if the wait ends without help.
+                            type: boolean
+                        required:
+                        - cause
+                        - needsPerson
+                        type: object
+                      until:
+                        format: date-time
+                        type: string
+                        description: When the present waiting time ends.
+                      basis:
+                        description: Identifies the ledger and its last restore. If it changes, all waiting times
+                          begin again.
+                        maxLength: 1024
+                        type: string
+                      largestTTL:
+                        minimum: 0
+                        type: integer
+                        description: The largest TTL in the zone.
+                        format: int64
+                      loweredUntil:
+                        format: date-time
+                        type: string
+                        description: Until when resolvers may have answers from before largestTTL was lowered.
+                      dsTTL:
+                        minimum: 0
+                        type: integer
+                        description: 'The TTL of the last DS at a parent Zone; 0 if no DS was ever offered. Absent:
+                          a registrar may have one.'
+                        format: int64
+                      leavingSince:
+                        format: date-time
+                        type: string
+                        description: When the DS was given up.
+                      wasReady:
+                        type: boolean
+                        description: 'True: the zone was Ready then, so it need not settle if signing is wanted
+                          again.'
+                      stopping:
+                        type: boolean
+                        description: 'True: the call that stops signing may have been sent.'
+                      askedAt:
+                        format: date-time
+                        type: string
+                        description: When the parent was last asked to read the delegation again.
+                      answers:
+                        items:
+                          format: date-time
+                          type: string
+                        maxItems: 16
+                        type: array
+                        description: The askedAt of the parents for which the keys were read again.
+                    required:
+                    - state
                     type: object
                 type: object
               recordSets:

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from core_controller.zoneunit.plan.acceptance.child_zones import values_in
 from core_controller.zoneunit.plan.acceptance.deletion_policy import assumed_namespaces
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
 from core_controller.zoneunit.plan.acceptance.zones import accept_zone, keeps
@@ -84,8 +85,8 @@ def _followed_child(decision: ClaimDecision) -> Zone | None:
     facts, item = decision.facts, decision.place.item if decision.place is not None else None
     if facts.child is None or item is None:
         return None
-    stored = [(place.item.ns, place.item.is_leaving) for place in facts.placed if place.item is not None]
-    return None if (item.ns, item.is_leaving) in stored else facts.child.zone
+    stored = [(values_in(place.item), place.item.is_leaving) for place in facts.placed if place.item is not None]
+    return None if (values_in(item), item.is_leaving) in stored else facts.child.zone
 
 
 def _core_verdict(snapshot: UnitSnapshot) -> Verdict | None:

@@ -1,10 +1,11 @@
 """What a zone says about the Zones below it: whether it delegates them, and to which name servers."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from typing import Annotated
 
 from pydantic import Field
 
+from libdnsapi.api.dns._dnssec import DSReport
 from libdnsapi.api.meta import WireModel
 
 MAX_CHILDREN = 500
@@ -20,6 +21,8 @@ class ChildReport(WireModel):
     """The name of the NS record: that domain, or a name between it and this zone. Absent if there is none."""
     name_servers: tuple[Annotated[str, Field(max_length=253)], ...] | None = Field(default=None, max_length=MAX_SERVERS)
     """The values of the NS record, whoever created it."""
+    dnssec: DSReport | None = None
+    """Present if a DS is published, wanted or cached, or if the Zone below has spec.dnssec."""
 
     @property
     def is_indirect(self) -> bool:
@@ -28,5 +31,13 @@ class ChildReport(WireModel):
 
     def leads_to(self, servers: Collection[str]) -> bool:
         """Return True if the domain is delegated to none but these name servers. A resolver may ask any of them."""
-        own = {server.lower().removesuffix(".") for server in servers}
-        return self.delegated_at == self.domain_name and own.issuperset(self.name_servers or ("",))
+        return self.delegated_at == self.domain_name and server_names(servers).issuperset(self.name_servers or ("",))
+
+    def reaches(self, servers: Collection[str]) -> bool:
+        """Return True if the domain is delegated to at least one of these name servers."""
+        return self.delegated_at == self.domain_name and not server_names(servers).isdisjoint(self.name_servers or ())
+
+
+def server_names(servers: Iterable[str] | None) -> frozenset[str]:
+    """Return name servers as a report spells them."""
+    return frozenset(server.lower().removesuffix(".")[:253] for server in servers or ())

@@ -20,6 +20,7 @@ TTL_MAX = 2147483647
 _TAG_PATTERN = "^[a-z0-9]+$"
 TAG_WORDS = "must be lower-case letters and digits, such as issue"
 NS_WORDS = "must have exactly one of nameServers and fromZone"
+RDATA_WORDS = "must have values or, for type DS, fromZone, but not both"
 
 
 class RecordType(StrEnum):
@@ -190,13 +191,39 @@ ResolvedNSBody = Annotated[NSBody, AfterValidator(_resolved), WithJsonSchema(_Re
 """The body in a ledger item. Core resolves `fromZone`, so providers see only name servers."""
 
 
+_RdataValue = Annotated[str, Field(min_length=1, max_length=_MAX_RDATA_LENGTH)]
+
+
 class RdataBody(WireModel):
     """The body of every type that has none of its own, such as SRV, PTR, DS or HTTPS."""
 
-    values: tuple[Annotated[str, Field(min_length=1, max_length=_MAX_RDATA_LENGTH)], ...] = Field(
-        min_length=1, max_length=MAX_VALUES
+    model_config = ConfigDict(
+        json_schema_extra=claim_validations(rule("has(self.values) != has(self.fromZone)", RDATA_WORDS))
     )
+
+    values: tuple[_RdataValue, ...] = Field(default=(), min_length=1, max_length=MAX_VALUES)
     """One record each, as in a zone file: "10 5 5060 sip.example.com." for SRV. Names in them are full names."""
+    from_zone: LocalRef | None = None
+    """For type DS: the child Zone, whose status.dnssec.ds is published. Its namespace is limited as in ns.fromZone."""
+
+
+class _ResolvedRdataBody(WireModel):
+    """The body of every type that has none of its own, such as SRV, PTR, DS or HTTPS."""
+
+    values: tuple[_RdataValue, ...] = Field(min_length=1, max_length=MAX_VALUES)
+    """One record each, as in a zone file: "10 5 5060 sip.example.com." for SRV. Names in them are full names."""
+
+
+def _with_values(body: RdataBody) -> RdataBody:
+    if body.from_zone is not None or not body.values:
+        message = "a ledger item must have values and no fromZone"
+        raise ValueError(message)
+    return body
+
+
+ResolvedRdataBody = Annotated[
+    RdataBody, AfterValidator(_with_values), WithJsonSchema(_ResolvedRdataBody.model_json_schema())
+]
 
 
 class RecordContent(WireModel):

@@ -3,9 +3,10 @@
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api._references import OTHER_ZONE, immutable_reference
-from libdnsapi.api.conditions import Condition
+from libdnsapi.api.conditions import Condition, ConditionType, find_condition
+from libdnsapi.api.dns._dnssec import MAX_ENTRIES, Text
 from libdnsapi.api.dns._waits_for import WaitsFor
-from libdnsapi.api.dns.bodies import MAX_VALUES, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
+from libdnsapi.api.dns.bodies import MAX_VALUES, RDATA_WORDS, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
 from libdnsapi.api.dns.notices import MAX_WARNINGS, Delegation, StatusWarning
 from libdnsapi.api.dns.references import FullRef, LocalRef, ProviderPublic, ProviderRef
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType, WireModel
@@ -39,6 +40,7 @@ _RDATA = rule(
 )
 
 _DELEGATION = [
+    rule("self.type == 'DS' || !has(self.rdata) || !has(self.rdata.fromZone)", RDATA_WORDS, "rdata"),
     rule(
         "self.type != 'NS' || !(self.name == '@' || self.name.startsWith('*'))",
         "an NS record set delegates a child name: neither @ nor a wildcard",
@@ -105,6 +107,8 @@ class RecordSetStatus(WireModel):
     """For type NS: Served if the name servers belong to a Zone in this cluster, Abandoned once its zone is gone."""
     name_servers: tuple[DomainName, ...] | None = Field(default=None, max_length=MAX_VALUES)
     """With ns.fromZone: the name servers that were accepted last. Programmed says whether they are published."""
+    ds: tuple[Text, ...] | None = Field(default=None, max_length=MAX_ENTRIES)
+    """With rdata.fromZone: the values that were accepted last. Empty while the child Zone offers no DS."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
     """Accepted (the object is valid and allowed) and Programmed (the provider matches it)."""
     warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)
@@ -133,6 +137,12 @@ class RecordSet(KubernetesObject):
 
     @property
     def child_key(self) -> ObjectKey | None:
-        """The key of the Zone that `ns.fromZone` names, or None."""
-        reference = self.spec.ns.from_zone if self.spec.ns is not None else None
+        """The key of the Zone that `ns.fromZone` or `rdata.fromZone` names, or None."""
+        body = self.spec.ns or self.spec.rdata
+        reference = body.from_zone if body is not None else None
         return None if reference is None else reference.key(self.metadata.namespace)
+
+    @property
+    def shows_item(self) -> bool:
+        """True if the status proves that it had a ledger item. Only a DS without values has Programmed without one."""
+        return self.status.ds != () and find_condition(self.status.conditions, ConditionType.PROGRAMMED) is not None

@@ -7,6 +7,7 @@ from pydantic import ConfigDict, Field
 from libdnsapi.api._references import immutable_reference
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
+from libdnsapi.api.dns._dnssec import DNSSEC, DNSSECStatus
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns._waits_for import WaitsFor
@@ -84,6 +85,8 @@ class ZoneSpec(WireModel):
     """Which RecordSets of other namespaces may attach; omitted: none. Those of the Zone's namespace always may."""
     protection: Protection | None = None
     """If present, even empty, records outlive their RecordSets for a while, so that a deletion can be taken back."""
+    dnssec: DNSSEC | None = None
+    """If present, even empty, status.dnssec reports the zone's signing. Removing it never stops signing."""
 
 
 class ZoneStatus(WireModel):
@@ -115,6 +118,8 @@ class ZoneStatus(WireModel):
     """Present while the Zone stays Programmed although its provider cannot be read: Comparison or UnlistedZone."""
     waiting_deletions: WaitingDeletions | None = None
     """Present while records of deleted RecordSets are still published because of spec.protection."""
+    dnssec: DNSSECStatus | None = None
+    """Present with spec.dnssec, and while a parent Zone has a DS for this domain."""
 
 
 class Zone(KubernetesObject):

@@ -8,10 +8,11 @@ from pydantic import ConfigDict, Field
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
+from libdnsapi.api.dns._dnssec import DNSSEC, SigningReport
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns._protection import Protection
 from libdnsapi.api.dns._waits_for import WaitsFor
-from libdnsapi.api.dns.bodies import RecordContent, RecordType, ResolvedNSBody
+from libdnsapi.api.dns.bodies import RecordContent, RecordType, ResolvedNSBody, ResolvedRdataBody
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, StatusWarning
 from libdnsapi.api.dns.references import FullRef, ProviderOutput, ProviderRef, ZoneDomain
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
@@ -40,6 +41,8 @@ class ZoneTarget(WireModel):
     """The adoption payload in the Provider's storage version."""
     protection: Protection | None = None
     """The Zone's protection."""
+    dnssec: DNSSEC | None = None
+    """The Zone's spec.dnssec."""
 
 
 class RestoredItem(WireModel):
@@ -58,6 +61,8 @@ class RecordSetItem(RecordContent):
 
     ns: ResolvedNSBody | None = None
     """The body when type is NS: a delegation to a child zone."""
+    rdata: ResolvedRdataBody | None = None
+    """The body of all other types, such as SRV, PTR, DS or HTTPS."""
     record_set_namespace: str = Field(min_length=1, max_length=63)
     """The owner claim's namespace; part of the key."""
     record_set_name: str = Field(min_length=1, max_length=253)
@@ -184,6 +189,8 @@ class ZoneTargetStatus(WireModel):
     """Present while the zone stays Programmed although it cannot be read; core copies it to the Zone."""
     adoptable: Adoptable | None = None
     """The zone of this name at the provider, if the Zone's owner can take it over instead of creating one."""
+    dnssec: SigningReport | None = None
+    """The zone's signing, if it is watched; core copies a part to the Zone."""
 
 
 class RecordSetItemStatus(WireModel):

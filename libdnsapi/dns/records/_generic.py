@@ -3,10 +3,11 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from libdnsapi.api.dns.bodies import RecordContent, RecordType
+from libdnsapi.api.dns.bodies import RDATA_WORDS, RecordContent, RecordType
 from libdnsapi.dns import _generic
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.records.kind import repeats
+from libdnsapi.dns.records.ns import child_problems
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,6 +20,11 @@ class Generic:
     def problems(self, content: RecordContent, disabled: frozenset[str]) -> Iterator[Problem]:
         """Yield invalid values, and values with the meaning of an earlier one."""
         texts = content.rdata.values if content.rdata else ()
+        if content.rdata is not None:
+            child = content.rdata.from_zone
+            if bool(texts) == (child is not None) or (child is not None and self.type is not RecordType.DS):
+                yield Problem("rdata", RDATA_WORDS)
+            yield from child_problems("rdata", child)
         if too_long := _generic.size_problem(texts):
             yield Problem("rdata.values", too_long)
             return

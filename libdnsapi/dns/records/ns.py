@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from libdnsapi.api.dns.bodies import NS_WORDS, RecordContent, RecordType
+from libdnsapi.api.dns.references import LocalRef
 from libdnsapi.dns.names import target_name_problem
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.records.kind import repeats
@@ -19,8 +20,7 @@ class NS:
         names, child = (content.ns.name_servers, content.ns.from_zone) if content.ns else ((), None)
         if bool(names) == (child is not None):
             yield Problem("ns", NS_WORDS)
-        if child is not None and not child.is_legal:
-            yield Problem("ns.fromZone", "must be the name of a Zone object and, if needed, of its namespace")
+        yield from child_problems("ns", child)
         for index, name in enumerate(names):
             message = target_name_problem(name, underscores=True)
             if message is not None:
@@ -30,3 +30,9 @@ class NS:
     def values(self, content: RecordContent) -> tuple[str, ...]:
         """Return the name servers."""
         return content.ns.name_servers if content.ns else ()
+
+
+def child_problems(body: str, child: LocalRef | None) -> Iterator[Problem]:
+    """Yield the problem of an invalid `fromZone`."""
+    if child is not None and not child.is_legal:
+        yield Problem(f"{body}.fromZone", "must be the name of a Zone object and, if needed, of its namespace")

@@ -5,9 +5,11 @@ from collections.abc import Iterator, Mapping
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 
+from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.dns._child_zones import has_wrong_ds
 from libdnsapi.engine._zone.model.actions import Plan, SubmitChanges
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation
@@ -67,6 +69,12 @@ class ZoneMetrics:
             ("zone", "reason", "team"),
             registry=registry,
         )
+        self._dnssec = Gauge(
+            f"{prefix}_zone_dnssec_broken",
+            "1 if a watched zone's signing fails, or its parent's DS fits none of its keys.",
+            ("zone",),
+            registry=registry,
+        )
         self._shown: dict[str, Mapping[Problem, int]] = {}
         self.drift = Counter(
             f"{prefix}_drift",
@@ -96,6 +104,7 @@ class ZoneMetrics:
         self.held.labels(zone).set(plan.status.state.deletion_guard.held_since is not None)
         self.paused.labels(zone).set(paused(snapshot) and not previewed(snapshot))
         self.programmed.labels(zone).set(plan.status.aggregate.status == ConditionStatus.TRUE)
+        self._note_signing(zone, snapshot, plan)
         self.drift.labels(zone)  # start at 0: otherwise Prometheus does not see the first drift as an increase
         for action in plan.actions:
             if isinstance(action, SubmitChanges):
@@ -113,6 +122,14 @@ class ZoneMetrics:
         if found:
             self._shown[zone] = found
 
+    def _note_signing(self, zone: str, snapshot: ZoneSnapshot, plan: Plan) -> None:
+        signing, servers = plan.status.zone.signing, snapshot.zone_status.name_servers or ()
+        if signing is None:
+            _remove(self._dnssec, zone)
+        else:
+            is_wrong = any(has_wrong_ds(one, servers, signing) for one in snapshot.parents)
+            self._dnssec.labels(zone).set(is_wrong or signing.state == SigningState.FAILING)
+
     def _note_batch(self, zone: str, snapshot: ZoneSnapshot, action: SubmitChanges) -> None:
         self.batch_elements.observe(sum(_elements(snapshot.dialect, group.record_sets) for group in action.batch))
         affected = (each.key for group in action.batch for each in group.affected if each.digest)
@@ -122,6 +139,7 @@ class ZoneMetrics:
         """Remove the series of a deleted zone."""
         zone = str(key)
         self._show(zone, {})
+        _remove(self._dnssec, zone)
         for state in STATES:
             _remove(self.record_sets, zone, state)
         for metric in (self.programmed, self.pending_age, self.isolated, self.held, self.paused, self.drift):

@@ -15,6 +15,7 @@ from libdnsapi.engine._zone.apply.applier import Applier
 from libdnsapi.engine._zone.apply.inuse import UseKeeper
 from libdnsapi.engine._zone.apply.live_checks import LiveChecks
 from libdnsapi.engine._zone.apply.notices import ClaimEvents
+from libdnsapi.engine._zone.apply.signing import SigningCalls
 from libdnsapi.engine._zone.apply.writes import LedgerWriter
 from libdnsapi.engine._zone.gather.gatherer import Gatherer
 from libdnsapi.engine._zone.gather.removed_kinds import with_removals
@@ -28,8 +29,9 @@ from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.ledger import LedgerReader, unit_state
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.work import circumstances_of
 from libdnsapi.engine._zone.observe.dangling import DanglingRecords
-from libdnsapi.engine._zone.observe.invalidation import circumstances_of, invalidate
+from libdnsapi.engine._zone.observe.invalidation import invalidate
 from libdnsapi.engine._zone.observe.observer import Observer
 from libdnsapi.engine._zone.observe.stale_reads import confirmations, were_read
 from libdnsapi.engine._zone.plan.cleanup import needs_provider
@@ -76,6 +78,7 @@ class Dependencies:
     random: Random
     metrics: ZoneMetrics = field(default_factory=ZoneMetrics)
     history: HistoryRecorder | None = field(default=None, kw_only=True)
+    signing: SigningCalls | None = field(default=None, kw_only=True)
     unserved: Unserved = field(default=serves_all, kw_only=True)
     enqueue: Callable[[ObjectKey], None] = field(default=_no_queue, kw_only=True)
     """Queues a unit: when a name that its records point to has changed, or when its turn in a budget has come."""
@@ -108,6 +111,7 @@ class ZoneUnitReconciler:
             self._writer, self._live_checks, keeper, board, means.clock, means.random, history=means.history
         )
         self._history = means.history
+        self._signing = means.signing or SigningCalls(_no_queue, _no_queue, means.clock, settings)
         self._dangling = DanglingRecords(means.stores, means.enqueue)
         self._memories: dict[ObjectKey, ZoneMemory] = {}
         self._enqueue = means.enqueue
@@ -144,6 +148,7 @@ class ZoneUnitReconciler:
 
     async def _round(self, unit: ZoneUnit) -> tuple[Plan | None, bool]:
         memory = self._memory(unit)
+        self._signing.cancel(unit.key)
         snapshot = await self._gather(unit, memory, self._clock.now())
         if not in_scope(snapshot):
             self._dangling.note_unserved(snapshot)
@@ -161,6 +166,7 @@ class ZoneUnitReconciler:
         observation = await self._observe(snapshot, memory, service)
         snapshot = await self._newest(snapshot, memory)
         observation = self._dangling.observe(snapshot, observation, memory)
+        observation = replace(observation, signing=self._signing.sights.get(unit.key))
         plan = make_plan(snapshot, observation)
         since = memory.ledger_cache.imminent_since or snapshot.now
         memory.planned(snapshot, plan)
@@ -172,7 +178,19 @@ class ZoneUnitReconciler:
                 return replace(plan, wake_at=snapshot.now + allowed.wait), False
             plan = with_batch_counted(snapshot, submit(plan, plan.waiting, allowed, snapshot.now))
         self._metrics.note(snapshot, observation, plan)
-        return plan, await self._applier.apply(snapshot, plan, memory, service)
+        progress = await self._applier.apply(snapshot, plan, memory, service)
+        self._request_signing(snapshot, plan, observation, service)
+        return plan, progress
+
+    def _request_signing(
+        self, snapshot: ZoneSnapshot, plan: Plan, observation: Observation, service: Service | None
+    ) -> None:
+        """Pass the plan's call on, unless the ZoneUnit has changed meanwhile. Another round then follows."""
+        key = snapshot.unit.key
+        if plan.signing is None or service is None or (unit := self._stores.units.get(key)) is None:
+            return
+        if (unit.spec.zone, unit.metadata.annotations) == (snapshot.unit.spec.zone, snapshot.unit.metadata.annotations):
+            self._signing.request(key, plan.signing, service, observation.signing)
 
     async def _gather(self, unit: ZoneUnit, memory: ZoneMemory, now: datetime) -> ZoneSnapshot:
         snapshot = await self._gatherer.gather(unit, memory, now)
@@ -226,6 +244,8 @@ class ZoneUnitReconciler:
         self._memories.pop(key, None)
         self._callers.pop(key, None)
         self._dangling.forget(key)
+        self._signing.forget(key)
+        self._gatherer.relatives.forget(key)
         if self._history is not None:
             self._history.forget(key)
         self._metrics.forget(key)

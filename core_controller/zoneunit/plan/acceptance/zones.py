@@ -63,6 +63,7 @@ def zone_target(snapshot: UnitSnapshot, zone: Zone) -> ZoneTarget:
         zone_class_ref=FullRef(namespace=class_key.namespace, name=class_key.name),
         adoption=adoption if isinstance(adoption, dict) else None,
         protection=zone.spec.protection,
+        dnssec=zone.spec.dnssec,
     )
 
 

@@ -323,7 +323,7 @@ def _had_the_item(claim: RecordSet) -> bool:
 
     A released claim fails this test, and so does a later claim of the same key that was never admitted.
     """
-    has_result = find_condition(claim.status.conditions, ConditionType.PROGRAMMED) is not None
+    has_result = claim.shows_item
     return has_result and RECORDSET_FINALIZER in claim.metadata.finalizers
 
 

@@ -4,15 +4,26 @@ Whoever gets a zone on the name servers of a deleted one can answer for a name t
 order is: the child's RecordSets go, the parent's item is marked as deleted, the provider deletes the NS record, and
 only then the child's ledger is deleted. The delegating RecordSet stays and waits for a new child. A zone that
 other clusters use is not deleted, and keeps its delegation.
+
+A DS with `rdata.fromZone` is withdrawn in the same way, and also when it would no longer fit the child.
 """
 
 from collections.abc import Iterable
 
-from core_controller.zoneunit.plan.acceptance.child_zones import child_ends, points_at
+from core_controller.zoneunit.plan.acceptance.child_zones import (
+    child_ends,
+    child_values,
+    has_values_of,
+    is_ds,
+    needs_no_ds,
+    own_report,
+    points_at,
+)
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome, outcome_in
+from core_controller.zoneunit.plan.acceptance.record_sets import zone_refuses
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, without_finalizer
-from core_controller.zoneunit.plan.ownership.items import newest_places
+from core_controller.zoneunit.plan.ownership.items import is_served, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.waits import removal
 from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, PlacedItem, UnitSnapshot
@@ -26,15 +37,20 @@ from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION, RECORDSET_FINALIZ
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.dns._child_zones import name_servers
+from libdnsapi.dns._ds import fits
 
 
 def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
-    """Decide about an `ns.fromZone` RecordSet whose delegation is withdrawn. Return None if the delegation stays.
+    """Decide about a RecordSet with `fromZone` whose record is withdrawn. Return None if the record stays.
 
     The finalizer goes before the item, as for a deleted claim. Otherwise the item would seem lost after a crash.
     """
     item, child = place.item, facts.claim.child_key
-    if item is None or child is None or not (item.is_leaving or child_ends(facts, item)):
+    if (
+        item is None
+        or child is None
+        or not (item.is_leaving or child_ends(facts, item) or _ds_ends(name, facts, place))
+    ):
         return None
     if not item.is_leaving:
         outcome = deletion_outcome(name.snapshot, facts.claim)
@@ -42,14 +58,35 @@ def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> 
             return ClaimDecision(facts, outcome, place) if isinstance(outcome, Verdict) else None
         item = withdrawn(name.snapshot, item)
         name.placement.update(place, item)
-    verdict = undecided(
-        Reason.ZONE_NOT_RESOLVED,
-        f"The delegation is being withdrawn. It is published again when Zone {child} exists and has name servers.",
+    what, when = (
+        ("DS", "is Ready and delegated") if is_ds(facts.claim) else ("delegation", "exists and has name servers")
     )
+    message = f"The {what} is being withdrawn. It is published again when Zone {child} {when}."
+    verdict = undecided(Reason.ZONE_NOT_RESOLVED, message)
     is_over = item is place.item and place.is_clean and len(facts.placed) == 1
     finalizers = without_finalizer(facts, unplaced=False) if is_over else None
     marked = PlacedItem(place.ref, item, place.status, place.foreign, place.unobserved)
     return ClaimDecision(facts, verdict, marked, finalizers, programmed=removal(place.status))
+
+
+def _ds_ends(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
+    """Return True if the child Zone wants no DS, or if the old DS keeps the delegation from moving to that Zone.
+
+    A RecordSet that the parent's rules refuse cannot remove its DS by naming another Zone.
+    """
+    child = facts.child.zone if facts.child is not None else None
+    if child is None or child.status.dnssec is None or not is_ds(facts.claim):
+        return False
+    if place.item and zone_refuses(name.snapshot, facts) and not points_at(facts.claim, place.item, child):
+        return False
+    if needs_no_ds(facts):
+        return True
+    report = own_report(name.snapshot, facts)
+    if not (place.is_marked and child_values(facts) and report and report.dnssec and report.dnssec.ds):
+        return False
+    items = (one.item for one in name.group.items if one.item is not None and one.item.ns and is_served(one.item))
+    moves = not report.reaches(name_servers(child)) and any(has_values_of(one, child) for one in items)
+    return moves and not fits(report.domain_name, report.dnssec.ds, child.status.dnssec.keys)
 
 
 def withdrawn(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
@@ -60,9 +97,9 @@ def withdrawn(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
 
 
 def delegates_to(item: RecordSetItem, child: Zone, parent: ObjectKey) -> bool:
-    """Return True if an item without a claim has a Zone's name servers, and its namespace may name that Zone."""
+    """Return True if an item without a claim has a Zone's name servers or DS, and its namespace may name it."""
     may_name = item.key.namespace in {child.key.namespace, parent.namespace}
-    return may_name and item.ns is not None and not set(item.ns.name_servers).isdisjoint(name_servers(child))
+    return may_name and has_values_of(item, child)
 
 
 def awaited(child: Zone, unit: ZoneUnit | None, parents: Iterable[ParentClaim]) -> ParentClaim | None:

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable
 
-from core_controller.zoneunit.plan.acceptance.child_zones import child_servers
+from core_controller.zoneunit.plan.acceptance.child_zones import child_values
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
 from libdnsapi.api.dns._adoption import is_preview
-from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody
+from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody, RdataBody
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
@@ -26,8 +26,10 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
     }
     content |= {field: value for field, value in payload.items() if isinstance(value, dict)}
     if spec.ns is not None:
-        servers = spec.ns.name_servers or child_servers(facts)
+        servers = spec.ns.name_servers or child_values(facts)
         content["ns"] = NSBody(name_servers=servers) if servers else None
+    if spec.rdata is not None and not spec.rdata.values:
+        content["rdata"] = RdataBody(values=values) if (values := child_values(facts)) else None
     item = RecordSetItem(
         record_set_namespace=facts.claim.metadata.namespace,
         record_set_name=facts.claim.metadata.name,

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict, as_permitted, lacks_permission
+from core_controller.zoneunit.plan.acceptance.child_zones import values_in
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, rules_verdict, zone_refuses
 from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, LostName, name_conflict
@@ -64,7 +65,7 @@ def decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Rec
     if verdict is not None and stays != item:
         name.placement.update(place, stays)
         place = replace(place, item=stays)
-    if verdict is None and facts.child is not None and wanted.ns != item.ns:
+    if verdict is None and facts.child is not None and values_in(wanted) != values_in(item):
         place = replace(place, item=wanted, unobserved=True)  # the generation does not tell that the result is old
     finalizers = None if item.is_unconfirmed else with_finalizer(facts)  # with it, the claim would look restored
     return ClaimDecision(facts, verdict or accepted_claim(facts), place, finalizers, owner)

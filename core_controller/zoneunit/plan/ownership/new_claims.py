@@ -1,6 +1,7 @@
 """Admits or refuses the live claims that have no item. The oldest that conflicts with no owner gets the name."""
 
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict, as_permitted
+from core_controller.zoneunit.plan.acceptance.child_zones import child_verdict, needs_no_ds, own_report
 from core_controller.zoneunit.plan.acceptance.deletion_policy import gets_delay
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, rules_verdict
 from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
@@ -20,14 +21,18 @@ from core_controller.zoneunit.plan.ownership.moves import owners_for, with_permi
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.returns import returns_to, take_back, waits_in
 from core_controller.zoneunit.plan.ownership.wildcard_copies import copy_verdict
+from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import MAX_WAITING
-from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
+from libdnsapi.api._dnssec import SIGNED, SigningState
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
+from libdnsapi.api.dns._dnssec import DNSSECStatus
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import undecided
+from libdnsapi.api.verdicts import undecided, unprogrammed
 from libdnsapi.ledger.edits import LedgerRef
 
 
@@ -48,7 +53,24 @@ def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
         verdict, owner = lost.verdict, lost.owner
     if had_item(snapshot, facts):
         return ClaimDecision(facts, verdict, owner=owner, unseen=True)
+    if (signing := needs_no_ds(facts)) and verdict == child_verdict(facts):
+        programmed = _without_ds(name, facts, signing)
+        return ClaimDecision(facts, accepted_claim(facts), finalizers=without_finalizer(facts), programmed=programmed)
     return ClaimDecision(facts, verdict, finalizers=without_finalizer(facts), owner=owner)
+
+
+def _without_ds(name: NameState, facts: ClaimFacts, signing: DNSSECStatus) -> Verdict:
+    """Return Programmed for a DS whose child Zone offers none. It has no item, and so no record."""
+    child = facts.child.zone if facts.child is not None else None
+    if (report := own_report(name.snapshot, facts)) and report.dnssec and report.dnssec.ds:
+        return unprogrammed(Reason.PROVIDER_CONFLICT, "The child Zone offers no DS, but another DS is still published.")
+    is_coming = child is not None and child.spec.dnssec is not None and child.spec.dnssec.state == SIGNED
+    if is_coming or signing.state == SigningState.SETTLING:
+        return waiting(WaitCause.CHILD_KEYS, f" It is {signing.state}.")
+    message = f"No DS is published, because Zone {facts.claim.child_key} is {signing.state}."
+    return Verdict(
+        type=ConditionType.PROGRAMMED, status=ConditionStatus.TRUE, reason=Reason.PROGRAMMED, message=message
+    )
 
 
 def _wanted(snapshot: UnitSnapshot, facts: ClaimFacts) -> RecordSetItem:
@@ -100,7 +122,7 @@ def had_item(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     unit = snapshot.unit
     if unit is None or unit.metadata.deleting or RECORDSET_FINALIZER not in facts.claim.metadata.finalizers:
         return False
-    return find_condition(facts.claim.status.conditions, ConditionType.PROGRAMMED) is not None
+    return facts.claim.shows_item
 
 
 def _over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:

@@ -6,7 +6,7 @@ Each new warning also causes one Event, because GitOps tools do not show admissi
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 
-from core_controller.zoneunit.plan.acceptance.child_zones import child_servers, placed_servers
+from core_controller.zoneunit.plan.acceptance.child_zones import child_values, placed_values
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.deletion.due import waiting_deletions
 from core_controller.zoneunit.plan.deletion.outages import outage_advice
@@ -15,6 +15,7 @@ from core_controller.zoneunit.plan.ownership.orphans import orphan_advice
 from core_controller.zoneunit.plan.ownership.restores import restore_advice
 from core_controller.zoneunit.plan.status.projection import zone_result
 from core_controller.zoneunit.plan.status.protection_advice import kept_advice, takeover_advice
+from core_controller.zoneunit.plan.status.signing import signing_advice, wrong_ds
 from core_controller.zoneunit.plan.status.undelegated import undelegated_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._held_deletions import deleted_before
@@ -95,7 +96,7 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
         (*restore_advice(snapshot), *orphan_advice(snapshot), *kept_advice(snapshot)) if unit is not None else ()
     )
     about_zone = (*_zone_advice(zone, found), *undelegated_advice(zone, found, snapshot.zones_above))
-    advice = chain(outage_advice(snapshot), about_ledger, about_zone)
+    advice = chain(outage_advice(snapshot), about_ledger, signing_advice(zone, found, snapshot.zones_above), about_zone)
     return found.model_copy(update={"warnings": _as_warnings(advice)})
 
 
@@ -122,9 +123,9 @@ def _delegation(facts: ClaimFacts) -> Delegation | None:
     While the Zone below exists but is not accepted, or is being deleted, the last answer stays.
     """
     seen, status = facts.visibility, facts.claim.status
-    if facts.child is not None and not placed_servers(facts):
+    if facts.child is not None and not placed_values(facts):
         return None
-    if facts.has_lost_zone and child_servers(facts) in ((), facts.claim.name_servers):
+    if facts.has_lost_zone and child_values(facts) in ((), facts.claim.name_servers):
         return Delegation.ABANDONED
     same = facts.child is not None or status.observed_generation == facts.claim.metadata.generation
     before = status.delegation if same and seen.delegates_past is None else None
@@ -156,6 +157,8 @@ def _record_set_advice(
         reader = TenantReader(claim.metadata.namespace, facts.namespace_labels, zone, snapshot.other_zones)
         yield from lasting_advice(facts.neighbour, facts.visibility, zone.spec.domain_name, reader)
         yield from _provider_advice(facts)
+        if facts.has_wrong_ds:
+            yield wrong_ds(name)
         if KEPT_WITHOUT_ADDRESS_ANNOTATION in claim.metadata.annotations:
             yield _kept_address(name)
         yield from shared_name_advice(facts, group, name)

@@ -9,6 +9,7 @@ from datetime import datetime
 from enum import Enum
 
 from core_controller.zoneunit.plan.acceptance.adoption import as_permitted
+from core_controller.zoneunit.plan.acceptance.child_zones import is_ds, values_in
 from core_controller.zoneunit.plan.acceptance.zones import keeps, zone_target
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.waits import as_verdict, published_wait, removal, waiting
@@ -23,6 +24,7 @@ from libdnsapi.api.conditions import (
     find_condition,
     with_verdict,
 )
+from libdnsapi.api.dns._dnssec import MAX_ENTRIES
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus, ResolvedZone
 from libdnsapi.api.dns.references import FullRef, ProviderOutput, ProviderPublic
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
@@ -78,13 +80,18 @@ def _may_be_of_other_servers(claim: RecordSet, place: PlacedItem) -> bool:
     if claim.child_key is None or not place.unobserved:
         return False
     own = find_condition(claim.status.conditions, ConditionType.PROGRAMMED)
-    return own is None or not own.is_true or claim.status.name_servers != followed_servers(claim, place)
+    return own is None or not own.is_true or shown_values(claim) != followed_values(claim, place)
 
 
-def followed_servers(claim: RecordSet, place: PlacedItem | None) -> tuple[str, ...] | None:
-    """Return a RecordSet's `status.nameServers`: those in its ledger item if it uses `ns.fromZone`, else None."""
+def followed_values(claim: RecordSet, place: PlacedItem | None) -> tuple[str, ...] | None:
+    """Return a RecordSet's `status.nameServers` or `status.ds`: those in its item if it uses `fromZone`, else None."""
     item = place.item if place is not None and claim.child_key is not None else None
-    return item.ns.name_servers if item is not None and item.ns is not None else None
+    return (values_in(item)[: MAX_ENTRIES if is_ds(claim) else None] or None) if item is not None else None
+
+
+def shown_values(claim: RecordSet) -> tuple[str, ...] | None:
+    """Return the values that the stored status has from a child Zone."""
+    return claim.status.ds if is_ds(claim) else claim.status.name_servers
 
 
 def zone_result(snapshot: UnitSnapshot, zone: Zone) -> ZoneUnit | None:
@@ -126,7 +133,7 @@ def record_set_status(
     """Return the status that a claim should have.
 
     `verdict` is core's on acceptance; None leaves Accepted as it is. `result` is the item's status entry; None if the
-    provider has not written one. A claim without an item has no Programmed condition. `blocked` replaces the result.
+    provider has not written one. `blocked` replaces the result. Without an item, only a DS can have Programmed.
     """
     generation = claim.metadata.generation
     status = result if isinstance(result, RecordSetItemStatus) else None
@@ -139,6 +146,8 @@ def record_set_status(
     wanted, waits_for = None, claim.status.waits_for
     if not isinstance(result, ItemResult):
         wanted = blocked or _programmed_record_set(claim, status, conditions, verdict)
+    elif result is ItemResult.NONE and blocked is not None and is_ds(claim):
+        wanted = blocked
     elif result is ItemResult.NONE:
         conditions, waits_for = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED), None
     elif claim.metadata.deleting:  # without an item, nothing is held, and nobody compares the record
@@ -204,6 +213,7 @@ def zone_status(
         observed_generation=generation,
         name_servers=target.name_servers,
         visibility=target.visibility,
+        dnssec=target.dnssec.public() if target.dnssec is not None else None,
         provider=_public(target.provider),
         conditions=conditions,
         waits_for=waits_for,

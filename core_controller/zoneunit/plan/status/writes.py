@@ -1,5 +1,6 @@
 """Plans the status writes of a pass, and says which of them are urgent."""
 
+from core_controller.zoneunit.plan.acceptance.child_zones import is_ds
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, Decided
 from core_controller.zoneunit.plan.status.events import arrival_events, news, record_set_events, zone_events
@@ -7,17 +8,17 @@ from core_controller.zoneunit.plan.status.notices import warning_events, with_no
 from core_controller.zoneunit.plan.status.projection import (
     UNDER_WAY,
     ItemResult,
-    followed_servers,
+    followed_values,
     item_result,
     record_set_status,
     resolved_zone,
+    shown_values,
     zone_result,
     zone_status,
 )
 from core_controller.zoneunit.plan.unit import waiting_verdict
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, Verdict, changed_conditions, find_condition
-from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
@@ -57,16 +58,17 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
     projected = record_set_status(claim, decision.verdict, result, snapshot.now, decision.programmed)
     if decision.facts.child is not None:  # ZoneNotResolved can only be about the child then
         projected = projected.model_copy(update={"zone": resolved_zone(claim)})
-    if (servers := followed_servers(claim, decision.place)) is not None:
-        projected = projected.model_copy(update={"name_servers": servers})
+    has_no_ds = is_ds(claim) and result is ItemResult.NONE and decision.programmed is not None
+    if (values := () if has_no_ds else followed_values(claim, decision.place)) is not None:
+        projected = projected.model_copy(update={"ds" if is_ds(claim) else "name_servers": values})
     status = with_notices(snapshot, group, decision.facts, projected)
     if status == claim.status:
         return None
     owner = next((facts.claim for facts in group.claims if facts.claim.key == decision.owner), None)
     warnings = warning_events(reference_to(RECORD_SETS, claim), claim.status.warnings, status.warnings)
     is_last_chance = claim.metadata.deleting and bool(warnings)  # the warning is of no use once the record is gone
-    has_other_servers = claim.status.name_servers not in (None, servers)  # no edit shows that the stored status is old
-    may_wait = not (is_last_chance or has_other_servers)
+    has_other_values = shown_values(claim) not in (None, values)  # no edit shows that the stored status is old
+    may_wait = not (is_last_chance or has_other_values)
     return WriteRecordSetStatus(
         claim.key,
         claim.metadata.uid,
@@ -125,4 +127,4 @@ def _waits_for_a_person(claim: RecordSet, after: RecordSetStatus) -> bool:
     if new is None or new.reason != Reason.PROVIDER_CHANGE_DEFERRED:
         return False
     was_live = old is not None and old.is_true and old.observed_generation == claim.metadata.generation
-    return was_live or claim.spec.type is RecordType.DS
+    return was_live or is_ds(claim)

@@ -16,7 +16,7 @@ from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._scope import Unserved, serves_all
-from libdnsapi.engine._zone.gather.domains_below import DomainsBelow
+from libdnsapi.engine._zone.gather.relatives import Relatives
 from libdnsapi.engine._zone.gather.stores import BY_DOMAIN, BY_PROVIDER_ZONE, BY_UNIT, Stores
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.item_versions import item_versions, unchanged_items
@@ -53,7 +53,7 @@ class Gatherer:
         self._reader = reader
         self._identity_kind = identity_kind
         self._stores = stores
-        self._below = DomainsBelow(stores.units)
+        self.relatives = Relatives(stores.units)
         self._parameters = parameters
         self._settings = settings
 
@@ -69,6 +69,7 @@ class Gatherer:
         holder = self._holder(unit, state)
         identity: Identity | None = None if zone_class is None else self._stores.identities.get(zone_class.identity_key)
         terminating = self._terminating(restless)
+        children = self.relatives.below(unit.spec.zone.domain_name)
         return ZoneSnapshot(
             now=now,
             settings=self._settings,
@@ -85,7 +86,9 @@ class Gatherer:
             identity=identity,
             identity_kind=self._identity_kind,
             unserved=self._unserved(identity),
-            child_domains=self._below.of(unit.spec.zone.domain_name),
+            child_domains=tuple(sorted(children)),
+            children=children,
+            parents=self.relatives.reports_on(unit.spec.zone.domain_name),
             holder=holder,
             rival=self._rival(unit, state, identity, private=isinstance(parameters, ZonePolicy) and parameters.private),
             namesakes=self._namesakes(unit, state),

@@ -14,7 +14,7 @@ from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION, POLICY_ANNOTATION
 from libdnsapi.api.meta import Namespace, ObjectKey, PartialObject
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
-from libdnsapi.engine._zone.gather.domains_below import BY_ANCESTOR, domains_above
+from libdnsapi.dns.visibility import ancestors
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
 from libdnsapi.runtime.summary_store import SummaryStore
@@ -22,6 +22,7 @@ from libdnsapi.runtime.summary_store import SummaryStore
 BY_UNIT = "unit"
 BY_CLASS = "class"
 BY_PROVIDER_ZONE = "provider-zone"
+BY_ANCESTOR = "ancestor"
 BY_DOMAIN = "domain"
 BY_NAMESPACE = "namespace"
 BY_DELETING = "deleting"
@@ -31,6 +32,11 @@ _LONGEST_SOURCE = 350
 
 DELETING = "true"
 """The value in the index BY_DELETING for every unit that is being deleted. Other units are not in that index."""
+
+
+def domains_above(unit: ZoneUnit) -> Iterable[str]:
+    """Return all parent domains of a ZoneUnit's domain, as values for the index BY_ANCESTOR."""
+    return tuple(ancestors(unit.spec.zone.domain_name))
 
 
 def _zone_of(unit: ZoneUnit) -> Iterable[str]:

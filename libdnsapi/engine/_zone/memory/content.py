@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 
 from libdnsapi.engine._zone.memory.dirty_names import Attention
 from libdnsapi.engine._zone.memory.listing import RecordListing
@@ -53,6 +54,8 @@ class ZoneContent:
     marker_index: MarkerIndex = field(default_factory=MarkerIndex)
     confirmations: object = None
     """The confirmed takeovers for which the names were read again."""
+    questions: frozenset[tuple[str, datetime]] = frozenset()
+    """The domains and `askedAt` of the child Zones for which a new read was scheduled."""
 
     @property
     def is_shared(self) -> bool:
@@ -69,6 +72,11 @@ class ZoneContent:
         was_shared, self.tags = self.is_shared, tags
         if self.is_shared != was_shared:
             self.attention.forget()
+
+    def note_questions(self, questions: frozenset[tuple[str, datetime]]) -> None:
+        """Schedule a read of the delegations that child Zones have newly asked about."""
+        self.names_in_doubt(domain for domain, _ in questions - self.questions)
+        self.questions = questions
 
     def names_in_doubt(self, names: Iterable[str]) -> None:
         """Schedule a new read of these names."""

@@ -244,6 +244,7 @@ class ZoneMemory:
             copies_asked_at=self.ledger_cache.copy_requests.recent(now),
             networks=self.content.networks.sight(),
             compared_at=self.comparison.compared_at,
+            questions=self.content.questions,
             just_read=self.content.just_read,
         )
 

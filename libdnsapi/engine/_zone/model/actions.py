@@ -7,9 +7,11 @@ from typing import Literal
 
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._child_report import ChildReport
+from libdnsapi.api.dns._dnssec import SigningReport
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.dnssec import SigningCall
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
@@ -118,6 +120,8 @@ class ZoneOutcome:
     children: tuple[ChildReport, ...] | None = field(default=None, kw_only=True)
     adoptable: Adoptable | None = field(default=None, kw_only=True)
     """What the Zone's owner can confirm. None removes it."""
+    signing: SigningReport | None = field(default=None, kw_only=True)
+    """None removes it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,6 +172,8 @@ class Plan:
     open_names: frozenset[str] | None = None
     """The owner names that are not settled. None: there was no decision about records."""
     read_again: ReadAgain = ReadAgain()
+    signing: SigningCall | None = field(default=None, kw_only=True)
+    """A call to make once the status is stored. No record waits for it."""
 
     @property
     def writes_outside(self) -> bool:

@@ -9,6 +9,7 @@ from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine._zone.model.attempts import Rejection, Repeat
+from libdnsapi.engine._zone.model.dnssec import SigningSight
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine.adapter import Network, ProviderZone, RecordSet
@@ -115,3 +116,6 @@ class Observation:
     """When the last complete list was read."""
     just_read: AbstractSet[str] | None = field(default=None, kw_only=True)
     """The recently read names. Unlike `fresh`, it covers all rounds of a read that edits have interrupted."""
+    signing: SigningSight | None = field(default=None, kw_only=True)
+    questions: frozenset[tuple[str, datetime]] = field(default=frozenset(), kw_only=True)
+    """The domains and `askedAt` of the child Zones for which a new read was scheduled."""

@@ -1,17 +1,19 @@
 """The frozen input of a plan from the cluster: the ledger, and the objects that it refers to. Pure."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
 from libdnsapi.api._certificates import REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api.conditions import Verdict
+from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.annotations import is_true, listed_uids
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneclass import ZoneClass
-from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, CONFIRM_ADOPTIONS_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
+from libdnsapi.engine._zone.model.dnssec import RelatedZone
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
@@ -56,6 +58,10 @@ class ZoneSnapshot:
     """Why this process does not serve the identity. Empty if it does."""
     child_domains: tuple[str, ...] = field(default=(), kw_only=True)
     """The domains of the Zones below this one."""
+    children: Mapping[str, Sequence[RelatedZone]] = field(default_factory=dict, kw_only=True)
+    """These Zones, by domain."""
+    parents: tuple[ChildReport, ...] = field(default=(), kw_only=True)
+    """What the Zones above report about this domain's DS."""
     holder: ObjectKey | None = None
     """Another, older unit that manages the zone that this unit wants."""
     rival: ObjectKey | None = None
@@ -87,6 +93,11 @@ class ZoneSnapshot:
     def zone_key(self) -> ObjectKey:
         """The key of the Zone that this ledger belongs to."""
         return self.unit.spec.zone.ref.key
+
+    @property
+    def zone_status(self) -> ZoneTargetStatus:
+        """The stored result for the zone itself."""
+        return self.unit.status.zone or ZoneTargetStatus()
 
     @property
     def wants_private(self) -> bool:

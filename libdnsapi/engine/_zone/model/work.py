@@ -5,11 +5,12 @@ from datetime import datetime
 
 from libdnsapi.api import names as api_names
 from libdnsapi.api._waits import WAITS, WaitCause
-from libdnsapi.api.conditions import ConditionStatus, ConditionType
+from libdnsapi.api.conditions import ConditionStatus, ConditionType, find_condition
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.actions import Action, Notice, ReadAgain, Waiting
+from libdnsapi.engine._zone.model.dnssec import Chain
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.ledger import fact
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
@@ -45,6 +46,8 @@ class ZoneWork:
     read_again: ReadAgain = field(default_factory=ReadAgain)
     markers: MarkerSurvey | None = None
     """The survey of markers. None if no annotation asks for it, or if there was no decision about records."""
+    chains: dict[str, Chain] = field(default_factory=dict, kw_only=True)
+    """The delegations to child Zones that concern DNSSEC, by domain."""
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:
@@ -126,3 +129,16 @@ def zone_condition(snapshot: ZoneSnapshot, type_: ConditionType) -> ConditionVal
 def zone_notice(snapshot: ZoneSnapshot, reason: str, note: str, action: str) -> Notice:
     """Return a Normal Event about the unit's Zone."""
     return Notice("Zone", snapshot.zone_key, reason, note, action)
+
+
+def circumstances_of(snapshot: ZoneSnapshot) -> tuple[object, ...]:
+    """Return the data that failed calls depend on. When it changes, they are tried again at once."""
+    identity, zone_class = snapshot.identity, snapshot.zone_class
+    ready = find_condition(identity.status.conditions, ConditionType.READY) if identity else None
+    return (
+        snapshot.reconcile_request,
+        identity and (identity.metadata.uid, identity.metadata.generation),
+        ready and (ready.status, ready.last_transition_time),
+        zone_class and (zone_class.metadata.uid, zone_class.metadata.generation),
+        snapshot.namesakes,
+    )

@@ -1,8 +1,8 @@
 """Invalidates a zone's cached provider state when the Zone, its class, its identity or its items change."""
 
-from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.work import circumstances_of
 from libdnsapi.engine._zone.observe.stale_reads import (
     confirmations,
     doubtful_claims,
@@ -31,21 +31,12 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     content = memory.content
     if content.note_confirmations(confirmations(snapshot)) and snapshot.confirmed_adoptions and content.records:
         content.names_in_doubt(unowned_names(snapshot, content.records, content.marker_index))
+    reports = ((one.domain, one.signing) for zones in snapshot.children.values() for one in zones)
+    content.note_questions(frozenset((domain, one.asked_at) for domain, one in reports if one and one.asked_at))
+    if (snapshot.unit.spec.zone.dnssec or snapshot.parents) and memory.comparison.compared_at is None:
+        memory.comparison.make_due()  # a zone that was just created has TTLs that no list has shown
     ended = memory.ledger_cache.newly_ended(ended_delays(snapshot))
     # Also while the provider cannot be read: old data must not refuse a new item.
     if memory.content.records is not None:
         memory.content.names_in_doubt(doubtful_claims(snapshot, memory.content.records))
         memory.content.names_in_doubt({snapshot.items[key].name for key in ended})
-
-
-def circumstances_of(snapshot: ZoneSnapshot) -> tuple[object, ...]:
-    """Return the data that failed calls depend on. When it changes, they are tried again at once."""
-    identity, zone_class = snapshot.identity, snapshot.zone_class
-    ready = find_condition(identity.status.conditions, ConditionType.READY) if identity else None
-    return (
-        snapshot.reconcile_request,
-        identity and (identity.metadata.uid, identity.metadata.generation),
-        ready and (ready.status, ready.last_transition_time),
-        zone_class and (zone_class.metadata.uid, zone_class.metadata.generation),
-        snapshot.namesakes,
-    )

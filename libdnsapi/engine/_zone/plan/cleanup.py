@@ -25,6 +25,7 @@ from libdnsapi.engine._zone.model.work import (
     zone_condition,
     zone_notice,
 )
+from libdnsapi.engine._zone.plan.signing.calls import must_unsign
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
 from libdnsapi.engine._zone.plan.zone.assembly import assemble, with_held, zone_fact, zone_failed, zone_unprogrammed
@@ -64,6 +65,12 @@ def deletes_zones(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> boo
     parameters = snapshot.parameters
     deletes = isinstance(parameters, ZonePolicy) and parameters.deletes and not snapshot.kind_removed
     return deletes and not is_shared(snapshot, sight or ZoneSight())
+
+
+def deletes_now(snapshot: ZoneSnapshot, observation: Observation) -> bool:
+    """Return True if the deletion of the provider's zone has begun."""
+    is_deleted = snapshot.unit.metadata.deleting and not waits_for_claims(snapshot)
+    return is_deleted and deletes_zones(snapshot, observation.zone)
 
 
 def clean_up(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
@@ -185,6 +192,9 @@ def _delete_zone(
         return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
     change = work.state.pending_zone_change
     if change is None or change.operation != DELETE:
+        if must_unsign(snapshot, observation):
+            message = "Deletion waits until signing has stopped; see status.dnssec."
+            return _waiting(snapshot, observation, acceptance, work, message)
         work.actions.append(DeleteProviderZone(zone.id))
     if work.actions and _was_refused(snapshot):
         return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work)

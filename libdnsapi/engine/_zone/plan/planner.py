@@ -7,6 +7,7 @@ say why.
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.actions import ChangeTags, CreateProviderZone, Notice, Plan, ZoneOutcome
+from libdnsapi.engine._zone.model.dnssec import Chain
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
@@ -20,7 +21,8 @@ from libdnsapi.engine._zone.model.work import (
     zone_condition,
     zone_notice,
 )
-from libdnsapi.engine._zone.plan.cleanup import clean_up, deletes_zones, waits_for_claims
+from libdnsapi.engine._zone.plan.cleanup import clean_up, deletes_now, deletes_zones, waits_for_claims
+from libdnsapi.engine._zone.plan.signing.calls import with_signing
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent, accept, own_account
 from libdnsapi.engine._zone.plan.zone.assembly import (
@@ -32,7 +34,7 @@ from libdnsapi.engine._zone.plan.zone.assembly import (
     zone_programmed,
     zone_unprogrammed,
 )
-from libdnsapi.engine._zone.plan.zone.child_reports import child_reports
+from libdnsapi.engine._zone.plan.zone.child_reports import child_reports, deadlines
 from libdnsapi.engine._zone.plan.zone.networks import with_intent, work_on_networks
 from libdnsapi.engine._zone.plan.zone.provider_zone import (
     CreateZone,
@@ -57,6 +59,11 @@ _NO_NETWORKS = {"networks": (), "authorizations": ()}
 def make_plan(snapshot: ZoneSnapshot, observation: Observation) -> Plan:
     """Return the plan for this round."""
     acceptance = accept(snapshot)
+    plan, is_served = _plan(snapshot, observation, acceptance), acceptance.service is not Extent.NOTHING
+    return with_signing(snapshot, observation, plan, is_served=is_served, ends=deletes_now(snapshot, observation))
+
+
+def _plan(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance) -> Plan:
     work = ZoneWork(snapshot.state, {}, [], [])
     if snapshot.unit.metadata.deleting and not waits_for_claims(snapshot):
         return clean_up(snapshot, observation, acceptance, work)
@@ -176,7 +183,11 @@ def _in_zone(
         work.state = work.state.model_copy(update={"private": zone.private})
     untagged = work_on_tags(snapshot, observation, work) if serving else None
     exempt = snapshot.zone_deleting and deletes_zones(snapshot, observation.zone)
+    children = () if zone.private else child_reports(snapshot, observation)
+    reports = {one.domain_name: one.dnssec for one in children or () if one.dnssec is not None}
+    work.chains = {domain: Chain(one, snapshot.children.get(domain, ())) for domain, one in reports.items()}
     work_on_records(snapshot, observation, work, serving=serving, exempt=exempt)
+    work.wake_at = earliest(work.wake_at, *(time for one in reports.values() for time in deadlines(one)))
     if not serving:
         override_live(snapshot, work, unmanaged.without_service(snapshot, acceptance))
     networks = work_on_networks(snapshot, observation, work, zone) if serving else None
@@ -186,7 +197,7 @@ def _in_zone(
         programmed=None if programmed is None else with_held(programmed, work.held, protected=is_protected(snapshot)),
         name_servers=zone.name_servers or None,
         data=snapshot.dialect.zone_data(zone),
-        children=() if zone.private else child_reports(snapshot, observation.records),
+        children=children,
         has_news=snapshot.state.deletion_guard.token != work.state.deletion_guard.token
         or is_unread_news(snapshot, programmed),
     )

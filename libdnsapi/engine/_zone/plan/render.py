@@ -144,6 +144,7 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
         "conditions": _documents(conditions),
         **_waits_for(old, conditions, result.programmed),
         **_children(old, plan),
+        **({"dnssec": result.signing.to_json()} if result.signing else {}),
         **({"adoptable": result.adoptable.to_json()} if result.adoptable else {}),
     }
     is_private = old.visibility is not None if result.private is None else result.private

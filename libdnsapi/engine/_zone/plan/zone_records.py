@@ -158,6 +158,7 @@ def zone_context(
         denied=_denied(observation.reading),
         quiet=snapshot.settings.pending_quiet,
         in_bulk=work.in_bulk,
+        chains=work.chains,
         is_shared=observation.zone.is_shared,
         read_again=observation.read_again,
         terminating=snapshot.terminating,

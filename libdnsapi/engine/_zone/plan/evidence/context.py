@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.attempts import Attempt
+from libdnsapi.engine._zone.model.dnssec import Chain
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.record_sets import Seen, same_set
@@ -73,6 +74,8 @@ class ZoneContext:
     """A change is reported in the status only if it has been pending for this long."""
     in_bulk: frozenset[ObjectKey] = frozenset()
     """Pending items that get no status yet (see `sending.pacing`)."""
+    chains: Mapping[str, Chain] = field(default_factory=dict, kw_only=True)
+    """The delegations to child Zones that concern DNSSEC, by domain."""
 
     def attempt(self, key: ObjectKey) -> Attempt:
         """Return what became of the last tries to write an item, or to remove a marker."""

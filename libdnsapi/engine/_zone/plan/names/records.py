@@ -14,6 +14,7 @@ from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.snapshot import earliest
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine._zone.plan.names.chains import keep_chain
 from libdnsapi.engine._zone.plan.names.decision import Heir, decide_leaving, decide_staying, decide_withheld
 from libdnsapi.engine._zone.plan.names.delays import waiting_outcome
 from libdnsapi.engine._zone.plan.names.delegations import wait_for_delegation
@@ -89,6 +90,7 @@ def decide_name(states: Sequence[RecordState], draft: NameDraft, context: ZoneCo
             [each.item for each in free if not each.leaves], draft, context.dialect, context.adoption.tenancy
         )
         wait_for_successors(free, draft, context)
+        keep_chain(free, held_up, draft, context)
         wait_for_delegation(free, held_up, draft, context)
         refuse_oversized([each.item for each in free], draft, context.dialect)
         wait_for_delegation(free, held_up, draft, context)  # a new NS may have been too large

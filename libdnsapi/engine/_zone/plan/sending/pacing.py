@@ -100,6 +100,11 @@ def status_can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
     news, zone = plan.status.items.values(), plan.status.zone
     if plan.actions or not news or not all(result.minor for result in news) or plan.status.state != snapshot.state:
         return False
+    stored = snapshot.zone_status
+    if zone.signing != stored.dnssec or any(
+        one.dnssec for one in {*(zone.children or ())} - {*(stored.child_zones or ())}
+    ):
+        return False  # the Zones above and below depend on these
     accepted, programmed = (
         zone_condition(snapshot, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)
     )

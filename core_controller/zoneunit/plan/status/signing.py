@@ -1,0 +1,43 @@
+"""Warns a Zone of a broken or missing chain of trust, and of signing that needs a person."""
+
+from collections.abc import Iterable, Iterator
+
+from core_controller.zoneunit.plan.status.undelegated import current_reports
+from libdnsapi.api._dnssec import SigningState
+from libdnsapi.api.dns.zone import Zone, ZoneStatus
+from libdnsapi.api.reasons import WarningReason
+from libdnsapi.dns._child_zones import has_wrong_ds
+from libdnsapi.dns.advice import Advice
+
+
+def signing_advice(zone: Zone, status: ZoneStatus, above: Iterable[Zone]) -> Iterator[Advice]:
+    """Yield the warnings about DNSSEC. They tell only what public DNS shows of the Zones `above`."""
+    domain, servers, signing = zone.spec.domain_name, status.name_servers or (), status.dnssec
+    reports = [(one, each) for one in above for each in current_reports(one) if each.domain_name == domain]
+    if any(has_wrong_ds(report, servers, signing) for _, report in reports):
+        yield wrong_ds(domain)
+    is_stalled = zone.spec.dnssec and signing and signing.waits_for and signing.waits_for.needs_person
+    if signing is not None and (is_stalled or signing.state == SigningState.FAILING):
+        yield Advice(WarningReason.SIGNING_STALLED, signing.message)
+    is_unsigned = signing is None or signing.state == SigningState.UNSIGNED
+    without_ds = (one for one, each in reports if each.reaches(servers) and not (each.dnssec and each.dnssec.ds))
+    if is_unsigned and (parent := next(filter(is_signed, without_ds), None)):
+        yield Advice(
+            WarningReason.INSECURE_DELEGATION,
+            f"{parent.spec.domain_name} is signed, but has no DS for {domain}, so resolvers cannot validate it. "
+            "Sign this Zone, and add a DS RecordSet with rdata.fromZone to the parent.",
+        )
+
+
+def is_signed(zone: Zone | None) -> bool:
+    """Return True if a Zone is watched, and has keys."""
+    return zone is not None and zone.status.dnssec is not None and bool(zone.status.dnssec.keys)
+
+
+def wrong_ds(domain: str) -> Advice:
+    """Return the warning for a child Zone, and for the RecordSet of its DS."""
+    return Advice(
+        WarningReason.DS_MISMATCH,
+        f"The published DS of {domain} fits no key of its Zone, so validating resolvers answer SERVFAIL. Sign with "
+        "the old key again, or correct or delete the DS.",
+    )

@@ -1,0 +1,95 @@
+"""The states of a zone's signing, and what each can wait for. It imports no models, so that commands start quickly."""
+
+from collections.abc import Mapping
+from datetime import timedelta
+from enum import StrEnum
+from typing import NamedTuple
+
+from libdnsapi.api.names import DS_REMOVED_ANNOTATION
+
+SIGNED, UNSIGNED = "Signed", "Unsigned"
+"""The values of `spec.dnssec.state`."""
+REGISTRY_TTL = timedelta(hours=48)
+"""How long a DS counts as cached if its parent is no Zone here."""
+
+
+class SigningState(StrEnum):
+    """The values of `status.dnssec.state`."""
+
+    UNSIGNED = "Unsigned"
+    SETTLING = "Settling"
+    READY = "Ready"
+    LEAVING = "Leaving"
+    FAILING = "Failing"
+    UNKNOWN = "Unknown"
+
+
+class StateRow(NamedTuple):
+    """What a state means, and when it ends."""
+
+    has_ds: bool | None
+    """Whether the parent should have a DS. None: its DS must not change."""
+    meaning: str
+    ends: str
+
+
+STATES: Mapping[str, StateRow] = {
+    SigningState.UNSIGNED: StateRow(False, "The zone is not signed.", "signing is asked for, or seen"),
+    SigningState.SETTLING: StateRow(
+        False,
+        "The zone is signed, but it is too early for a DS.",
+        "the zone's largest TTL has passed, or the parent already has a matching DS",
+    ),
+    SigningState.READY: StateRow(
+        True, "The zone is signed, and its parent may publish the DS.", "Unsigned is asked for, or the CDS says delete"
+    ),
+    SigningState.LEAVING: StateRow(
+        False, "The zone stays signed until no resolver has its DS.", "the parent's DS is gone, and its TTL has passed"
+    ),
+    SigningState.FAILING: StateRow(
+        None, "Signing fails, so resolvers may refuse the zone.", "the provider recovers, or Unsigned is asked for"
+    ),
+    SigningState.UNKNOWN: StateRow(None, "The signing of the zone cannot be read.", "the provider answers again"),
+}
+
+
+class SigningCause(StrEnum):
+    """The values of `status.dnssec.waitsFor.cause`."""
+
+    PROVIDER = "Provider"
+    REPAIR = "Repair"
+    RESUME = "Resume"
+    UNSUPPORTED = "Unsupported"
+    CACHED_ANSWERS = "CachedAnswers"
+    CDS = "CDS"
+    PARENT = "Parent"
+    PARENT_DS = "ParentDS"
+    REGISTRAR = "Registrar"
+    CACHED_DS = "CachedDS"
+
+
+class CauseRow(NamedTuple):
+    """The message for a cause. It is a template for `str.format`."""
+
+    message: str
+    needs_person: bool = False
+
+
+CAUSES: Mapping[SigningCause, CauseRow] = {
+    SigningCause.PROVIDER: CauseRow("Waiting for the provider. {}"),
+    SigningCause.REPAIR: CauseRow("{}", needs_person=True),
+    SigningCause.RESUME: CauseRow("The Zone is paused, previewed or being restored.", needs_person=True),
+    SigningCause.UNSUPPORTED: CauseRow("spec.dnssec.state has no effect, because {}. Remove it.", needs_person=True),
+    SigningCause.CACHED_ANSWERS: CauseRow("Resolvers may have unsigned answers until {}."),
+    SigningCause.CDS: CauseRow("Waiting until the provider offers a DS. A DNS server does so with a CDS record."),
+    SigningCause.PARENT: CauseRow("Waiting until the controller of the parent Zone has read the delegation again."),
+    SigningCause.PARENT_DS: CauseRow(
+        "The parent still has a DS. One with rdata.fromZone goes unless the parent is paused. Delete any other."
+    ),
+    SigningCause.REGISTRAR: CauseRow(
+        "Remove any DS at the registrar or the parent. When it is gone, set the annotation "
+        f"{DS_REMOVED_ANNOTATION}={{}}. Signing stops 48 hours later.",
+        needs_person=True,
+    ),
+    SigningCause.CACHED_DS: CauseRow("Resolvers may have the removed DS until {}."),
+}

@@ -1,0 +1,98 @@
+"""The fields for DNSSEC: what a Zone asks for, its signing, and what its parent knows about its DS.
+
+Parent and child can have different controllers, and either status can be old. So before a step that depends on the
+other side, a controller sets `askedAt`. The other one reads its provider again, and repeats that time in `answers`.
+"""
+
+from datetime import datetime
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.api.meta import WireModel
+
+MAX_ENTRIES = 16
+MAX_TEXT = 1024
+Text = Annotated[str, Field(max_length=MAX_TEXT)]
+
+
+class DNSSEC(WireModel):
+    """The signing of a zone. The provider signs, and holds the keys."""
+
+    state: Literal["Signed", "Unsigned"] | None = None
+    """Turns signing on, or off once no resolver has a DS. Omitted: signing is only watched, and never stopped."""
+
+
+class DNSSECStatus(WireModel):
+    """The observed signing of a zone."""
+
+    state: str = Field(max_length=32)
+    """Unsigned, Settling, Ready, Leaving, Failing or Unknown."""
+    ds: tuple[Text, ...] | None = Field(default=None, max_length=MAX_ENTRIES)
+    """The DS values for the parent or the registrar. Absent while the parent should have none."""
+    keys: tuple[Text, ...] | None = Field(default=None, max_length=MAX_ENTRIES)
+    """The DNSKEY values that a DS can refer to, as last read. Absent if they could never be read."""
+    message: Text = ""
+    """What the state means, and what happens next."""
+    waits_for: WaitsFor | None = None
+    """What the next state waits for."""
+    until: datetime | None = None
+    """When the present waiting time ends."""
+
+
+class SigningReport(DNSSECStatus):
+    """The observed signing of a zone, with what its controller must remember."""
+
+    basis: Text = ""
+    """Identifies the ledger and its last restore. If it changes, all waiting times begin again."""
+    largest_ttl: int | None = Field(default=None, ge=0, alias="largestTTL")
+    """The largest TTL in the zone."""
+    lowered_until: datetime | None = None
+    """Until when resolvers may have answers from before largestTTL was lowered."""
+    ds_ttl: int | None = Field(default=None, ge=0, alias="dsTTL")
+    """The TTL of the last DS at a parent Zone; 0 if no DS was ever offered. Absent: a registrar may have one."""
+    leaving_since: datetime | None = None
+    """When the DS was given up."""
+    was_ready: bool | None = None
+    """True: the zone was Ready then, so it need not settle if signing is wanted again."""
+    stopping: bool | None = None
+    """True: the call that stops signing may have been sent."""
+    asked_at: datetime | None = None
+    """When the parent was last asked to read the delegation again."""
+    answers: tuple[datetime, ...] | None = Field(default=None, max_length=MAX_ENTRIES)
+    """The askedAt of the parents for which the keys were read again."""
+
+    def public(self) -> DNSSECStatus:
+        """Return the part that a Zone shows."""
+        return DNSSECStatus(**{name: getattr(self, name) for name in DNSSECStatus.model_fields})
+
+
+class FormerDS(WireModel):
+    """A DS record set that is no longer published in this form."""
+
+    ds: tuple[Text, ...] = Field(max_length=MAX_ENTRIES)
+    """Its values."""
+    until: datetime
+    """Until when resolvers may have it."""
+
+
+class DSReport(WireModel):
+    """The DS of a delegation, and what resolvers may still have of its past."""
+
+    ds: tuple[Text, ...] | None = Field(default=None, max_length=MAX_ENTRIES)
+    """The published values, whoever wrote them."""
+    ttl: int | None = Field(default=None, ge=0)
+    """Their TTL."""
+    former: tuple[FormerDS, ...] | None = Field(default=None, max_length=MAX_ENTRIES)
+    """Earlier record sets whose TTL has not passed."""
+    delegation_ttl: int | None = Field(default=None, ge=0, alias="delegationTTL")
+    """The TTL of the NS record plus the largest TTL of the zone that it leads to."""
+    moved_until: datetime | None = None
+    """Until when resolvers may have answers from the delegation's earlier name servers."""
+    pending: Text | None = None
+    """A digest of the NS and DS that are wanted, but not published."""
+    asked_at: datetime | None = None
+    """When the child was asked to read its keys again, because pending has changed."""
+    answers: tuple[datetime, ...] | None = Field(default=None, max_length=MAX_ENTRIES)
+    """The askedAt of the children for which the delegation was read again."""

@@ -1,0 +1,90 @@
+"""The values with which the engine decides about signing, and about the DS records of child Zones. Pure."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+
+from libdnsapi.api.dns._child_report import ChildReport, server_names
+from libdnsapi.api.dns._dnssec import DSReport, SigningReport
+from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
+from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.signing import Signing
+
+AUTOMATIC_TTL = 300
+"""Stands for the TTL of an alias, and for one that the provider chooses."""
+ANSWER_TIME = timedelta(minutes=2)
+"""How long a DS waits for the first report of a child. A controller without DNSSEC never makes one."""
+
+
+def cached_until(now: datetime, ttl: int) -> datetime:
+    """Return when no resolver has an answer that was last given now. The margin is for name servers that lag."""
+    return now.replace(microsecond=0) + timedelta(seconds=ttl + ttl // 20 + 5)
+
+
+def shown_time(moment: datetime) -> str:
+    """Return a time for a message."""
+    return f"{moment:%Y-%m-%dT%H:%M:%SZ}"
+
+
+@dataclass(frozen=True, slots=True)
+class RelatedZone:
+    """What the ZoneUnits above and below a ZoneUnit need to know of it."""
+
+    uid: str
+    domain: str
+    servers: frozenset[str] = frozenset()
+    has_dnssec: bool = False
+    """True if it has `spec.dnssec`."""
+    signing: SigningReport | None = None
+    children: Mapping[str, ChildReport] = field(default_factory=dict, compare=False)
+    """Those of its reports that are about DNSSEC, by domain."""
+
+    @classmethod
+    def of(cls, unit: ZoneUnit) -> "RelatedZone":
+        """Summarise a ZoneUnit."""
+        zone, status = unit.spec.zone, unit.status.zone or ZoneTargetStatus()
+        children = {one.domain_name: one for one in status.child_zones or () if one.dnssec is not None}
+        servers = server_names(status.name_servers)
+        return cls(unit.metadata.uid, zone.domain_name, servers, zone.dnssec is not None, status.dnssec, children)
+
+
+@dataclass(frozen=True, slots=True)
+class Chain:
+    """Both sides of a delegation: the parent's new report, and the Zones of the delegated domain."""
+
+    report: DSReport
+    zones: Sequence[RelatedZone]
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class SigningSight:
+    """The result of a `SigningCall`. `signing` is None if the read has failed, or the provider cannot tell."""
+
+    call: "SigningCall"
+    signing: Signing | None
+    read_error: ServiceError | None = None
+    switch_error: ServiceError | None = None
+    """The error of the last attempt to turn signing on or off."""
+    change_id: str = ""
+    """The change that has yet to reach all name servers."""
+    attempts: int = 0
+    """How many calls in a row have not led to a result."""
+    again_at: datetime | None = None
+    """When to read again. Nothing is turned on or off before that."""
+
+
+@dataclass(frozen=True, slots=True)
+class SigningCall:
+    """Read the zone's signing. If it `switches`, turn signing on or off first."""
+
+    zone_id: str
+    wanted: bool | None
+    """Whether the zone should be signed. None: it is only watched."""
+    occasion: tuple[object, ...]
+    """When this changes, the signing is read again."""
+    circumstances: tuple[object, ...]
+    """When these change, earlier failures are forgotten too."""
+    largest_ttl: int | None = field(default=None, compare=False)
+    """The largest TTL of the last comparison. It is kept with the result, because finding it reads all records."""
+    switches: bool = field(default=False, compare=False)
+    key: str = field(default="", compare=False)

@@ -1,0 +1,126 @@
+"""Holds back an NS or DS that would make validating resolvers refuse a child Zone. Pure.
+
+Deletions never wait here, and nothing that is published is removed: only a person gives up security.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.dns._child_report import server_names
+from libdnsapi.api.dns._dnssec import DSReport, SigningReport
+from libdnsapi.dns._ds import canonical, fits
+from libdnsapi.engine._zone.model.decisions import Wait
+from libdnsapi.engine._zone.model.dnssec import ANSWER_TIME, RelatedZone, shown_time
+from libdnsapi.engine._zone.model.snapshot import earliest
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine._zone.plan.names.draft import NameDraft
+from libdnsapi.engine._zone.plan.names.successors import wait_for_successors
+from libdnsapi.engine.adapter import RecordSet
+
+_MOVING = Wait(WaitCause.CACHED_DELEGATION, "until the delegation has moved")
+
+
+@dataclass(frozen=True, slots=True)
+class _Delegation:
+    """One delegated name while its changes are decided."""
+
+    draft: NameDraft
+    report: DSReport
+    zones: Sequence[RelatedZone]
+    states: Sequence[RecordState]
+    now: datetime
+
+    @property
+    def servers(self) -> frozenset[str]:
+        """The published name servers."""
+        return server_names(value for one in self.draft.of_type("NS") for value in one.values)
+
+    def is_changing(self, type_: str) -> bool:
+        return any(one.item.type == type_ and one.evidence.open for one in self.states)
+
+    def until(self, moment: datetime) -> Wait | None:
+        if moment <= self.now:
+            return None
+        self.draft.retry_at = earliest(self.draft.retry_at, moment)
+        return Wait(WaitCause.CACHED_DELEGATION, f"until {shown_time(moment)}")
+
+    def judged(self, servers: frozenset[str], rule: Callable[[SigningReport], Wait | None]) -> Wait | None:
+        """Apply a rule to the Zones on these servers. Zones can share servers, so one that passes is enough."""
+        waits = [self._judged(one, rule) for one in self.zones if not servers.isdisjoint(one.servers)]
+        return waits[0] if waits and all(waits) else None
+
+    def _judged(self, zone: RelatedZone, rule: Callable[[SigningReport], Wait | None]) -> Wait | None:
+        signing, asked_at, unread = zone.signing, self.report.asked_at or self.now, Wait(WaitCause.CHILD_KEYS)
+        if signing is None:
+            return unread if zone.has_dnssec or self.until(asked_at + ANSWER_TIME) else None
+        if signing.keys is None and not zone.has_dnssec:
+            return None  # a Zone that asks for nothing needs no right to read its keys
+        return rule(signing) if signing.keys is not None and asked_at in (signing.answers or ()) else unread
+
+
+def keep_chain(
+    free: Sequence[RecordState], busy: Sequence[RecordState], draft: NameDraft, context: ZoneContext
+) -> None:
+    """Cancel the creations and edits that do not fit a child Zone's keys, or what resolvers may have cached."""
+    if (chain := context.chains.get(draft.name)) is None:
+        return
+    name = _Delegation(draft, chain.report, chain.zones, [*free, *busy], context.now)
+    for type_, wait_of in (("NS", _ns_wait), ("DS", _ds_wait)):
+        for item in [one.item for one in free if one.item.type == type_ and one.key in draft.creates]:
+            if wait := wait_of(name, draft.creates[item.key]):
+                draft.cancel(item, wait)
+                wait_for_successors(free, draft, context)
+
+
+def _ns_wait(name: _Delegation, new: RecordSet) -> Wait | None:
+    """Delegate to another Zone only if each DS that a resolver can have fits it."""
+    report, domain = name.report, name.draft.name
+
+    def rule(child: SigningReport) -> Wait | None:
+        keys = () if child.leaving_since else child.keys
+        if name.is_changing("DS"):
+            return Wait(WaitCause.EARLIER_CHANGE)
+        if report.ds and not fits(domain, report.ds, keys):
+            advice = "Delete the DS, or let its rdata.fromZone name that Zone."
+            return Wait(WaitCause.DS_MISMATCH, f"the published DS fits no key of the Zone on these servers. {advice}")
+        unfit = (one.until for one in report.former or () if not fits(domain, one.ds, keys))
+        return name.until(max(unfit, default=name.now))
+
+    has_ds = report.ds or report.former or name.is_changing("DS")
+    return name.judged(server_names(new.values) - name.servers, rule) if has_ds else None
+
+
+def _ds_wait(name: _Delegation, new: RecordSet) -> Wait | None:
+    """Publish other DS values only if they fit the Zone that every resolver asks."""
+    report, domain, values = name.report, name.draft.name, canonical(new.values)
+    if name.draft.of_type("DS") and values == report.ds:
+        return None
+    items = (one.item for one in name.states if one.item.type == "NS" and one.item.allowed and not one.leaves)
+    wanted = server_names(value for item in items if item.desired for value in item.desired.values)
+    is_moving = bool(wanted and name.servers) and wanted.isdisjoint(name.servers)
+    is_moved_now = is_moving and any(one.key.type == "NS" for one in name.draft.creates.values())
+    earlier = {*(report.ds or ()), *(value for one in report.former or () for value in one.ds)}
+
+    def rule(child: SigningReport) -> Wait | None:
+        if child.leaving_since:
+            return Wait(WaitCause.DS_MISMATCH, "its signing is about to stop. Delete this DS, or keep the Zone signed.")
+        if not fits(domain, values, child.keys):
+            advice = "Use rdata.fromZone, or the values in its status.dnssec."
+            return _MOVING if is_moving else Wait(WaitCause.DS_MISMATCH, f"this DS fits none of its keys. {advice}")
+        if is_moved_now or name.is_changing("NS"):
+            return _MOVING
+        if report.moved_until and earlier.isdisjoint(values):
+            return name.until(report.moved_until)
+        return _after_lowered_ttl(name) if fits(domain, report.ds, child.keys) else None
+
+    return name.judged(wanted if is_moved_now or name.is_changing("NS") else name.servers or wanted, rule)
+
+
+def _after_lowered_ttl(name: _Delegation) -> Wait | None:
+    """Delay a rollover while the DS is cached with a higher TTL. A signer keeps its old key for the present one."""
+    report = name.report
+    until = max((one.until for one in report.former or () if one.ds == report.ds), default=name.now)
+    return name.until(until - timedelta(seconds=report.ttl or 0))

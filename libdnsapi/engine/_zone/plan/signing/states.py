@@ -1,0 +1,185 @@
+"""Decides a zone's next state of signing, and whether to turn signing on or off now. Pure.
+
+A DS is offered only when no resolver has an unsigned answer. Signing stops only when no resolver has a DS.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from hashlib import sha256
+from typing import NamedTuple
+
+from libdnsapi.api._dnssec import CAUSES, REGISTRY_TTL, STATES
+from libdnsapi.api._dnssec import SigningCause as Cause
+from libdnsapi.api._dnssec import SigningState as State
+from libdnsapi.api.dns._child_report import ChildReport
+from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, DSReport, SigningReport
+from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.dns._ds import canonical, fits
+from libdnsapi.engine._zone.model.dnssec import SigningSight, cached_until, shown_time
+from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.failures import Recovery, consequence, failure_message
+from libdnsapi.engine.signing import Signing, Switch
+
+FRESH = timedelta(minutes=5)
+"""For this long, the parent's answer proves that it has no DS."""
+_KEY_GONE = "The provider no longer signs with the key of the DS. Sign with that key again, or delete the DS."
+
+
+@dataclass(frozen=True, slots=True)
+class Facts:
+    """What is known after a successful read."""
+
+    now: datetime
+    domain: str
+    servers: Sequence[str]
+    wanted: bool | None
+    """Whether the zone should be signed. None: it is only watched."""
+    seen: Signing
+    sight: SigningSight
+    parents: Sequence[ChildReport]
+    ds_removed: str
+    paused: bool
+
+    def fits(self, ds: Sequence[str] | None) -> bool:
+        """Return True if a DS record set refers to one of the zone's keys."""
+        return fits(self.domain, ds, self.seen.keys)
+
+    @property
+    def reports(self) -> list[DSReport]:
+        """The reports of all parent Zones."""
+        return [one.dnssec for one in self.parents if one.dnssec]
+
+    @property
+    def published(self) -> list[DSReport]:
+        """The reports with a DS that is meant for this zone, and not for another one of its domain."""
+        with_ds = ((one, one.dnssec) for one in self.parents if one.dnssec and one.dnssec.ds)
+        return [report for one, report in with_ds if one.reaches(self.servers) or self.fits(report.ds)]
+
+
+class Step(NamedTuple):
+    """The new report. If it `switches`, signing is turned on or off now."""
+
+    report: SigningReport
+    switches: bool = False
+
+
+def next_step(facts: Facts, stored: SigningReport) -> Step:
+    """Return the state that follows from a read."""
+    seen = facts.seen
+    keys = tuple(sorted(key for key in seen.keys if len(key) <= MAX_TEXT)[:MAX_ENTRIES])
+    ds_ttl = max((one.ttl or 1 for one in facts.published if facts.fits(one.ds)), default=stored.ds_ttl)
+    report = changed(stored, keys=keys, ds_ttl=ds_ttl)
+    if (keys or seen.failure) and (facts.wanted is False or (facts.wanted is None and seen.deletes_ds)):
+        return _leaving(facts, report)
+    if report.leaving_since is not None:
+        report = _after_leaving(facts, report)
+    if seen.failure:
+        return Step(told(report, State.FAILING, Cause.REPAIR, seen.failure))
+    report = _signed(facts, report) if keys else _unsigned(facts, report)
+    is_reached = facts.wanted is None or seen.switch is (Switch.ON if facts.wanted else Switch.OFF)
+    return Step(report) if is_reached else _switching(facts, report)
+
+
+def _unsigned(facts: Facts, report: SigningReport) -> SigningReport:
+    may_have_ds = facts.published or (facts.wanted and not report.ds_ttl)
+    if report.ds and may_have_ds and facts.wanted is not False:
+        return told(report, State.FAILING, Cause.REPAIR, _KEY_GONE)
+    return told(changed(report, ds=None, until=None, ds_ttl=0 if facts.wanted else None), State.UNSIGNED)
+
+
+def _signed(facts: Facts, report: SigningReport) -> SigningReport:
+    at_parent = next((one.ds for one in facts.published if facts.fits(one.ds)), None)
+    offered = canonical(facts.seen.ds)[:MAX_ENTRIES]
+    ds = next((one for one in (offered, report.ds, at_parent) if facts.fits(one)), None)  # RFC 7344, section 4.1
+    if ds is None and report.ds and facts.published:
+        return told(report, State.FAILING, Cause.REPAIR, _KEY_GONE)
+    if not (at_parent or facts.fits(report.ds) or (report.ds and facts.published)):
+        report = changed(report, ds=None)
+        if report.largest_ttl is None or facts.sight.change_id or facts.seen.switch is Switch.HALFWAY:
+            return told(report, State.SETTLING, Cause.PROVIDER)
+        until = report.until or max(cached_until(facts.now, report.largest_ttl), report.lowered_until or facts.now)
+        if facts.now < until:
+            return told(changed(report, until=until), State.SETTLING, Cause.CACHED_ANSWERS, shown_time(until))
+    if ds is None:
+        return told(report, State.SETTLING, Cause.CDS)
+    return told(changed(report, ds=ds, until=None, ds_ttl=report.ds_ttl or None), State.READY)
+
+
+def _after_leaving(facts: Facts, report: SigningReport) -> SigningReport:
+    """End `Leaving`. A zone that was Ready, and has been signed ever since, need not settle again."""
+    until = facts.now if report.was_ready and not report.stopping else None
+    return changed(report, leaving_since=None, stopping=None, asked_at=None, until=until, was_ready=None)
+
+
+def _leaving(facts: Facts, report: SigningReport) -> Step:
+    now = facts.now
+    if report.leaving_since is None:
+        report = changed(report, ds=None, leaving_since=now, until=None, was_ready=report.state == State.READY or None)
+    if facts.published:
+        return Step(told(changed(report, until=None, asked_at=None), State.LEAVING, Cause.PARENT_DS))
+    if facts.wanted is None:
+        return Step(told(changed(report, until=None, asked_at=None), State.LEAVING, Cause.PROVIDER))
+    report, wait = _cached_ds(facts, report)
+    if wait is not None:
+        return Step(told(report, State.LEAVING, *wait))
+    if facts.paused:
+        return Step(told(report, State.LEAVING, Cause.RESUME))
+    # Storing `stopping` first also shows whether the ledger still asks for it.
+    stopping = told(changed(report, stopping=True), State.LEAVING, Cause.PROVIDER)
+    return _switching(facts, stopping) if report.stopping else Step(stopping)
+
+
+def _cached_ds(facts: Facts, report: SigningReport) -> tuple[SigningReport, tuple[Cause, str] | None]:
+    """Return the report with its deadline, and why resolvers may still have a DS that no parent Zone shows.
+
+    A Zone above proves that there is none only if it had ours, or we offered none. Otherwise it may be a copy of the
+    real parent, or be unable to list DS records. It is asked at the start and at the end of the wait.
+    """
+    now, token = facts.now, "ds-" + sha256(f"{report.basis} {report.leaving_since}".encode()).hexdigest()[:12]
+    if facts.reports and report.ds_ttl is not None:
+        is_answered = all(report.asked_at in (one.answers or ()) for one in facts.reports)
+        if report.asked_at is None or (is_answered and _is_outdated(facts, report.asked_at, report.until)):
+            return changed(report, asked_at=now), (Cause.PARENT, "")
+        if not is_answered:
+            return report, (Cause.PARENT, "")
+        until = report.until or cached_until(now, report.ds_ttl)
+    elif facts.ds_removed == token:
+        until = report.until or now.replace(microsecond=0) + REGISTRY_TTL
+    else:
+        return changed(report, until=None, asked_at=None), (Cause.REGISTRAR, token)
+    until = max([until, *(one.until for parent in facts.reports for one in parent.former or ())])
+    return changed(report, until=until), (Cause.CACHED_DS, shown_time(until)) if now < until else None
+
+
+def _is_outdated(facts: Facts, asked_at: datetime, until: datetime | None) -> bool:
+    """Return True if signing could stop now, but the parent's answer is too old for that."""
+    if until is None or facts.now < until or facts.paused or facts.sight.again_at:
+        return False
+    return asked_at < max(until, facts.now - FRESH)
+
+
+def _switching(facts: Facts, report: SigningReport) -> Step:
+    state, error = State(report.state), facts.sight.switch_error
+    if facts.paused:
+        return Step(told(report, state, Cause.RESUME))
+    report = told(report, state, *(error_wait(error) if error else (Cause.PROVIDER, "")))
+    return Step(report, switches=facts.sight.again_at is None)
+
+
+def error_wait(error: ServiceError) -> tuple[Cause, str]:
+    """Return the cause and the text for a failed call."""
+    cause = Cause.PROVIDER if consequence(error).mends is Recovery.SOON else Cause.REPAIR
+    return cause, f"{failure_message(error).removesuffix('.')}."
+
+
+def told(report: SigningReport, state: State, cause: Cause | None = None, about: str = "") -> SigningReport:
+    """Return a report in this state, with its message."""
+    waits_for = cause and WaitsFor(cause=cause.value, needs_person=CAUSES[cause].needs_person)
+    message = f"{STATES[state].meaning} {CAUSES[cause].message.format(about) if cause else ''}".strip()
+    return changed(report, state=state.value, waits_for=waits_for, message=message[:MAX_TEXT])
+
+
+def changed(report: SigningReport, **fields: object) -> SigningReport:
+    """Return a copy of a report with other values."""
+    return report.model_copy(update=fields)
