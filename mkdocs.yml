@@ -43,6 +43,7 @@ nav:
       - Routes, Services and Ingresses: how-to/sources.md
       - Certificates: how-to/certificates.md
       - Child zones and reverse zones: how-to/child-zones.md
+      - Signed zones: how-to/dnssec.md
       - History and undo: how-to/history.md
       - Import: how-to/import.md
       - Migrate: how-to/migrate.md
@@ -84,6 +85,7 @@ nav:
       - Differences from ExternalDNS: reference/differences.md
       - Certificates: reference/certificates.md
       - Protected Zones: reference/protection.md
+      - DNSSEC: reference/dnssec.md
       - Rules of a restore: reference/restore.md
       - Limits: reference/limits.md
       - Dangling records: reference/dangling-records.md

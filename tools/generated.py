@@ -1,7 +1,8 @@
 """Committed files that a generator owns: written, or only compared with `--check`."""
 
+import re
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 
 ROOT = Path(__file__).parent.parent
@@ -55,3 +56,12 @@ def _stale(files: Mapping[Path, str], owned: Sequence[Path]) -> list[Path]:
 
 def _shown(path: Path) -> str:
     return str(path.relative_to(ROOT)) if path.is_relative_to(ROOT) else str(path)
+
+
+def with_table(page: str, head: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
+    """Return a page with new rows in one table. Raises ValueError if it does not have the table's head once."""
+    lines = [f"| {' | '.join(cells)} |\n" for cells in (head, ["---"] * len(head), *rows)]
+    text, count = re.subn(rf"{re.escape(lines[0])}(\|.*\n)*", lambda _: "".join(lines), page)
+    if count != 1:
+        raise ValueError(f"the page must have one table that begins with {lines[0]!r}")
+    return text

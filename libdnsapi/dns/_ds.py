@@ -30,7 +30,7 @@ def ds_of(domain: str, key: str, digest_type: int = SHA256) -> str:
 
 def fits(domain: str, ds: Iterable[str] | None, keys: Iterable[str] | None) -> bool:
     """Return True if a DS record set refers to one of these keys. Its other values may be for future keys."""
-    values = canonical(ds or ())
+    values = set(canonical(ds or ())) - {""}
     types = {int(word) for value in values for word in value.split()[2:3] if word.isdecimal()}
     types = types - {1} or types  # beside a better digest, resolvers ignore SHA-1 (RFC 4509, section 3)
     return any(ds_of(domain, key, digest_type) in values for key in keys or () for digest_type in types)

@@ -39,6 +39,7 @@ def renamed(document: Document) -> Document:
     return changed(fresh, spec__zone__ref__name=name) if fresh["kind"] == "ZoneUnit" else fresh
 
 
+FOLLOWING_DS = changed(RECORD_SET, spec__type="DS", spec__a=ABSENT, spec__rdata={"fromZone": {"name": "child"}})
 ACCEPTED = {
     "a provider": PROVIDER_OBJECT,
     "a class": ZONE_CLASS,
@@ -67,6 +68,7 @@ ACCEPTED = {
     "a null MX record set": record_set("MX", records=[{"preference": 0, "exchange": "."}]),
     "a CAA record set": record_set("CAA", records=[{"flags": 0, "tag": "issue", "value": "ca.example"}]),
     "a delegation to a Zone": record_set("NS", fromZone={"name": "child"}),
+    "a DS that follows a Zone": FOLLOWING_DS,
     "a delegation": record_set("NS", nameServers=["ns1.example.net"]),
     "a unit": ZONE_UNIT,
     "a unit without items": changed(ZONE_UNIT, spec__recordSets=ABSENT),
@@ -106,6 +108,9 @@ REFUSED: dict[str, tuple[Document, str, str]] = {
         "spec.ns",
         "exactly one of nameServers and fromZone",
     ),
+    "a DS with values and a Zone": (changed(FOLLOWING_DS, spec__rdata__values=["1 13 2 ab"]), "spec.rdata", "not both"),
+    "an empty rdata": (changed(FOLLOWING_DS, spec__rdata={}), "spec.rdata", "must have values"),
+    "a PTR that follows a Zone": (changed(FOLLOWING_DS, spec__type="PTR"), "spec.rdata", "for type DS"),
     "no storage version": (
         changed(PROVIDER_OBJECT, **{f"{VERSION}__storage": False}),
         "spec.versions",

@@ -293,6 +293,13 @@ CASES: dict[str, Case] = {
         "Unusually many deletions in team/example wait for confirmation.",
         {f"route53_zone_held_deletions{{{_ZONE}}}": "0x16 1x3 0x90"},
     ),
+    "DnsapiDnssecBroken": Case(
+        {f"route53_zone_dnssec_broken{{{_ZONE}}}": "0x10 1x90"},
+        15,
+        _IN_ZONE,
+        "Resolvers may refuse the zone team/example: its signing fails, or its DS fits no key.",
+        {f"route53_zone_dnssec_broken{{{_ZONE}}}": "0x14 1 0x90"},
+    ),
     "DnsapiZonePaused": Case(
         {f"route53_zone_paused{{{_ZONE}}}": "0x10 1x800"},
         740,

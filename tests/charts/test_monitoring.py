@@ -20,6 +20,7 @@ WITHOUT_A_FILE = frozenset(
         "DnsapiAcmeAbsent",
         "DnsapiAcmeSolverUnavailable",
         "DnsapiBridgeZoneMissing",
+        "DnsapiDnssecBroken",
         "DnsapiLoadBalancerAddressMissing",
         "DnsapiQuotaReached",
         "DnsapiRecordSetsFailing",

@@ -156,6 +156,13 @@ groups:
         annotations:
           summary: "The zone {{ $labels.zone }} has been paused for twelve hours: its changes wait."
           runbook_url: RUNBOOKS/DnsapiZonePaused.md
+      - alert: DnsapiDnssecBroken
+        expr: max by (namespace, zone) ({__name__=~".+_zone_dnssec_broken"}) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Resolvers may refuse the zone {{ $labels.zone }}: its signing fails, or its DS fits no key."
+          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapidnssecbroken
       - alert: DnsapiZoneNotProgrammed
         expr: min by (namespace, zone) ({__name__=~".+_zone_programmed"}) < 1
         for: 1h

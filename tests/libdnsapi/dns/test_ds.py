@@ -1,0 +1,33 @@
+"""A DS is compared with keys as a validating resolver does it."""
+
+import pytest
+
+from libdnsapi.dns._ds import canonical, ds_of, fits
+
+# RFC 6605, section 6.1
+KEY = "257 3 13 GojIhhXUN/u4v54ZQqGSnyhWJwaubCvTmeexv7bR6edbkrSqQpF64cYbcB7wNcP+e+MAnLr+Wi9xMWyQLc8NAA=="
+DS = "55648 13 2 b4c8c1fe2e7477127b27115656ad6256f424625bf5c1e2770ce6d6e37df61d17"
+OTHER = f"1 13 2 {'ab' * 32}"
+
+
+@pytest.mark.parametrize(
+    ("ds", "expected"),
+    [
+        ([DS], True),
+        ([f"{DS[:40]} {DS[40:]}".upper()], True),
+        ([OTHER, DS], True),
+        ([ds_of("example.net", KEY, 4)], True),
+        ([ds_of("example.net", KEY, 1)], True),
+        ([ds_of("example.net", KEY, 1), OTHER], False),
+        ([ds_of("example.org", KEY)], False),
+        ([DS.replace("55648", "55649")], False),
+        (["0 0 0 00", "1 13 200 ab", "1 13 99999 ab", "nonsense", ""], False),
+        ([], False),
+    ],
+)
+def test_a_ds_set_fits_if_a_usable_value_refers_to_a_key(ds: list[str], expected: bool) -> None:
+    assert fits("example.net", ds, ["no key", KEY]) is expected
+
+
+def test_the_ds_of_a_key_has_one_spelling() -> None:
+    assert canonical([DS.upper(), DS]) == (ds_of("example.net", KEY),) == (DS,)
