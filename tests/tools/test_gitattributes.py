@@ -12,8 +12,8 @@ import pytest
 
 from tools.generated import ROOT
 
-NO_WHOLE_FILES = {"__init__", "generated", "lifecycle", "provider_lists", "versions"}
-"""Modules that mention `--check` and own no file. The last three write parts of hand-written files."""
+NO_WHOLE_FILES = {"__init__", "generated", "dnssec_states", "lifecycle", "provider_lists", "versions"}
+"""Modules that mention `--check` and own no file. The last four write parts of hand-written files."""
 
 
 @pytest.fixture(scope="module")

@@ -72,8 +72,8 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
 
 
 ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
-    (Zone, "spec"): {"protection"},
-    (ZoneUnit, "spec.zone"): {"protection"},
+    (Zone, "spec"): {"protection", "dnssec"},
+    (ZoneUnit, "spec.zone"): {"protection", "dnssec"},
     (Zone, "status"): {
         "waitingDeletions",
         "paused",
@@ -81,17 +81,19 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "handledReconcileRequest",
         "markers",
         "childZones",
+        "dnssec",
         "warnings",
         "visibility",
         "waitsFor",
     },
     (RecordSet, "spec.ns"): {"fromZone"},
-    (RecordSet, "status"): {"fqdn", "shortValues", "delegation", "nameServers", "warnings", "waitsFor"},
+    (RecordSet, "status"): {"fqdn", "shortValues", "delegation", "nameServers", "ds", "warnings", "waitsFor"},
     (ZoneUnit, "status.zone"): {
         "heldDeletions",
         "handledReconcileRequest",
         "markers",
         "childZones",
+        "dnssec",
         "visibility",
         "shared",
         "waitsFor",
