@@ -110,6 +110,7 @@ class Route53Dialect(ZoneFileDialect):
             private=read.zone_type == "Private",
             networks=tuple(Network(vpc.id, vpc.region) for vpc in vpcs.values() if vpc.association == "Associate"),
             authorized=tuple(Network(vpc.id, vpc.region) for vpc in vpcs.values() if vpc.association == "Authorize"),
+            signing_key=read.dnssec.kms_key_arn if read.dnssec else "",
         )
 
     def adopted_zone(self, payload: JsonObject) -> str:

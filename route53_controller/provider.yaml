@@ -82,6 +82,19 @@ spec:
                         description: >-
                           Authorize is for a VPC of another account: dnsapi creates the authorization, and that account
                           associates the VPC. Omitted means Associate.
+                dnssec:
+                  type: object
+                  description: What Route 53 needs to sign a hosted zone. Only a Zone's spec.dnssec.state turns signing on.
+                  additionalProperties: false
+                  required: [kmsKeyARN]
+                  properties:
+                    kmsKeyARN:
+                      type: string
+                      maxLength: 256
+                      pattern: "^arn:aws[a-z-]*:kms:[a-z0-9-]+:[0-9]{12}:key/[A-Za-z0-9-]+$"
+                      description: >-
+                        The KMS key for hosted zones that have no key-signing key yet: ECC_NIST_P256, in us-east-1.
+                        A change does not affect hosted zones that have one.
         validationRules:
           - rule: >-
               !has(self.spec.parameters.vpcs)

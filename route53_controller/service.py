@@ -18,12 +18,14 @@ from libdnsapi.engine.adapter import (
     Service,
 )
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.signing import Signing
 from route53_controller.aws.api import ChangeAction, ChangeStatus, HostedZone, RecordSetChange, Route53, Sts
-from route53_controller.aws.codes import NO_SUCH_HEALTH_CHECK
+from route53_controller.aws.codes import DS_IN_PARENT, NO_SUCH_HEALTH_CHECK
 from route53_controller.aws.errors import RefusedBatchError
 from route53_controller.member_refusals import health_check_refusals
 from route53_controller.reading import PAGE, read_names
 from route53_controller.refusals import read_refusals
+from route53_controller.signing import signing_of, step_off, step_on
 
 _REFUSED = frozenset({Failure.BATCH_REFUSED, Failure.INVALID_REQUEST, Failure.LIMIT_EXCEEDED})
 _ALREADY_GONE = frozenset({"VPCAssociationNotFound", "VPCAssociationAuthorizationNotFound"})
@@ -120,6 +122,22 @@ class Route53Service(Service):
     async def change_tags(self, zone_id: str, add: Mapping[str, str], remove: Sequence[str]) -> None:
         """Set and remove tags."""
         await self.aws.change_tags(zone_id, dict(add), remove)
+
+    async def signing(self, zone_id: str) -> Signing:
+        """Return the signing of a public hosted zone."""
+        return signing_of(await self.aws.get_dnssec(zone_id))
+
+    async def set_signing(self, zone_id: str, key: str, *, signed: bool) -> str:
+        """Make only the next step, so that the engine waits until each one is INSYNC."""
+        found = await self.aws.get_dnssec(zone_id)
+        step = step_on(found, key) if signed else step_off(found)
+        try:
+            return (await self.aws.change_dnssec(zone_id, step)).id if step else ""
+        except ServiceError as error:
+            if error.code != DS_IN_PARENT:
+                raise
+            # It ends by itself. In the client, this kind of failure would count as throttling.
+            raise replace(error, failure=Failure.PRIOR_REQUEST_NOT_COMPLETE) from None
 
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
         """Return how many changes the account's budgets allow this hosted zone to send now."""

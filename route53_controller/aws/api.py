@@ -6,7 +6,7 @@ Types.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 from typing import Protocol
@@ -99,6 +99,45 @@ class RecordPage:
     next: RecordKey | None
 
 
+class DnssecAction(StrEnum):
+    """The calls that turn signing on and off."""
+
+    CREATE = "CreateKeySigningKey"
+    ACTIVATE = "ActivateKeySigningKey"
+    ENABLE = "EnableHostedZoneDNSSEC"
+    DISABLE = "DisableHostedZoneDNSSEC"
+    DEACTIVATE = "DeactivateKeySigningKey"
+    DELETE = "DeleteKeySigningKey"
+
+
+@dataclass(frozen=True, slots=True)
+class DnssecChange:
+    """One such call, and the key that it is about."""
+
+    action: DnssecAction
+    name: str = ""
+    kms_arn: str = field(default="", repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class SigningKey:
+    """A key-signing key."""
+
+    name: str
+    status: str
+    dnskey: str
+    ds: str
+    kms_arn: str = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Dnssec:
+    """The answer to GetDNSSEC."""
+
+    status: str
+    keys: tuple[SigningKey, ...] = ()
+
+
 class Route53(Protocol):
     """Route 53 with the credentials of one identity. Every method raises only `ServiceError`.
 
@@ -135,6 +174,14 @@ class Route53(Protocol):
 
     async def list_vpc_authorizations(self, zone_id: str) -> tuple[Network, ...]:
         """Return all VPCs that other accounts may associate with a private hosted zone."""
+        ...
+
+    async def get_dnssec(self, zone_id: str) -> Dnssec:
+        """Return whether a public hosted zone is signed, and its keys."""
+        ...
+
+    async def change_dnssec(self, zone_id: str, step: DnssecChange) -> ChangeInfo:
+        """Make one step of turning signing on or off."""
         ...
 
     async def delete_hosted_zone(self, zone_id: str) -> ChangeInfo:

@@ -16,12 +16,14 @@ from libdnsapi.engine.budget.account import Budgets
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.backoff import Random
 from libdnsapi.runtime.clock import Clock
-from route53_controller.aws import retries, shapes, vpcs, wire
+from route53_controller.aws import dnssec, retries, shapes, vpcs, wire
 from route53_controller.aws.api import (
     ACCOUNT_WIDE,
     VPC_ACTIONS,
     ChangeInfo,
     CreatedHostedZone,
+    Dnssec,
+    DnssecChange,
     HostedZone,
     RecordPage,
     RecordSetChange,
@@ -192,6 +194,15 @@ class AwsClient:
             more, token = await self._send(call, partial(vpcs.authorizations, zone_id=zone_id, token=token))
             found += more
         return found
+
+    async def get_dnssec(self, zone_id: str) -> Dnssec:
+        """Return whether a public hosted zone is signed, and its keys."""
+        return await self._send(AwsCall("GetDNSSEC", zone_id, Priority.VERIFY), lambda sdk: dnssec.read(sdk, zone_id))
+
+    async def change_dnssec(self, zone_id: str, step: DnssecChange) -> ChangeInfo:
+        """Make one step of turning signing on or off."""
+        call = AwsCall(step.action.value, zone_id, Priority.VERIFY, retries.WRITE)
+        return await self._send(call, lambda sdk: dnssec.change(sdk, zone_id, step))
 
     async def delete_hosted_zone(self, zone_id: str) -> ChangeInfo:
         """Delete a hosted zone that has only its apex NS and SOA."""

@@ -14,6 +14,7 @@ from route53_controller.aws.errors import RefusedBatchError
 
 MESSAGE_LIMIT = 512
 NO_SUCH_HEALTH_CHECK = "NoSuchHealthCheck"
+DS_IN_PARENT = "KeySigningKeyInParentDSRecord"
 THROTTLED_CODES = (
     "Throttling",
     "ThrottlingException",
@@ -102,6 +103,8 @@ _TABLE: tuple[tuple[Failure, str, tuple[str, ...]], ...] = (
         "the Route 53 quota for authorizations of VPCs is used up",
         ("TooManyVPCAssociationAuthorizations",),
     ),
+    (Failure.INVALID_REQUEST, "Route 53 cannot use the KMS key", ("InvalidKMSArn",)),
+    (Failure.INVALID_REQUEST, "Route 53 still sees a DS at the parent, or could not look it up", (DS_IN_PARENT,)),
     (Failure.BATCH_REFUSED, "", ("InvalidChangeBatch",)),
     (Failure.BATCH_REFUSED, "a health check does not exist in this account", (NO_SUCH_HEALTH_CHECK,)),
     (Failure.LIMIT_EXCEEDED, _ANY_QUOTA, ("LimitsExceeded", "LimitExceeded")),
@@ -125,6 +128,11 @@ _ADVICE = {
     "NotAuthorizedException": _CHECK_VPC,
     "LastVPCAssociation": "add another VPC to the ZoneClass",
     "DelegationSetNotAvailable": "if you own the domain, contact AWS Support",
+    "InvalidKMSArn": (
+        "it must be an enabled ECC_NIST_P256 key in us-east-1. Allow kms:DescribeKey, kms:GetPublicKey, kms:Sign and "
+        "kms:CreateGrant for the identity and for dnssec-route53.amazonaws.com"
+    ),
+    "HostedZonePartiallyDelegated": "delegate the domain to exactly the name servers of this Zone",
     "InvalidDomainName": "create the Zone with a domain that you own",
 }
 _CAUSES = (

@@ -23,7 +23,9 @@ _DENIED_MESSAGES = {
 }
 _GRANT = "grant it in the IAM policy of the identity's role or user"
 _NOT_ABOUT_IAM = frozenset({"RequestExpired", "RequestTimeTooSkewed", "OptInRequired"})
-_ACTION = re.compile(r"\b(?:route53|sts|iam|ec2):[A-Z][A-Za-z]+")
+_ACTION = re.compile(r"\b(?:route53|sts|iam|ec2|kms):[A-Z][A-Za-z]+")
+_OPTIONAL = re.compile(r"^kms:|DNSSEC$|KeySigningKey$")
+"""Rights that only DNSSEC needs. Their denial is no ACCESS_DENIED, which raises an alert and a check of the account."""
 _OTHER_ACCOUNT = "is not authorized to access this resource"
 """The text with which Route 53 denies access to another account's resource. IAM's denials name an action instead."""
 _POLICY = re.compile(r"(?:service control|resource control|session|VPC endpoint) policy|permissions boundary")
@@ -45,7 +47,8 @@ def denial(code: str, text: str, operation: str) -> ServiceError:
         advice = "check its id, or use an identity of that account"
     else:
         advice = _policy_advice(text, action)
-    return ServiceError(Failure.ACCESS_DENIED, message, code, forbidden=forbidden, advice=advice)
+    failure = Failure.INVALID_REQUEST if forbidden and _OPTIONAL.search(action) else Failure.ACCESS_DENIED
+    return ServiceError(failure, message, code, forbidden=forbidden, advice=advice)
 
 
 def _policy_advice(text: str, action: str) -> str:

@@ -14,12 +14,13 @@ import dns.rrset
 
 from e2e.emulators.program import HOST
 from e2e.emulators.route53.errors import SyntaxProblemError
-from e2e.emulators.route53.lookup import Answer, find, zone_for
+from e2e.emulators.route53.lookup import Answer, find, types_at, zone_for
 from e2e.emulators.route53.model import RecordSet
-from e2e.emulators.route53.names import join, labels
+from e2e.emulators.route53.names import canonical, join, labels, within
 from e2e.emulators.route53.rdata import to_decimal_escapes
 from e2e.emulators.route53.world import World
 from e2e.emulators.route53.zone import HostedZone
+from e2e.emulators.signer import Signer, denial
 
 UDP_PAYLOAD: Final = 512
 PORT_ATTEMPTS: Final = 20
@@ -65,8 +66,31 @@ def _fill(world: World, query: dns.message.Message, response: dns.message.Messag
     if zone is None:
         response.set_rcode(dns.rcode.REFUSED)
         return
-    answer = find(world.state.zones, zone, name, dns.rdatatype.to_text(question.rdtype))
+    type_ = dns.rdatatype.to_text(question.rdtype)
+    if (name, type_) == (zone.name, "DS"):  # the parent has it (RFC 4035, section 3.1.4.1)
+        zone = zone_for(by_name | {name: []}, name, vpc_id) or zone
+    answer = find(world.state.zones, zone, name, type_)
     _write(response, zone, answer)
+    if zone.signer and (name, type_) == (zone.name, "DNSKEY"):
+        response.answer, response.authority = [zone.signer.dnskeys(question.name)], []
+    if zone.signer and query.ednsflags & dns.flags.DO:
+        _sign(response, zone, zone.signer, answer, name)
+
+
+def _sign(response: dns.message.Message, zone: HostedZone, signer: Signer, answer: Answer, name: str) -> None:
+    """Add signatures, and the proof of what does not exist (RFC 4035, section 3.1)."""
+    soa = _rrset(zone.table.at(zone.name)["SOA", ""])
+    if cut := answer.referral:
+        ds = zone.table.at(cut.name).get(("DS", ""))
+        response.authority.append(_rrset(ds) if ds else denial(_name(cut.name), {"NS"}, soa))
+    elif response.authority:
+        last = canonical(answer.records[-1].values[0]) if answer.records else name
+        types = types_at(zone, last) - {dns.rdatatype.to_text(response.question[0].rdtype)}
+        response.authority = [soa, denial(_name(last), types, soa)] if within(last, zone.name) else []
+    response.set_rcode(dns.rcode.NOERROR)
+    response.want_dnssec()
+    response.answer = signer.signed(soa.name, response.answer)
+    response.authority = signer.signed(soa.name, response.authority)
 
 
 def _write(response: dns.message.Message, zone: HostedZone, answer: Answer) -> None:
@@ -81,11 +105,14 @@ def _write(response: dns.message.Message, zone: HostedZone, answer: Answer) -> N
         response.authority.append(_rrset(zone.table.at(zone.name)["SOA", ""]))
 
 
+def _name(name: str) -> dns.name.Name:
+    return dns.name.Name([*(label.encode("latin-1") for label in labels(name)), b""])
+
+
 def _rrset(record: RecordSet) -> dns.rrset.RRset:
-    owner = dns.name.Name([*(label.encode("latin-1") for label in labels(record.name)), b""])
     values = [to_decimal_escapes(value) for value in record.values]
     return dns.rrset.from_text_list(
-        owner, record.ttl or 0, "IN", record.type, values, origin=dns.name.root, relativize=False
+        _name(record.name), record.ttl or 0, "IN", record.type, values, origin=dns.name.root, relativize=False
     )
 
 

@@ -55,6 +55,11 @@ def find(zones: Mapping[str, HostedZone], zone: HostedZone, name: str, type_: st
     return Answer("NOERROR", tuple(chain))
 
 
+def types_at(zone: HostedZone, name: str) -> set[str]:
+    """Return the types at a name, or at the wildcard that covers it."""
+    return {type_ for type_, _ in _node(zone, name) or ()}
+
+
 def _delegation(zone: HostedZone, name: str, type_: str) -> RecordSet | None:
     """Return the NS of the highest zone cut between the apex and the name."""
     for ancestor in reversed(parents(name)):

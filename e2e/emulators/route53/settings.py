@@ -71,6 +71,10 @@ class Settings(ControlModel):
     max_vpcs_per_zone: int = 300
     max_vpc_authorizations: int = 1000
     """Both for one hosted zone (developer guide, Quotas)."""
+    apex_ttl: PositiveInt | None = None
+    """Replaces the TTLs of NS, SOA and DNSKEY in new hosted zones, so that a test need not wait for two days."""
+    disabled_kms_keys: tuple[str, ...] = ()
+    """ARNs. They are refused, and active keys with them are ACTION_NEEDED. Signatures do not expire here."""
     max_hosted_zones: int = 500
     max_record_sets_per_zone: int | None = None
 

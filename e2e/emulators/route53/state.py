@@ -132,7 +132,7 @@ class State:
 
     def add_zone(self, zone: HostedZone) -> None:
         """Keep a new zone, with its apex records."""
-        zone.seed()
+        zone.seed(self.settings.apex_ttl)
         self.zones[zone.id] = zone
         self.references.add((zone.account_id, zone.caller_reference))
 

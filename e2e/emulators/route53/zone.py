@@ -5,6 +5,7 @@ from typing import Final
 
 from e2e.emulators.route53.model import RecordSet
 from e2e.emulators.route53.table import RecordTable
+from e2e.emulators.signer import Signer
 
 NS_TTL: Final = 172_800
 SOA_TTL: Final = 900
@@ -17,6 +18,14 @@ class Vpc:
 
     region: str
     id: str
+
+
+@dataclass(slots=True)
+class SigningKey:
+    """A key-signing key."""
+
+    kms_arn: str
+    active: bool
 
 
 @dataclass
@@ -34,6 +43,15 @@ class HostedZone:
     """The VPCs that other accounts may associate."""
     tags: dict[str, str] = field(default_factory=dict)
     table: RecordTable = field(default_factory=RecordTable)
+    keys: dict[str, SigningKey] = field(default_factory=dict)
+    """By name."""
+    signer: Signer | None = None
+    """None unless DNSSEC is enabled."""
+
+    @property
+    def active_keys(self) -> list[SigningKey]:
+        """The keys that sign if DNSSEC is enabled."""
+        return [key for key in self.keys.values() if key.active]
 
     @property
     def private(self) -> bool:
@@ -55,12 +73,12 @@ class HostedZone:
         apex = {identity for identity in self.table.at(self.name) if identity in {("NS", ""), ("SOA", "")}}
         return len(self.table) == len(apex)
 
-    def seed(self) -> None:
+    def seed(self, ttl: int | None = None) -> None:
         """Put the record sets every new zone has."""
         name_servers = tuple(f"{server}." for server in self.name_servers)
-        soa = f"{name_servers[0]} awsdns-hostmaster.amazon.com. 1 7200 900 1209600 86400"
+        soa = f"{name_servers[0]} awsdns-hostmaster.amazon.com. 1 7200 900 1209600 {ttl or 86400}"
         records = (
-            RecordSet(self.name, "NS", NS_TTL, name_servers),
-            RecordSet(self.name, "SOA", SOA_TTL, (soa,)),
+            RecordSet(self.name, "NS", ttl or NS_TTL, name_servers),
+            RecordSet(self.name, "SOA", ttl or SOA_TTL, (soa,)),
         )
         self.table.replace(self.name, {record.identity: record for record in records})

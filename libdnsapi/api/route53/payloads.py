@@ -47,6 +47,15 @@ class ClassVpc(Vpc):
     """Authorize is for a VPC of another account, which then associates the VPC itself."""
 
 
+class _ClassDnssec(ClosedModel):
+    """ZoneClass.spec.parameters.dnssec."""
+
+    kms_key_arn: str = Field(
+        alias="kmsKeyARN", max_length=256, pattern="^arn:aws[a-z-]*:kms:[a-z0-9-]+:[0-9]{12}:key/[A-Za-z0-9-]+$"
+    )
+    """The KMS key for hosted zones that have no key-signing key yet."""
+
+
 class ZoneClassParameters(ClosedModel):
     """ZoneClass.spec.parameters; omitted fields mean Create, Retain, Deny and Public."""
 
@@ -62,6 +71,8 @@ class ZoneClassParameters(ClosedModel):
     """Whether the hosted zones answer on the internet or only in VPCs."""
     vpcs: tuple[ClassVpc, ...] | None = Field(default=None, min_length=1, max_length=MAX_VPCS)
     """The VPCs of private hosted zones; omitted: associations stay as they are."""
+    dnssec: _ClassDnssec | None = None
+    """What Route 53 needs to sign a hosted zone."""
 
 
 class ZoneAdoption(ClosedModel):

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from e2e.emulators.route53.actions import changes, health_checks, limits, records, tags, vpcs, zone_lists, zones
+from e2e.emulators.route53.actions import changes, dnssec, health_checks, limits, records, tags, vpcs, zone_lists, zones
 from e2e.emulators.route53.call import Operation
 
 OPERATIONS: Final[tuple[Operation, ...]] = (
@@ -12,6 +12,7 @@ OPERATIONS: Final[tuple[Operation, ...]] = (
     *changes.OPERATIONS,
     *tags.OPERATIONS,
     *limits.OPERATIONS,
+    *dnssec.OPERATIONS,
     *vpcs.OPERATIONS,
     *health_checks.OPERATIONS,
 )

@@ -84,6 +84,9 @@ def delete(call: Call) -> Reply:
     if not zone.empty:
         message = "The specified hosted zone contains non-required resource record sets and so cannot be deleted."
         raise AwsError("HostedZoneNotEmpty", message)
+    if zone.keys:  # hashicorp/terraform-provider-aws#21368
+        message = "The specified hosted zone contains DNSSEC Key Signing Keys and so cannot be deleted."
+        raise AwsError("HostedZoneNotEmpty", message)
     call.state.spend(zone.account_id, CHANGES)
     call.state.remove_zone(zone.id)
     change = call.state.submit(zone.account_id)
