@@ -38,7 +38,7 @@ def _add_resolvers(router: APIRouter, world: World) -> None:
     async def resolver(vpc_id: str) -> dict[str, int]:
         """Return the DNS port that answers as this VPC sees the zones. It stays open until the process ends."""
         if vpc_id not in servers:
-            server = DnsServer(world, vpc_id)
+            server = DnsServer(lambda: world.state.zones, vpc_id)
             await server.start(0)
             servers[vpc_id] = server
         return {"port": servers[vpc_id].port}

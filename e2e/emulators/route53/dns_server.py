@@ -2,6 +2,7 @@
 
 import asyncio
 import struct
+from collections.abc import Callable, Mapping
 from typing import Final
 
 import dns.exception
@@ -18,16 +19,17 @@ from e2e.emulators.route53.lookup import Answer, find, types_at, zone_for
 from e2e.emulators.route53.model import RecordSet
 from e2e.emulators.route53.names import canonical, join, labels, within
 from e2e.emulators.route53.rdata import to_decimal_escapes
-from e2e.emulators.route53.world import World
 from e2e.emulators.route53.zone import HostedZone
 from e2e.emulators.signer import Signer, denial
 
 UDP_PAYLOAD: Final = 512
 PORT_ATTEMPTS: Final = 20
 _MAX_MESSAGE: Final = 65_535
+Zones = Callable[[], Mapping[str, HostedZone]]
+"""Returns the current zones by id."""
 
 
-def respond(world: World, wire: bytes, limit: int, vpc_id: str = "") -> bytes | None:
+def respond(zones: Zones, wire: bytes, limit: int, vpc_id: str = "") -> bytes | None:
     """Answer a query in wire form with at most `limit` octets (or what EDNS allows); None for what is no query."""
     try:
         query = dns.message.from_wire(wire)
@@ -37,7 +39,7 @@ def respond(world: World, wire: bytes, limit: int, vpc_id: str = "") -> bytes | 
         return None
     response = dns.message.make_response(query, our_payload=1232)
     try:
-        _fill(world, query, response, vpc_id)
+        _fill(zones, query, response, vpc_id)
     except (SyntaxProblemError, dns.exception.DNSException, ValueError):
         response.set_rcode(dns.rcode.SERVFAIL)
     return _fitted(response, max(limit, query.payload))
@@ -53,14 +55,15 @@ def _fitted(response: dns.message.Message, limit: int) -> bytes:
         return response.to_wire(max_size=limit)
 
 
-def _fill(world: World, query: dns.message.Message, response: dns.message.Message, vpc_id: str) -> None:
+def _fill(zones: Zones, query: dns.message.Message, response: dns.message.Message, vpc_id: str) -> None:
     if len(query.question) != 1:
         response.set_rcode(dns.rcode.FORMERR)
         return
     question = query.question[0]
     name = join(tuple(label.decode("latin-1").lower() for label in question.name.labels if label))
+    by_id = zones()
     by_name: dict[str, list[HostedZone]] = {}
-    for candidate in world.state.zones.values():
+    for candidate in by_id.values():
         by_name.setdefault(candidate.name, []).append(candidate)
     zone = zone_for(by_name, name, vpc_id) if name else None
     if zone is None:
@@ -69,7 +72,7 @@ def _fill(world: World, query: dns.message.Message, response: dns.message.Messag
     type_ = dns.rdatatype.to_text(question.rdtype)
     if (name, type_) == (zone.name, "DS"):  # the parent has it (RFC 4035, section 3.1.4.1)
         zone = zone_for(by_name | {name: []}, name, vpc_id) or zone
-    answer = find(world.state.zones, zone, name, type_)
+    answer = find(by_id, zone, name, type_)
     _write(response, zone, answer)
     if zone.signer and (name, type_) == (zone.name, "DNSKEY"):
         response.answer, response.authority = [zone.signer.dnskeys(question.name)], []
@@ -119,9 +122,9 @@ def _rrset(record: RecordSet) -> dns.rrset.RRset:
 class _Datagrams(asyncio.DatagramProtocol):
     """Queries over UDP."""
 
-    def __init__(self, world: World, vpc_id: str) -> None:
-        """Answer from this world."""
-        self._world, self._vpc_id = world, vpc_id
+    def __init__(self, zones: Zones, vpc_id: str) -> None:
+        """Answer from these zones."""
+        self._zones, self._vpc_id = zones, vpc_id
         self._transport: asyncio.DatagramTransport | None = None
 
     def connection_made(self, transport: asyncio.DatagramTransport) -> None:  # type: ignore[override] # as asyncio calls it
@@ -130,7 +133,7 @@ class _Datagrams(asyncio.DatagramProtocol):
 
     def datagram_received(self, data: bytes, addr: tuple[str, int]) -> None:
         """Answer a query."""
-        answer = respond(self._world, data, UDP_PAYLOAD, self._vpc_id)
+        answer = respond(self._zones, data, UDP_PAYLOAD, self._vpc_id)
         if answer is not None and self._transport is not None:
             self._transport.sendto(answer, addr)
 
@@ -138,9 +141,9 @@ class _Datagrams(asyncio.DatagramProtocol):
 class DnsServer:
     """The two sockets. `port` is the one both are bound to."""
 
-    def __init__(self, world: World, vpc_id: str = "") -> None:
-        """Answer from this world, as the internet or one VPC sees it."""
-        self._world, self._vpc_id = world, vpc_id
+    def __init__(self, zones: Zones, vpc_id: str = "") -> None:
+        """Answer from these zones, as the internet or one VPC sees it."""
+        self._zones, self._vpc_id = zones, vpc_id
         self._udp: asyncio.DatagramTransport | None = None
         self._tcp: asyncio.Server | None = None
         self.port = 0
@@ -160,7 +163,7 @@ class DnsServer:
     async def _bind(self, port: int) -> None:
         loop = asyncio.get_running_loop()
         self._udp, _ = await loop.create_datagram_endpoint(
-            lambda: _Datagrams(self._world, self._vpc_id), local_addr=(HOST, port)
+            lambda: _Datagrams(self._zones, self._vpc_id), local_addr=(HOST, port)
         )
         self.port = self._udp.get_extra_info("sockname")[1]
         self._tcp = await asyncio.start_server(self._serve_stream, HOST, self.port)
@@ -176,7 +179,7 @@ class DnsServer:
         try:
             while True:
                 (length,) = struct.unpack("!H", await reader.readexactly(2))
-                answer = respond(self._world, await reader.readexactly(length), _MAX_MESSAGE, self._vpc_id)
+                answer = respond(self._zones, await reader.readexactly(length), _MAX_MESSAGE, self._vpc_id)
                 if answer is None:
                     break
                 writer.write(struct.pack("!H", len(answer)) + answer)

@@ -48,7 +48,7 @@ async def run(options: Options) -> None:
     if options.port_file is not None:
         options.port_file.unlink(missing_ok=True)
     world = World(options.account_id, options.settings)
-    dns_server = DnsServer(world)
+    dns_server = DnsServer(lambda: world.state.zones)
     listener = socket.create_server((HOST, options.port), backlog=BACKLOG)
     # asyncio sets this only on sockets made with an explicit protocol number; without it a page waits 40 ms for an ACK.
     listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
