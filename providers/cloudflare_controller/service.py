@@ -11,11 +11,13 @@ from cloudflare_controller.batches import SMALL_BATCH, PerhapsTooLargeError, sen
 from cloudflare_controller.dialect import LARGEST_BATCH
 from cloudflare_controller.idn import to_unicode
 from cloudflare_controller.records import ApiRecord, record_sets
+from cloudflare_controller.signing import read_signing, switch_signing
 from cloudflare_controller.zones import ApiZone, new_zone, provider_zone
 from libdnsapi.engine.adapter import CreatedZone, NameChange, Page, Priority, ProviderZone, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest
 from libdnsapi.engine.rest.service import RestService
+from libdnsapi.engine.signing import Signing
 
 PER_PAGE = 5000
 """The requested page size. A response may contain fewer records."""
@@ -131,4 +133,14 @@ class CloudflareService(RestService):
             raise ServiceError(Failure.ZONE_NOT_EMPTY, "the zone still holds records that are not managed here")
         request = ApiRequest("DeleteZone", "DELETE", f"/zones/{zone_id}", zone=zone_id)
         await call(self.api, request, msgspec.Raw)
+        return ""
+
+    async def signing(self, zone_id: str) -> Signing:
+        """Return the zone's signing."""
+        return await read_signing(self.api, zone_id)
+
+    async def set_signing(self, zone_id: str, key: str, *, signed: bool) -> str:
+        """Turn signing on or off."""
+        del key
+        await switch_signing(self.api, zone_id, signed=signed)
         return ""

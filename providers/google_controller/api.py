@@ -11,6 +11,7 @@ import msgspec
 from google_controller.problems import problems_of
 from google_controller.records import ApiRecordSet, Change
 from google_controller.refusals import call_error, is_throttled
+from google_controller.signing import ApiKey
 from google_controller.zones import ApiZone
 from libdnsapi.engine.answers import decoded
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
@@ -19,18 +20,19 @@ ResultT = TypeVar("ResultT")
 
 
 class ApiChange(msgspec.Struct, frozen=True):
-    """A change without its record sets."""
+    """A change without its record sets, or an operation."""
 
     id: str
     status: str = ""
 
 
 class Listed(msgspec.Struct, frozen=True, rename="camel"):
-    """One page of managed zones, record sets or changes. Cloud DNS may leave out an empty list."""
+    """One page of managed zones, record sets, changes or keys. Cloud DNS may leave out an empty list."""
 
     managed_zones: tuple[ApiZone, ...] = ()
     rrsets: tuple[ApiRecordSet, ...] = ()
     changes: tuple[ApiChange, ...] = ()
+    dns_keys: tuple[ApiKey, ...] = ()
     next_page_token: str = ""
     error: None = None
     """Makes parsing fail for an error with the status 200, which must not count as an empty list."""

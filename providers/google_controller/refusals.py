@@ -38,6 +38,12 @@ _BY_REASON: dict[str, tuple[Failure, str, str | None]] = {
         "verify it in Search Console, and add the service account as an owner",
     ),
 }
+_DNSSEC_RIGHTS = {
+    "ListKeys": "dns.dnsKeys.list",
+    "PatchZone": "dns.managedZones.update",
+    "GetOperation": "dns.managedZoneOperations.get",
+}
+"""Rights that only DNSSEC needs. Their denial is no ACCESS_DENIED, which raises an alert."""
 _CHANGED = "the record set was changed or deleted by somebody else"
 _STALE = {
     "conditionNotMet": (_CHANGED, False),
@@ -81,9 +87,12 @@ def call_error(
         message = with_cause(f"Cloud DNS denied {action}", problems, project)
         by_iam = all(each.reason in _NO_ROLE for each in problems)
         advice = "check spec.projectID of the GoogleIdentity, and the IAM roles of its service account"
+        failure = Failure.ACCESS_DENIED
+        if right := _DNSSEC_RIGHTS.get(action):
+            failure, advice = Failure.INVALID_REQUEST, f"grant {right} to the identity's service account"
         # Any policy may deny a batch for one of its record sets.
         forbidden = by_iam or change is not None
-        return ServiceError(Failure.ACCESS_DENIED, message, code, forbidden=forbidden, advice=advice if by_iam else "")
+        return ServiceError(failure, message, code, forbidden=forbidden, advice=advice if by_iam else "")
     return _request_error(action, status, problems, change, project) or ServiceError(
         Failure.INVALID_REQUEST, with_cause(f"Cloud DNS refused {action}", problems, project), code
     )
@@ -98,7 +107,7 @@ def _request_error(
         return ServiceError(Failure.ACCESS_DENIED, "the project does not exist", "notFound", advice=advice)
     if status == HTTPStatus.NOT_FOUND and ("'parameters.managedZone'" in text or action in {"GetZone", "DeleteZone"}):
         return ServiceError(Failure.NO_SUCH_ZONE, "the managed zone does not exist in this project", "notFound")
-    if status == HTTPStatus.NOT_FOUND and action == "GetChange":
+    if status == HTTPStatus.NOT_FOUND and action in {"GetChange", "GetOperation"}:
         return ServiceError(Failure.NO_SUCH_CHANGE, "Cloud DNS no longer knows the change", "notFound")
     if status == HTTPStatus.CONFLICT and action == "CreateZone":
         return ServiceError(Failure.ZONE_TOKEN_USED, "the managed zone was already created", "alreadyExists")

@@ -1,18 +1,22 @@
 """Cloud DNS as one identity sees it: the engine's `Service`."""
 
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from google_controller.api import ApiChange, Listed, call, pages
 from google_controller.records import Change
+from google_controller.signing import signing_of
 from google_controller.zones import ApiZone, new_zone
 from libdnsapi.engine.adapter import CreatedZone, NameChange, Page, Priority, ProviderZone, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest
 from libdnsapi.engine.rest.service import RestService
+from libdnsapi.engine.signing import Signing, Switch
 
 PER_PAGE = 1000
 """Record sets that are asked for at once. An answer may have fewer."""
+_OPERATION = "/operations/"
+"""Begins the id of a change of the zone itself."""
 _Found = dict[RecordKey, RecordSet]
 
 
@@ -86,7 +90,9 @@ class GoogleService(RestService):
 
     async def is_over(self, zone_id: str, change_id: str, *, priority: Priority = Priority.USER) -> bool:
         """Return True if Google has sent the change to its name servers. They may not have it yet."""
-        request = self._get("GetChange", zone_id, f"/changes/{change_id}", priority, fields="id,status")
+        is_operation = change_id.startswith(_OPERATION)
+        action, path = ("GetOperation", change_id) if is_operation else ("GetChange", f"/changes/{change_id}")
+        request = self._get(action, zone_id, path, priority, fields="id,status")
         return (await call(self.api, request, ApiChange)).status == "done"
 
     async def version(self, zone_id: str, *, priority: Priority = Priority.DRIFT) -> str:
@@ -111,3 +117,23 @@ class GoogleService(RestService):
         """Delete a zone. Raises ZONE_NOT_EMPTY."""
         await call(self.api, ApiRequest("DeleteZone", "DELETE", f"{self.zones_path}/{zone_id}", zone=zone_id), object)
         return ""
+
+    async def signing(self, zone_id: str) -> Signing:
+        """Return the zone's signing."""
+        zone = await call(self.api, self._get("GetZone", zone_id, "", Priority.VERIFY), ApiZone)
+        if zone.dnssec.state == "off":
+            return Signing(Switch.OFF)
+        listed = pages(self.api, self._get("ListKeys", zone_id, "/dnsKeys", Priority.VERIFY))
+        return signing_of(zone.dnssec.state, [key async for page in listed for key in page.dns_keys])
+
+    async def set_signing(self, zone_id: str, key: str, *, signed: bool) -> str:
+        """Turn signing on or off, without the reservation of a record batch. A transfer is left alone."""
+        del key
+        read = self._get("GetZone", zone_id, "", Priority.VERIFY)
+        zone, (old, new) = await call(self.api, read, ApiZone), ("off", "on") if signed else ("on", "off")
+        if zone.dnssec.state != old:
+            return ""
+        patch = replace(
+            read, action="PatchZone", method="PATCH", body={"name": zone.name, "dnssecConfig": {"state": new}}
+        )
+        return _OPERATION + (await call(replace(self.api, reserved=set()), patch, ApiChange)).id

@@ -12,6 +12,10 @@ from libdnsapi.engine.adapter import ProviderZone
 TOKEN_LABEL = "dnsapi_token"  # noqa: S105 — no password
 
 
+class _Dnssec(msgspec.Struct, frozen=True):
+    state: str = "off"
+
+
 class ApiZone(msgspec.Struct, frozen=True, rename="camel"):
     """One managed zone as Cloud DNS lists it. For the `*_config` fields, only their presence matters."""
 
@@ -21,6 +25,7 @@ class ApiZone(msgspec.Struct, frozen=True, rename="camel"):
     visibility: str = "public"
     name_servers: tuple[str, ...] = ()
     labels: dict[str, str] = {}
+    dnssec: _Dnssec = msgspec.field(default=_Dnssec(), name="dnssecConfig")
     forwarding_config: object = None
     peering_config: object = None
     reverse_lookup_config: object = None

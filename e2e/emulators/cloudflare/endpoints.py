@@ -7,7 +7,7 @@ from typing import Any
 
 from pydantic import JsonValue
 
-from e2e.emulators.cloudflare import batch
+from e2e.emulators.cloudflare import batch, signing
 from e2e.emulators.cloudflare.errors import CloudflareError
 from e2e.emulators.cloudflare.records import punycode
 from e2e.emulators.cloudflare.respelling import respelled
@@ -134,6 +134,20 @@ def _change_records(world: World, call: Call) -> Reply:
     return answer, None
 
 
+def _get_dnssec(world: World, call: Call) -> Reply:
+    return signing.details(world, _zone(world, call)), None
+
+
+def _edit_dnssec(world: World, call: Call) -> Reply:
+    signing.edit(_zone(world, call), call.body.get("status", ""))
+    return _get_dnssec(world, call)
+
+
+def _delete_dnssec(world: World, call: Call) -> Reply:
+    signing.delete(_zone(world, call))
+    return "", None
+
+
 ROUTES: tuple[tuple[str, str, Endpoint], ...] = (
     ("GET", "/user/tokens/verify", _verify_user_token),
     ("GET", "/accounts/(?P<account>[^/]+)/tokens/verify", _verify_account_token),
@@ -144,4 +158,7 @@ ROUTES: tuple[tuple[str, str, Endpoint], ...] = (
     ("DELETE", "/zones/(?P<zone>[^/]+)", _delete_zone),
     ("GET", "/zones/(?P<zone>[^/]+)/dns_records", _list_records),
     ("POST", "/zones/(?P<zone>[^/]+)/dns_records/batch", _change_records),
+    ("GET", "/zones/(?P<zone>[^/]+)/dnssec", _get_dnssec),
+    ("PATCH", "/zones/(?P<zone>[^/]+)/dnssec", _edit_dnssec),
+    ("DELETE", "/zones/(?P<zone>[^/]+)/dnssec", _delete_dnssec),
 )

@@ -15,6 +15,8 @@ class Remote:
     """The control API of one emulator; `api` is the URL that a controller is given."""
 
     api: str
+    dns: str = ""
+    """The DNS port as `host:port`."""
 
     def zones(self) -> list[dict[str, Any]]:
         """Return all zones with their records."""
@@ -51,4 +53,4 @@ class Remote:
 def emulator(directory: Path, *options: str) -> Iterator[Remote]:
     """Run an emulator; its port file and log go into `directory`. Raises LaunchError."""
     with launched("cloudflare", directory, *options) as addresses:
-        yield Remote(addresses["http"])
+        yield Remote(addresses["http"], addresses["dns"])

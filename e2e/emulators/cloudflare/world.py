@@ -11,6 +11,7 @@ from e2e.emulators.cloudflare.errors import CloudflareError
 from e2e.emulators.cloudflare.records import DATES, PLANS, Plan, Record, new_id, normal, punycode
 
 WINDOW = 300
+NAME_SERVERS = ("ada.ns.cloudflare.com", "bob.ns.cloudflare.com")
 
 
 @dataclass(slots=True)
@@ -37,6 +38,11 @@ class Zone:
     status: str = "pending"
     type: str = "full"
     records: dict[str, Record] = field(default_factory=dict)
+    dnssec: str = ""
+    """The status that was asked for, or the fault "error". Empty: the zone is not signed."""
+    parent_has_ds: bool = False
+    """What Cloudflare has last seen in the DNS."""
+    multi_signer: bool = False
 
     @property
     def listed_name(self) -> str:
@@ -50,7 +56,7 @@ class Zone:
             "name": self.listed_name,
             "status": self.status,
             "type": self.type,
-            "name_servers": ["ada.ns.cloudflare.com", "bob.ns.cloudflare.com"],
+            "name_servers": list(NAME_SERVERS),
             "account": {"id": self.account, "name": "An account"},
             "plan": {"legacy_id": self.plan.name},
             "owner": {"id": None, "type": "user"},
@@ -82,6 +88,10 @@ class World:
     """Whether errors of a batch say which operation failed."""
     respells: bool = False
     """Whether lists show values in another spelling than they were written in."""
+    apex_ttl: int = 0
+    """If set, it replaces the TTLs of NS, SOA and DNSKEY at the apex."""
+    shows_disabled_key: bool = True
+    """Whether the DNSSEC status `disabled` comes with the key. No source says."""
     monotonic: Callable[[], float] = time.monotonic
     ids: Callable[[], str] = new_id
     """Makes the ids of tokens, zones and records. Replace it to repeat a run exactly."""

@@ -4,11 +4,11 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from e2e.emulators.google import changes, schema
+from e2e.emulators.google import changes, schema, signing
 from e2e.emulators.google.errors import ApiError, Json, exists, invalid, not_found, required
 from e2e.emulators.google.world import PROJECT, World, Zone
 
-_PATH = re.compile(r"/projects/([^/]+)/managedZones(?:/([^/]+)(?:/(rrsets|changes)(?:/([^/]+))?)?)?")
+_PATH = re.compile(r"/projects/([^/]+)/managedZones(?:/([^/]+)(?:/(rrsets|changes|dnsKeys|operations)(?:/([^/]+))?)?)?")
 _METHODS = {
     ("GET", ""): "managedZones.list",
     ("POST", ""): "managedZones.create",
@@ -17,7 +17,10 @@ _METHODS = {
     ("GET", "rrsets"): "resourceRecordSets.list",
     ("GET", "changes"): "changes.list",
     ("POST", "changes"): "changes.create",
-    ("GET", "change"): "changes.get",
+    ("GET", "changes/id"): "changes.get",
+    ("PATCH", "zone"): "managedZones.patch",
+    ("GET", "dnsKeys"): "dnsKeys.list",
+    ("GET", "operations/id"): "managedZoneOperations.get",
 }
 _ZONE_NAME = re.compile(r"[a-z]([-a-z0-9]{0,61}[a-z0-9])?")
 _LABEL = re.compile(r"[a-z][-_a-z0-9]{0,62}=[-_a-z0-9]{0,63}")
@@ -39,7 +42,7 @@ def answer(world: World, request: Request) -> tuple[int, Json | None]:
     """Return status and body."""
     path = _PATH.fullmatch(request.path)
     project, zone, part, change = path.groups("") if path else ("", "", "unknown", "")
-    name = _METHODS.get((request.method, "change" if change else part or (zone and "zone")))
+    name = _METHODS.get((request.method, f"{part}/id" if change else part or (zone and "zone")))
     if name is None:
         return 404, None
     world.calls[name] += 1
@@ -94,11 +97,6 @@ def _in_project(world: World, name: str, project: str, request: Request) -> Json
 
 def _in_zone(world: World, name: str, zone: Zone, change: str, request: Request) -> Json | None:
     match name:
-        case "managedZones.get":
-            return zone.body
-        case "managedZones.delete":
-            _delete(world, zone)
-            return None
         case "resourceRecordSets.list":
             wanted = request.query.get("name")
             found = [zone.record_sets[key] for key in sorted(zone.record_sets) if wanted in {None, key[0]}]
@@ -108,8 +106,25 @@ def _in_zone(world: World, name: str, zone: Zone, change: str, request: Request)
             return _page(world, request, "changes", zone.changes[::step])
         case "changes.create":
             return changes.apply(world, zone, request.body)
-        case _:
+        case "changes.get":
             return _change(zone, change)
+        case _:
+            return _of_zone(world, name, zone, change, request)
+
+
+def _of_zone(world: World, name: str, zone: Zone, operation: str, request: Request) -> Json | None:
+    match name:
+        case "managedZones.get":
+            return zone.body
+        case "managedZones.delete":
+            _delete(world, zone)
+            return None
+        case "managedZones.patch":
+            return signing.patch(zone, request.body)
+        case "dnsKeys.list":
+            return _page(world, request, "dnsKeys", signing.listed_keys(zone))
+        case _:
+            return signing.operation(zone, operation)
 
 
 def _delete(world: World, zone: Zone) -> None:

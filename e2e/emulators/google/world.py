@@ -25,6 +25,8 @@ class Zone:
     body: Json
     record_sets: RecordSets
     changes: list[Json] = field(default_factory=lambda: [{"id": "0", "status": "done"}])
+    operations: list[str] = field(default_factory=list)
+    key_generation: int = 0
 
     @property
     def id(self) -> str:
@@ -51,6 +53,8 @@ class World:
     record_sets_in_zone: int = 10_000
     names_elements: bool = False
     """Errors have `additions[NAME][TYPE]` (kubernetes-sigs/external-dns#3885) instead of `additions[0]`."""
+    apex_ttl: int = 0
+    """If set, it replaces the TTLs of NS, SOA and DNSKEY at the apex."""
     _numbers: "count[int]" = field(default_factory=lambda: count(4_000_000_000_000_000_001))
 
     def issue(self, principal: str) -> str:
@@ -70,8 +74,9 @@ class World:
         if fields.get("visibility") == "private":
             servers = ["ns-gcp-private.googledomains.com."]  # assumed
         body = {"id": str(next(self._numbers)), "name": name, "dnsName": apex, "nameServers": servers}
-        own = {"NS": servers, "SOA": [f"{servers[0]} cloud-dns-hostmaster.google.com. 1 21600 3600 259200 300"]}
-        record_sets = {(apex, key): {"name": apex, "type": key, "ttl": 21600, "rrdatas": own[key]} for key in own}
+        ttl, minimum = self.apex_ttl or 21600, self.apex_ttl or 300
+        own = {"NS": servers, "SOA": [f"{servers[0]} cloud-dns-hostmaster.google.com. 1 21600 3600 259200 {minimum}"]}
+        record_sets = {(apex, key): {"name": apex, "type": key, "ttl": ttl, "rrdatas": own[key]} for key in own}
         zone = Zone(project, {"visibility": "public", **fields, **body}, record_sets)
         self.zones[zone.id] = zone
         return zone

@@ -57,6 +57,10 @@ async def test_every_endpoint_answers_as_the_schema_says(here: Session) -> None:
     assert (created.name, created.status, created.account.id) == ("example.net", "pending", ACCOUNT)
     assert await sdk.zones.get(zone_id=created.id) == created
     assert [one async for one in sdk.zones.list(name="example.net", account={"id": ACCOUNT})] == [created]
+    assert (await sdk.dns.dnssec.edit(zone_id=created.id, status="active")).status == "pending"
+    assert (await sdk.dns.dnssec.edit(zone_id=created.id, status="disabled")).modified_on
+    await sdk.dns.dnssec.delete(zone_id=created.id)
+    assert (await sdk.dns.dnssec.get(zone_id=created.id)).modified_on is None
     assert (await sdk.zones.delete(zone_id=created.id)).id == created.id
 
     assert (await here.batch(posts=[A])).posts == await here.records(name={"exact": WWW})
