@@ -99,6 +99,12 @@ def test_a_zone_adopts_by_one_id(adoption: JsonObject, azure: Snapshot, *, allow
     assert zones.validate_spec(creation(document), azure).allowed is allowed
 
 
+@pytest.mark.parametrize("dnssec", [{}, {"state": "Signed"}, {"state": "Unsigned"}])
+def test_a_zone_cannot_switch_signing(dnssec: JsonObject, azure: Snapshot) -> None:
+    answer = zones.validate_spec(creation(zone(spec__provider=REFERENCE, spec__dnssec=dnssec)), azure)
+    assert (answer.allowed, "spec.dnssec.state" in message(answer.problems)) == (not dnssec, bool(dnssec))
+
+
 def test_the_backup_of_a_zone_adopts_it() -> None:
     status = {"provider": {"data": DIALECT.zone_data(ProviderZone(ZONE_ID, "example.com"))}}
     backup = of_zone({**zone(spec__provider=REFERENCE), "status": status})

@@ -78,6 +78,8 @@ spec:
         validationRules:
           - rule: "!has(self.spec.adoption) || has(self.spec.adoption.resourceID) != has(self.spec.adoption.zoneID)"
             message: spec.adoption needs exactly one of resourceID and zoneID
+          - rule: "!has(self.spec.dnssec) || !has(self.spec.dnssec.state)"
+            message: spec.dnssec.state must be absent, because dnsapi cannot turn signing on or off at Azure
       recordSet:
         supportedTypes: [A, AAAA, TXT, CNAME, MX, CAA, NS]
         rdataTypes: [SRV, PTR]
