@@ -7,14 +7,15 @@ from typing import cast
 
 from e2e.emulators.route53.actions import OPERATIONS
 from libdnsapi.api.meta import JsonObject
-from route53_controller.aws.api import VPC_ACTIONS, ChangeAction
+from route53_controller.aws.api import VPC_ACTIONS, ChangeAction, DnssecAction
 from tests.docs.test_links import ROOT
 
 BLOCKS = [
     json.loads(block)
     for block in re.findall(r"```json\n(.*?)```", (ROOT / "docs/providers/route53.md").read_text(), re.DOTALL)
 ]
-PERMISSIONS, CONDITION, PRIVATE, TRUST = BLOCKS
+PERMISSIONS, CONDITION, PRIVATE, DNSSEC, KEY_POLICY, TRUST = BLOCKS
+FOR_SIGNING = {"GetDNSSEC", *DnssecAction}
 CLIENT = ROOT / "route53_controller" / "aws" / "client.py"
 ON_ANYTHING = {"ListHostedZones", "ListHostedZonesByName", "CreateHostedZone"}
 """Actions that know no resource (Service Authorization Reference, Amazon Route 53)."""
@@ -25,7 +26,7 @@ def called() -> set[str]:
     calls = (node for node in ast.walk(ast.parse(CLIENT.read_text())) if isinstance(node, ast.Call))
     named = (call.args[0] for call in calls if isinstance(call.func, ast.Name) and call.func.id == "AwsCall")
     names = {first.value for first in named if isinstance(first, ast.Constant) and isinstance(first.value, str)}
-    return {name for name in names if ":" not in name} | set(VPC_ACTIONS.values())
+    return {name for name in names if ":" not in name} | {*VPC_ACTIONS.values(), *DnssecAction}
 
 
 def granted(policy: JsonObject) -> dict[str, str]:
@@ -40,7 +41,7 @@ def granted(policy: JsonObject) -> dict[str, str]:
 
 def test_the_policy_grants_what_is_called_and_nothing_else() -> None:
     public = granted(PERMISSIONS)
-    assert public.keys() == {action for action in called() if "VPC" not in action}
+    assert public.keys() == {action for action in called() if "VPC" not in action} - FOR_SIGNING
     assert {action for action, resource in public.items() if resource == "*"} == ON_ANYTHING
     assert public["GetChange"] == "arn:aws:route53:::change/*"
 
@@ -49,6 +50,12 @@ def test_the_policy_for_private_zones_adds_the_calls_for_vpcs() -> None:
     """Route 53 looks the VPC up with the caller's rights (API reference, CreateHostedZone)."""
     on_zones = {action: "arn:aws:route53:::hostedzone/*" for action in called() if "VPC" in action}
     assert granted(PRIVATE) == {**on_zones, "ec2:DescribeVpcs": "*"}
+
+
+def test_the_policy_for_dnssec_adds_its_calls_and_the_rights_that_route_53_has_on_the_key() -> None:
+    on_zones = dict.fromkeys(FOR_SIGNING, "arn:aws:route53:::hostedzone/*")
+    on_key = dict.fromkeys(granted({"Statement": KEY_POLICY}), "arn:aws:kms:us-east-1:123456789012:key/KEY")
+    assert granted(DNSSEC) == on_zones | on_key
 
 
 def test_the_emulator_knows_every_call() -> None:
