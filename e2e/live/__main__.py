@@ -24,6 +24,7 @@ from e2e.live.checks import Outcome, probes, scenarios
 from e2e.live.fence import LABEL, Fence, new_label
 from e2e.live.report import private_texts, report
 from e2e.live.run import Run, say
+from e2e.live.signing import signing_check
 from e2e.live.target import SetupError, connected, named
 from libdnsapi import __version__
 from libdnsapi.engine.errors import ServiceError
@@ -45,7 +46,10 @@ def _options(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--zone-id", default="", help="ZONE_ID: needed if several zones have that domain")
     parser.add_argument("--only", default="", help="ONLY: run the checks whose title has this text")
     parser.add_argument("--clean", default="", help="CLEAN: only delete what a run has left below this label")
+    parser.add_argument("--kms-key", default="", help="KMS_KEY: an ARN; also create, sign and delete a hosted zone")
     options = parser.parse_args(arguments)
+    if options.kms_key and (options.provider != "route53" or options.clean):
+        parser.error("KMS_KEY is only for route53, and not for CLEAN")
     if bool(options.zone) != bool(options.identity) or (not options.zone and (options.zone_id or options.clean)):
         parser.error("a real zone needs both ZONE and IDENTITY")
     needs_url = bool(options.zone) and hasattr(_module(options.provider), "settings_for")
@@ -71,6 +75,7 @@ async def _live(options: argparse.Namespace) -> int:
         connection = await stack.enter_async_context(connected(package, target))
         types = own.usable_types(connection.identity) if hasattr(own, "usable_types") else ()
         every = () if options.clean else (*probes(package, own.PROBES, connection.identity), *scenarios(package, types))
+        every += (signing_check(options.kms_key),) if options.kms_key else ()
         checks = [check for check in every if options.only.lower() in check.title.lower()]
         if every and not checks:
             raise SetupError(f"no check has {options.only!r} in its title")

@@ -10,10 +10,12 @@ import orjson
 from e2e.live.fence import Fence
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.dns._ds import fits
 from libdnsapi.engine.adapter import Dialect, NameChange, Priority, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.service import RestService
+from libdnsapi.engine.signing import Switch
 
 ResultT = TypeVar("ResultT")
 ACCEPTED = "accepted"
@@ -120,3 +122,15 @@ class Probe:
     run: Callable[[ProbeZone], Awaitable[str]]
     is_needed: bool = False
     """If it does not pass, the run ends: further checks could leave records that cannot be found or deleted."""
+
+
+async def _key_and_ds(zone: ProbeZone) -> str:
+    seen = await zone.service.inner.signing(zone.zone_id)
+    assert seen is not None
+    zone.note(f"The zone's signing is {seen.switch.name}. Keys: {len(seen.keys)}. DS values: {len(seen.ds)}.")
+    if bool(seen.keys) == (seen.switch is Switch.OFF):
+        return f"{seen.switch.name} with {len(seen.keys)} keys"
+    return "yes" if seen.switch is not Switch.ON or fits(zone.zone_domain, seen.ds, seen.keys) else "the DS fits no key"
+
+
+KEY_AND_DS = Probe("A zone shows a key exactly if it is signed, and its DS fits that key", "yes", _key_and_ds)

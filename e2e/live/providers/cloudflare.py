@@ -5,9 +5,10 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 
 from cloudflare_controller.records import Attributes, attributes_of
+from cloudflare_controller.signing import LARGEST_TTL
 from e2e.emulators.cloudflare.app import serving
 from e2e.emulators.cloudflare.world import World
-from e2e.live.probes import ACCEPTED, Probe, ProbeZone
+from e2e.live.probes import ACCEPTED, KEY_AND_DS, Probe, ProbeZone
 from e2e.live.target import Target, secret
 
 ADDRESS = "192.0.2.1"
@@ -19,7 +20,7 @@ async def emulated(_: Path) -> AsyncIterator[Target]:
     """Run the emulator with a zone on a paid plan."""
     world, account, token = World(requests=10**9), "a" * 32, "token-of-the-emulator"
     world.add_token(token, account)
-    world.add_zone("example.com", account, "pro")
+    world.add_zone("example.com", account, "pro").dnssec = "active"
     identity = {"spec": {"accessToken": {"secretRef": {"name": "cloudflare", "key": "token"}}}}
     async with serving(world) as url:
         settings = {"api_url": url, "requests_per_second": 1e6, "request_burst": 10**6}
@@ -77,6 +78,10 @@ async def _long_page(zone: ProbeZone) -> str:
     return f"{answer.status} {(answer.body.get('result_info') or {}).get('per_page')}"
 
 
+async def _ttl_above_the_limit(zone: ProbeZone) -> str:
+    return await zone.create(zone.record_set("www", "A", ADDRESS, ttl=LARGEST_TTL + 1))
+
+
 PROBES = (
     Probe("A PTR to the root is listed with its dot", ".", _listed("PTR", ".")),
     Probe(
@@ -107,8 +112,11 @@ PROBES = (
     Probe("A patch of a deleted record is error 81044", "BatchRefused 81044", _dropped_value(deletes_the_other=True)),
     Probe("The list of accounts refuses the parameter order", "400", _accounts_in_order),
     Probe("A page can have 5,000 records", "200 5000", _long_page),
+    Probe("A TTL above one day is error 9021", "BatchRefused 9021", _ttl_above_the_limit),
+    KEY_AND_DS,
 )
 UNPROBED = {
+    "The refusals of a repeated or early step of DNSSEC": "it would change the signing of the zone",
     "The type of a record cannot be changed": "dnsapi never sends such a change",
     "The answer to a batch that is too large": "the scenario with a batch at the limit meets it on the free plan",
     "A token with only permissions for zones lists no accounts": "it needs a second token",

@@ -8,7 +8,7 @@ from pathlib import Path
 from e2e.emulators.google.app import controller_options, serving
 from e2e.emulators.google.tokens import key_file
 from e2e.emulators.google.world import PROJECT, World
-from e2e.live.probes import Probe, ProbeZone
+from e2e.live.probes import KEY_AND_DS, Probe, ProbeZone
 from e2e.live.target import Target, secret
 from libdnsapi.api.google.identity import GOOGLE_IDENTITIES, GoogleIdentity
 from libdnsapi.engine.adapter import NameChange
@@ -23,7 +23,7 @@ async def emulated(folder: Path) -> AsyncIterator[Target]:
     """Serve an emulator with one zone."""
     del folder
     world = World()
-    world.add_zone("example-com", "example.com")
+    world.add_zone("example-com", "example.com", dnssecConfig={"state": "on"})
     identity = {
         "apiVersion": GOOGLE_IDENTITIES.api_version,
         "kind": GOOGLE_IDENTITIES.kind,
@@ -105,6 +105,11 @@ async def _unknown_change(zone: ProbeZone) -> str:
     return f"{answer.status}, blames the zone: {'parameters.managedZone' in str(answer.body)}"
 
 
+async def _unknown_operation(zone: ProbeZone) -> str:
+    answer = await zone.get(_path(zone, "/operations/999999999"), {})
+    return f"{answer.status}, blames the zone: {'parameters.managedZone' in str(answer.body)}"
+
+
 async def _unknown_zone(zone: ProbeZone) -> str:
     answer = await zone.get(_path(zone, "").removesuffix(zone.zone_id) + "dnsapi-no-such-zone/rrsets", {})
     return f"{answer.status}, blames the zone: {'parameters.managedZone' in str(answer.body)}"
@@ -123,8 +128,11 @@ PROBES = (
     Probe("A page can have 1,000 record sets", "1000", _largest_page),
     Probe("An unknown change is a 404", "404, blames the zone: False", _unknown_change),
     Probe("An unknown zone is a 404 that says so", "404, blames the zone: True", _unknown_zone),
+    Probe("An unknown operation is a 404 (rights for DNSSEC)", "404, blames the zone: False", _unknown_operation),
+    KEY_AND_DS,
 )
 UNPROBED = {
+    "A zone that is signed again gets new keys": "it would change the signing of the zone",
     "The request quota allows five requests a second": "a probe would use up the project's quota",
     "A used-up quota has the reason quotaExceeded": "a probe would fill the zone",
     "A zone can be created with the label dnsapi_token, and not twice": "it would create a zone",
