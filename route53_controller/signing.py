@@ -53,4 +53,6 @@ def step_off(found: Dnssec) -> DnssecChange | None:
     if found.status != "NOT_SIGNING":
         return None if found.status == "DELETING" else DnssecChange(DnssecAction.DISABLE)
     ours = next((key for key in found.keys if key.name == OUR_KEY and key.status != "DELETING"), None)
-    return ours and DnssecChange(DnssecAction.DELETE if ours.status == "INACTIVE" else DnssecAction.DEACTIVATE, OUR_KEY)
+    if ours is None:
+        return None
+    return DnssecChange(DnssecAction.DELETE if ours.status == "INACTIVE" else DnssecAction.DEACTIVATE, OUR_KEY)

@@ -31,15 +31,16 @@ async def change(sdk: "Route53Client", zone_id: str, step: DnssecChange) -> Chan
                 Name=step.name,
                 Status="ACTIVE",
             )
-            info = created["ChangeInfo"]
+            return change_info(created["ChangeInfo"])
         case DnssecAction.ACTIVATE:
-            info = (await sdk.activate_key_signing_key(HostedZoneId=zone_id, Name=step.name))["ChangeInfo"]
+            return change_info((await sdk.activate_key_signing_key(HostedZoneId=zone_id, Name=step.name))["ChangeInfo"])
         case DnssecAction.ENABLE:
-            info = (await sdk.enable_hosted_zone_dnssec(HostedZoneId=zone_id))["ChangeInfo"]
+            return change_info((await sdk.enable_hosted_zone_dnssec(HostedZoneId=zone_id))["ChangeInfo"])
         case DnssecAction.DISABLE:
-            info = (await sdk.disable_hosted_zone_dnssec(HostedZoneId=zone_id))["ChangeInfo"]
+            return change_info((await sdk.disable_hosted_zone_dnssec(HostedZoneId=zone_id))["ChangeInfo"])
         case DnssecAction.DEACTIVATE:
-            info = (await sdk.deactivate_key_signing_key(HostedZoneId=zone_id, Name=step.name))["ChangeInfo"]
+            return change_info(
+                (await sdk.deactivate_key_signing_key(HostedZoneId=zone_id, Name=step.name))["ChangeInfo"]
+            )
         case DnssecAction.DELETE:
-            info = (await sdk.delete_key_signing_key(HostedZoneId=zone_id, Name=step.name))["ChangeInfo"]
-    return change_info(info)
+            return change_info((await sdk.delete_key_signing_key(HostedZoneId=zone_id, Name=step.name))["ChangeInfo"])
