@@ -10,6 +10,7 @@ from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
 from libdnsapi.api._deletion_delay import DEFAULT_DELAY
+from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
 
@@ -63,6 +64,8 @@ class ListedZone:
     paused: bool
     held: int
     waiting: int
+    dnssec: zone_facts.ZoneSigning | None
+    """None if its signing is not watched."""
 
     @property
     def needs_attention(self) -> bool:
@@ -83,6 +86,7 @@ class ListedZone:
             "class": self.zone_class,
             "nameServers": self.name_servers,
             "delegated": self.delegated,
+            "dnssec": self.dnssec and self.dnssec.as_json(),
             "records": {state.lower(): count for state, count in self.counts.items()},
             "notices": self.notices,
         }
@@ -128,6 +132,7 @@ def _listed(zone: Document, counts: Counter[State], delegated: bool | None) -> L
         paused=zone_facts.is_paused(zone),
         held=zone_facts.held_deletions(zone),
         waiting=zone_facts.waiting_deletions(zone),
+        dnssec=zone_facts.signing(zone),
     )
 
 
@@ -163,5 +168,7 @@ def _notices(zone: Document) -> list[str]:
         found.append(f"{output.count(delayed['count'], 'deletion')} waiting")
     if paused := status.get("paused"):
         found.append(f"paused since {paused['since']}")
+    if (signing := zone_facts.signing(zone)) and signing.state not in {SigningState.READY, SigningState.UNSIGNED}:
+        found.append(f"DNSSEC {signing.state}")
     reasons = (one["reason"] for one in status.get("warnings") or ())
     return [*found, *(reason for reason in reasons if reason not in _TOLD)]

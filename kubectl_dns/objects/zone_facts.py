@@ -1,6 +1,7 @@
-"""Reads a Zone's permissions, and its visibility, name servers, warnings, pause and held deletions."""
+"""Reads a Zone's permissions, and its visibility, name servers, signing, warnings, pause and held deletions."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from typing import Any
 
 from libdnsapi.api._waits import UNREAD_CAUSES
@@ -13,6 +14,31 @@ from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PUBLIC, PRIVATE = "Public", "Private"
 Zone = Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneSigning:
+    """A Zone's `status.dnssec`."""
+
+    state: str
+    ds: tuple[str, ...]
+    message: str
+    needs_person: bool
+    keys: tuple[str, ...] | None = None
+    """None if they could never be read."""
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the fields that scripts read."""
+        return {"state": self.state, "ds": self.ds, "message": self.message, "needsPerson": self.needs_person}
+
+
+def signing(zone: Zone | None) -> ZoneSigning | None:
+    """Return the signing of a Zone, or None if it is not watched."""
+    if not (found := ((zone or {}).get("status") or {}).get("dnssec")):
+        return None
+    needs_person = bool((found.get("waitsFor") or {}).get("needsPerson"))
+    keys = tuple(found["keys"]) if "keys" in found else None
+    return ZoneSigning(found["state"], tuple(found.get("ds") or ()), found.get("message", ""), needs_person, keys)
 
 
 def is_private(zone: Zone | None) -> bool:
