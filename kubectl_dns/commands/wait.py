@@ -198,8 +198,9 @@ def _state(one: Document | None, goal: str, cluster: Cluster, servers: tuple[str
     message = f"{summary.reason}: {summary.message}" if summary.reason else "not decided yet"
     if problems.awaits_takeover(summary):
         return State.PENDING, message
+    remark = "no DS is published, because the child Zone offers none" * record.has_no_ds
     if goal != "resolvable" or summary.state is not State.LIVE:
-        return summary.state, "" if summary.state is State.LIVE else message
+        return summary.state, remark if summary.state is State.LIVE else message
     return _resolvable(record, cluster, servers)
 
 

@@ -67,8 +67,11 @@ def _check_editable(claim: Document, request: Request) -> None:
     spec, (namespace, name) = claim["spec"], claims.key_of(claim)
     edit = f"kubectl edit recordset {name} --namespace {namespace} --field-manager={FIELD_MANAGER}"
     if request.values and (child := claims.child_of(spec, namespace)):
-        message = f"RecordSet {namespace}/{name} takes its name servers from Zone {'/'.join(child)}"
-        raise CommandError(message, f"To change spec.ns.fromZone: {edit}", code=ExitCode.NO)
+        message = (
+            f"RecordSet {namespace}/{name} takes its {claims.record(claim, {}).followed} from Zone {'/'.join(child)}"
+        )
+        hint = f"To change spec.{_rdata.body_field(spec['type'])}.fromZone: {edit}"
+        raise CommandError(message, hint, code=ExitCode.NO)
     if "alias" in (spec.get("options") or {}) and (request.values or "ttl" not in spec):
         message = f"RecordSet {namespace}/{name} is an alias, so it has no {'values' if request.values else 'TTL'}"
         raise CommandError(message, f"To change spec.options.alias: {edit}", code=ExitCode.NO)

@@ -92,7 +92,7 @@ def step(record: ClaimedRecord, answers: Sequence[DnsAnswer], siblings: Sequence
     heard = [answer for answer in answers if not answer.problem]
     if not heard:
         return Step("answer", ExplanationResult.UNKNOWN, "no name server answered: is DNS blocked here?")
-    others = [answer for answer in heard if not is_right([record, *siblings], answer.values)]
+    others = [answer for answer in heard if answer.error or not is_right([record, *siblings], answer.values)]
     if not others:
         how = "for one of the members" if record.set_identifier else "as asked"
         return Step("answer", ExplanationResult.OK, f"{len(heard)} of {len(answers)} name servers answer {how}")

@@ -6,16 +6,17 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from kubectl_dns.explain.waits import WAIT_ADVICE
+from kubectl_dns.explain.waits import QUEUE_ADVICE, WAIT_ADVICE
 from kubectl_dns.objects import problems, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.terminal import manual
+from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, OPERATOR, ZONE_OWNER
 from libdnsapi.api.condition_types import ConditionType
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, state_of_condition, summarise
 
 
@@ -141,8 +142,8 @@ class Explanation:
 
     def _remedies(self) -> list[Action]:
         stopped = self.stopped
-        if stopped is not None and stopped.id == "answer":
-            return [Action(ZONE_OWNER, self._after_an_edit)]
+        if stopped is not None and stopped.id in {"answer", "dnssec"}:
+            return [Action(ZONE_OWNER, self._after_an_edit if stopped.id == "answer" else _REPAIR_CHAIN)]
         if stopped is not None and stopped.id in {"deletion", "provider"}:
             if advice := WAIT_ADVICE.get(self.record.summary.waits_for):
                 return [Action(advice[0], advice[1].format(zone="/".join(self.record.zone)))]
@@ -151,7 +152,8 @@ class Explanation:
         if stopped is None or stopped.reason not in set(Reason):
             return []
         if self._is_queued(stopped):
-            return [Action(NOBODY, "Wait. The change is sent without help.")]
+            text = QUEUE_ADVICE.get(self.record.summary.waits_for, "Wait. The change is sent without help.")
+            return [Action(NOBODY, text)]
         failed = (step.reason for step in self.steps if step.result is ExplanationResult.FAIL)
         own = (Reason(each) for each in failed if each in set(Reason) and ACTORS[Reason(each)] == AUTHOR)
         reasons = dict.fromkeys((Reason(stopped.reason), *own))
@@ -195,6 +197,12 @@ _NEED_AN_EDIT = {
 """The reasons whose advice is another name or value."""
 _OWN_ADVICE = {Reason.OWNER_STATE_NOT_RESOLVED: "Follow the message above."}
 """The advice for reasons with several causes, where only the status message has the remedy."""
+_REPAIR_CHAIN = "Have the DS in the parent Zone corrected or deleted. With rdata.fromZone, it follows this Zone's keys."
+_SIGNING_WARNINGS = {
+    WarningReason.DS_MISMATCH: ExplanationResult.FAIL,
+    WarningReason.SIGNING_STALLED: ExplanationResult.WARN,
+    WarningReason.INSECURE_DELEGATION: ExplanationResult.INFO,
+}
 _UNCLAIMED = {
     KEPT: (
         Step("ledger", ExplanationResult.INFO, "the RecordSet ended with its namespace or by `keep`; the record stays"),
@@ -230,6 +238,16 @@ def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iter
     if record.unclaimed in _UNCLAIMED:
         yield _UNCLAIMED[record.unclaimed][0]
     yield from _status(claim, record, zone)
+    yield from _signing(zone or {})
+
+
+def _signing(zone: Document) -> Iterator[Step]:
+    warnings = zone_facts.warnings(zone)
+    if reason := next((one for one in _SIGNING_WARNINGS if one in warnings), None):
+        yield Step("dnssec", _SIGNING_WARNINGS[reason], warnings[reason], reason)
+    elif signing := zone_facts.signing(zone):
+        result = ExplanationResult.OK if signing.state == SigningState.READY else ExplanationResult.INFO
+        yield Step("dnssec", result, f"{signing.state}. {signing.message}")
 
 
 def _status(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iterator[Step]:
@@ -242,6 +260,8 @@ def _status(claim: Document, record: ClaimedRecord, zone: Document | None) -> It
     for type_, name in ((ConditionType.ACCEPTED, "policy"), (ConditionType.PROGRAMMED, "provider")):
         if type_ not in found and record.summary.reason and not record.deleted:
             yield Step(name, ExplanationResult.INFO, "nothing is sent until the Zone accepts it")
+        elif name == "provider" and record.has_no_ds and record.summary.state is State.LIVE:
+            yield Step(name, ExplanationResult.OK, "no record is needed, because the child Zone offers no DS")
         elif type_ in found or not record.deleted:
             yield _condition(name, type_, found.get(type_), generation)
     for warning in status.get("warnings") or ():

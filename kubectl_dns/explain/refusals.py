@@ -52,6 +52,8 @@ def of(
             action = Action(AUTHOR, "To delete the record, remove the annotation `deletion-policy`.")
         case Reason.ZONE_NOT_RESOLVED if record.from_zone is None:
             action, shown = _other_zone(wanted, known), known
+        case Reason.ZONE_NOT_RESOLVED if place is not None and record.type == "DS":
+            action = Action(AUTHOR, "Correct `spec.rdata.fromZone`, or give that Zone `spec.dnssec` and wait for it.")
         case Reason.ZONE_NOT_RESOLVED if place is not None:
             action = Action(AUTHOR, "Correct `spec.ns.fromZone`, or wait until that Zone has name servers.")
         case Reason.NOT_ALLOWED_BY_ZONE:

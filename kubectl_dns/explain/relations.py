@@ -27,7 +27,7 @@ def routing(record: ClaimedRecord, group: Sequence[ClaimedRecord]) -> Iterator[S
 
 
 def child(record: ClaimedRecord, zones: Mapping[ZoneKey, Document]) -> Iterator[Step]:
-    """Yield the step for the child Zone of an NS RecordSet. It never blocks: the last name servers stay published."""
+    """Yield the step for the child Zone of an NS or DS RecordSet. It never blocks: the last values stay published."""
     if record.from_zone is None:
         return
     if (zone := zones.get(record.from_zone)) is None:
@@ -36,7 +36,11 @@ def child(record: ClaimedRecord, zones: Mapping[ZoneKey, Document]) -> Iterator[
         return
     state, servers = summarise(zone, CONDITIONS["Zone"]).state, ", ".join(zone_facts.name_servers(zone))
     message = f"it follows {zone_facts.title(zone)} ({zone['spec']['domainName']}, {state})"
-    yield Step("child", ExplanationResult.INFO, f"{message}, which has {servers or 'no name servers'}")
+    said = f"which has {servers or 'no name servers'}"
+    if record.type == "DS":
+        signing = zone_facts.signing(zone)
+        said = f"whose signing is {signing.state}. {signing.message}" if signing else "which reports no signing"
+    yield Step("child", ExplanationResult.INFO, f"{message}, {said}")
 
 
 def parent(zone: Document | None, zones: Mapping[ZoneKey, Document]) -> Iterator[Step]:

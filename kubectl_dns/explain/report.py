@@ -86,6 +86,8 @@ def headline(one: Explanation, *, with_zone: bool) -> str:
     record, stopped = one.record, one.stopped
     word = "" if record.summary.state is State.LIVE else f" ({record.summary.state})"
     state = "is live" if stopped is None else f"is not live{word}"
+    if stopped is None and record.has_no_ds:
+        state = "needs no record now"
     if stopped is None and record.problem:
         state = "is published, but needs attention"
     if one.blocked:

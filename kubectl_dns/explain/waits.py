@@ -16,6 +16,7 @@ WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
     WaitCause.SUCCESSOR: (AUTHOR, "Correct the new RecordSet. To give up the record, delete all its successors."),
     WaitCause.MEMBER: (AUTHOR, "Correct or delete the member that the message names."),
     WaitCause.DELEGATION: (AUTHOR, "Create or correct the NS RecordSet of this name."),
+    WaitCause.DS_MISMATCH: (AUTHOR, "Let the DS follow the delegated Zone with rdata.fromZone, or delete the DS."),
     WaitCause.DUPLICATE: (AUTHOR, "Delete one of the two RecordSets."),
     WaitCause.POLICY: (ZONE_OWNER, "Allow this RecordSet in spec.allowedRecordSets of Zone {zone}."),
     WaitCause.ACCEPTANCE: (AUTHOR, "Read the condition Accepted, and correct the edit."),
@@ -30,3 +31,8 @@ WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
     ),
 }
 """The actor, and a template for `str.format`."""
+QUEUE_ADVICE: Mapping[str, str] = {
+    WaitCause.CHILD_KEYS: "Wait, unless status.dnssec of the child Zone asks its owner to act.",
+    WaitCause.CACHED_DELEGATION: "Wait. The change is sent when the earlier DS or NS has left all caches.",
+}
+"""The advice for waits that need nobody, but can take days."""

@@ -84,6 +84,8 @@ def _advice(zone: Document, shape: str) -> Iterator[str]:
     """Yield what a restore needs."""
     if zone_facts.is_private(zone):
         yield manifests.PRIVATE if shape == "manifests" else files.PRIVATE
+    if zone_facts.is_signed(zone):
+        yield "The zone is signed, and no backup has its keys. Remove the parent's DS before a new zone serves it."
     if shape == "manifests" and manifests.lacks_zone_id(zone):
         yield "The zone's id is not known. Before a restore, set the Zone's spec.adoption."
 
@@ -137,5 +139,8 @@ def _file(zone: ExportedZone, entries: Sequence[Entry], shape: str) -> tuple[str
         *(("comment", one, why) for one, why in file.commented),
         *((LEFT_OUT, one, why) for one, why in file.left),
         *(("changed", one, "its options are left out; manifests have them") for one in reduced),
-        *(("changed", one, "it has today's name servers of its child Zone; manifests keep fromZone") for one in copied),
+        *(
+            ("changed", one, f"it has today's {one.record.followed} of its child Zone; manifests keep fromZone")
+            for one in copied
+        ),
     ]

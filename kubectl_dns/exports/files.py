@@ -61,7 +61,9 @@ class Entry:
         """Why neither a zone file nor octoDNS can express the record set, or ""."""
         if self.record.set_identifier:
             return "it has a routing policy"
-        return "the name servers of its child Zone are not known" if self.record.is_unresolved else ""
+        if self.record.has_no_ds:
+            return "its child Zone offers no DS now"
+        return f"the {self.record.followed} of its child Zone are not known" if self.record.is_unresolved else ""
 
     @property
     def cloudflare(self) -> Mapping[str, Any]:

@@ -9,6 +9,7 @@ from libdnsapi.api.names import (
     CLOUDFLARE_PROVIDER,
     CONFIRM_ADOPTIONS_ANNOTATION,
     CONFIRM_DELETIONS_ANNOTATION,
+    DS_REMOVED_ANNOTATION,
     END_DELAY_ANNOTATION,
     GROUP,
     KEEP_RECORDS_ANNOTATION,
@@ -24,6 +25,7 @@ KEPT = ("labels", "annotations")
 """The metadata fields that a manifest keeps, besides name and namespace."""
 PASSING = {
     "kubectl.kubernetes.io/last-applied-configuration",
+    DS_REMOVED_ANNOTATION,
     END_DELAY_ANNOTATION,
     CONFIRM_ADOPTIONS_ANNOTATION,
     CONFIRM_DELETIONS_ANNOTATION,

@@ -79,6 +79,8 @@ def _remarks_on_protection(hold: Hold) -> Iterator[str]:
         )
     if any(one["spec"]["type"] == "NS" for one in hold.gone.record_sets):
         yield "A kept NS record stays when its zone is deleted. Somebody else can then take over the name."
+    if any(one["spec"]["type"] == "DS" for one in hold.listed):
+        yield "A kept DS record does not follow its child zone. If the keys there change, resolvers refuse that zone."
     if hold.gone.unseen:
         yield f"You may not read the ZoneUnit, so {output.count(hold.gone.unseen, 'waiting record')} get no manifest."
     if not hold.reserves and any(sharing.needs_permission(hold.zone, claims.key_of(one)[0]) for one in hold.listed):
@@ -92,7 +94,7 @@ def _remarks_on(claim: Document) -> Iterator[str]:
     is_about_spec = accepted.get("observedGeneration") != claim["metadata"].get("generation")
     if accepted.get("status") == ConditionStatus.FALSE and is_about_spec:
         yield f"RecordSet {namespace}/{name} was refused, so its manifest may differ from the record. Check it."
-    if child := claims.child_of(claim["spec"], namespace):
+    if claim["spec"]["type"] == "NS" and (child := claims.child_of(claim["spec"], namespace)):
         yield (
             f"RecordSet {namespace}/{name} delegates to Zone {'/'.join(child)}. If that zone is deleted at the "
             "provider, remove the kept NS record there, or somebody else can take over the name."

@@ -15,6 +15,7 @@ from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.states import State, summarise
 from libdnsapi.dns._addresses import ADDRESS_TYPES, ONE_NAMESPACE
+from libdnsapi.dns._rdata import body_field
 from libdnsapi.dns.policy import policy_refusal
 
 
@@ -88,8 +89,9 @@ def _check_object(move: Move, before: Document) -> None:
         raise CommandError(f"a new RecordSet cannot have this value: {problem}", "Correct the value, then move it.")
     child = claims.child_of(before["spec"], move.old[0])
     if child is not None and move.new[0] not in {child[0], claims.zone_of(before)[0]}:
+        body = body_field(before["spec"]["type"])
         raise CommandError(
-            f"spec.ns.fromZone: a RecordSet in {move.new[0]} may not follow Zone {'/'.join(child)}",
+            f"spec.{body}.fromZone: a RecordSet in {move.new[0]} may not follow Zone {'/'.join(child)}",
             "It must be in the namespace of the child Zone or of the parent Zone.",
         )
     if move.after is not None and wanted(move.after) != move.spec:

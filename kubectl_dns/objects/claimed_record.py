@@ -31,7 +31,7 @@ class ClaimedRecord:
     routing: Mapping[str, Any] = field(default_factory=dict)
     """The options with a member's policy and health check."""
     from_zone: tuple[str, str] | None = None
-    """The child Zone whose name servers it publishes."""
+    """The child Zone whose name servers or DS it publishes."""
     problem: str = ""
     """The reason why the RecordSet needs a person's attention, or ""."""
     deleted: bool = False
@@ -54,14 +54,24 @@ class ClaimedRecord:
 
     @property
     def is_unresolved(self) -> bool:
-        """True if the record uses `ns.fromZone`, and the child Zone's name servers are unknown."""
-        return self.from_zone is not None and self.values[0].startswith(FROM_ZONE)
+        """True if the record uses `fromZone`, and the child Zone's values are unknown."""
+        return self.from_zone is not None and any(one.startswith(FROM_ZONE) for one in self.values)
+
+    @property
+    def has_no_ds(self) -> bool:
+        """True if there should be no record now, because the child Zone offers no DS."""
+        return self.from_zone is not None and not self.values
+
+    @property
+    def followed(self) -> str:
+        """What `fromZone` takes from the child Zone."""
+        return "DS values" if self.type == "DS" else "name servers"
 
     @property
     def shown(self) -> str:
         """The record's values in one line."""
         child = f"{FROM_ZONE}{'/'.join(self.from_zone)}: " if self.from_zone and not self.is_unresolved else ""
-        return child + ", ".join(self.values)
+        return child + ("no DS" if self.has_no_ds else ", ".join(self.values))
 
     @property
     def alias(self) -> bool:

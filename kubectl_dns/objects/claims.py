@@ -11,6 +11,7 @@ from libdnsapi.api._deletion_delay import is_token_set
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.dns import _shown_values
+from libdnsapi.dns._rdata import body_field
 
 if TYPE_CHECKING:
     from kubectl_dns.client.cluster import Cluster
@@ -35,14 +36,14 @@ def record(
     spec, metadata, zone = claim["spec"], claim["metadata"], zone_of(claim)
     status, child = claim.get("status") or {}, child_of(spec, metadata["namespace"])
     name = status.get("fqdn") or _full(spec.get("name", ""), domains.get(zone), zone)
-    resolved = tuple(status.get("nameServers") or ()) if child else ()
+    resolved = tuple(status.get("ds" if spec["type"] == "DS" else "nameServers") or ()) if child else ()
     known = zones or {}
     summary = problems.summary_of(claim, known.get(zone))
     return ClaimedRecord(
         name=name,
         type=spec.get("type", ""),
         ttl=spec.get("ttl"),
-        values=resolved or values(spec, metadata["namespace"]),
+        values=() if has_no_ds(claim) else resolved or values(spec, metadata["namespace"]),
         zone=zone,
         owner=(metadata["namespace"], metadata["name"]),
         summary=summary,
@@ -66,7 +67,15 @@ def zone_of(claim: Document) -> ZoneKey:
 def movable(claim: Document) -> Document:
     """Return the spec of a RecordSet so that it follows the same child Zone in any namespace."""
     child = child_of(claim["spec"], claim["metadata"]["namespace"])
-    return {**claim["spec"], **({"ns": {"fromZone": as_reference(child)}} if child else {})}
+    return {
+        **claim["spec"],
+        **({body_field(claim["spec"]["type"]): {"fromZone": as_reference(child)}} if child else {}),
+    }
+
+
+def has_no_ds(claim: Document) -> bool:
+    """Return True if a DS follows a child Zone that offers none. It is accepted, but has no item and no record."""
+    return (claim.get("status") or {}).get("ds") == [] and child_of(claim["spec"], "") is not None
 
 
 def accepted(claim: Document) -> bool:

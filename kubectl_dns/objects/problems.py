@@ -17,10 +17,11 @@ Claim = Mapping[str, Any]
 MISLEADING = {
     WarningReason.DANGLING_TARGET,
     WarningReason.DELEGATION_OUTDATED,
+    WarningReason.DS_MISMATCH,
     WarningReason.KEPT_WITHOUT_ADDRESS,
     WarningReason.ONLY_STANDBYS,
 }
-"""Warnings of record sets that resolvers get, but that may send clients to the wrong place."""
+"""Warnings of record sets that resolvers get, but that may send clients to the wrong place, or nowhere."""
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
 """Reasons that mean broken credentials or missing rights at the provider."""
 _NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY}
@@ -61,6 +62,8 @@ def problem(
             return Reason.EXTERNAL_RESOURCE_NOT_FOUND.value
         if zone_facts.is_undelegated(zone, zones):
             return WarningReason.NOT_DELEGATED.value
+        if WarningReason.DS_MISMATCH in zone_facts.warnings(zone):
+            return WarningReason.DS_MISMATCH.value
     reasons = (one["reason"] for one in (claim.get("status") or {}).get("warnings") or ())
     return next((reason for reason in reasons if hides(reason, zone) or reason in MISLEADING), "")
 

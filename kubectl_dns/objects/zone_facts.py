@@ -41,6 +41,11 @@ def signing(zone: Zone | None) -> ZoneSigning | None:
     return ZoneSigning(found["state"], tuple(found.get("ds") or ()), found.get("message", ""), needs_person, keys)
 
 
+def is_signed(zone: Zone | None) -> bool:
+    """Return True if a Zone is known to have keys."""
+    return bool((found := signing(zone)) and found.keys)
+
+
 def is_private(zone: Zone | None) -> bool:
     """Return True if a Zone answers only inside its networks. None is a Zone that may not be read."""
     return bool(zone and (zone.get("status") or {}).get("visibility") == PRIVATE)

@@ -85,7 +85,7 @@ def _with_new_items(found: Sequence[Ledger]) -> Iterator[ZoneKey]:
 def _with_new_claims(found: Sequence[Ledger], record_sets: Sequence[Document]) -> Iterator[ZoneKey]:
     """Yield the Zones of RecordSets that core has neither put into the ledger nor refused."""
     placed = {ledgers.owner(item) for ledger in found for item, _ in ledger.pairs()}
-    for claim in (one for one in record_sets if claims.key_of(one) not in placed):
+    for claim in (one for one in record_sets if claims.key_of(one) not in placed and not claims.has_no_ds(one)):
         said = summarise(claim)
         if said.state is State.PENDING or said.reason in _ZONE_IS_LATE:
             yield claims.zone_of(claim)

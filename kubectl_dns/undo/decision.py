@@ -114,8 +114,7 @@ def _delayed(history: History, reversal: Reversal, claim: Document) -> Results:
         return
     child = writes[-1].entry.get("childZone") if writes and writes[-1].old is None else None
     content = manifests.following(content_of(claim), child, key[0], history.key)
-    if "ns" in content:
-        yield Note(Remark.FROM_ZONE if "fromZone" in content["ns"] else Remark.NAME_SERVERS, title(reversal))
+    yield from _delegation_remarks(reversal, content)
     yield manifests.edited(claim, content)
 
 
@@ -152,12 +151,15 @@ def _is_reached(goal: _Goal) -> bool:
 
 def _obstacle(goal: _Goal) -> Step | None:
     holder, content = goal.reversal.record.holder, goal.content or {}
+    follows = holder and claims.child_of(holder["spec"], "")
     obstacles = {
         Step.MARKER: not goal.owner,
         Step.SOURCE: origins.pipeline(holder) if holder else content and goal.owner.get("source"),
         Step.INEXACT: "text" in content,
         Step.OTHER_PROVIDER: content and _is_for_another_provider(goal),
-        Step.CHILD: content and holder and claims.child_of(holder["spec"], "") and not _was_edited(goal),
+        # A DS can appear days after its RecordSet, so its creation is no reason to delete that.
+        Step.SIGNING: follows and goal.write.key[1] == "DS" and not (content and _was_edited(goal)),
+        Step.CHILD: content and follows and not _was_edited(goal),
     }
     return next((step for step, applies in obstacles.items() if applies), None)
 
@@ -210,12 +212,17 @@ def _remarks(goal: _Goal, content: Document) -> Iterator[Note]:
     is_found = goal.write.entry["cause"] in _CAUSES or goal.reversal.earlier is None
     if "txt" in content and goal.reversal.undone and is_found and "text" not in (goal.write.old or ()):
         yield Note(Remark.STRINGS, title(goal.reversal))
-    if "ns" in content:
-        yield Note(Remark.FROM_ZONE if "fromZone" in content["ns"] else Remark.NAME_SERVERS, title(goal.reversal))
+    yield from _delegation_remarks(goal.reversal, content)
+
+
+def _delegation_remarks(reversal: Reversal, content: Document) -> Iterator[Note]:
+    body, fixed = ("rdata", Remark.FIXED_DS) if reversal.record.key[1] == "DS" else ("ns", Remark.NAME_SERVERS)
+    if body in content:
+        yield Note(Remark.FROM_ZONE if "fromZone" in content[body] else fixed, title(reversal))
 
 
 def _child_zone(goal: _Goal) -> Document | None:
-    """Return the child Zone whose name servers an undo restores in an NS record, or None.
+    """Return the child Zone whose name servers or DS an undo restores, or None.
 
     History entries of edits are skipped: they do not say whether the child Zone had the old or the new servers.
     """

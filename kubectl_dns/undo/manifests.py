@@ -61,13 +61,13 @@ def rebuilt(zone: ZoneKey, write: Write, owner: Document, content: Document) -> 
 
 
 def following(content: Document, child: Document | None, namespace: str, parent: ZoneKey) -> Document:
-    """Return a delegation with `ns.fromZone`, if a child Zone had its name servers and the namespace may name it.
+    """Return an NS or DS with `fromZone`, if a child Zone had its values and the namespace may name it.
 
     Fixed name servers would outlive the child, and somebody else could then serve its domain.
     """
     if child is None or namespace not in {child["namespace"], parent[0]}:
         return content
-    return content | {"ns": {"fromZone": as_reference(key_of(child))}}
+    return content | {"rdata" if "rdata" in content else "ns": {"fromZone": as_reference(key_of(child))}}
 
 
 def free_name(manifest: Document, taken: Container[ZoneKey]) -> str:

@@ -52,8 +52,9 @@ class Remark(Enum):
         "These manifests have `null` values, so that kubectl apply removes added fields. For server-side apply, as "
         "in Flux, delete those lines:"
     )
-    FROM_ZONE = "These had the name servers of a child Zone, so their manifests use ns.fromZone:"
+    FROM_ZONE = "These had the name servers or DS of a child Zone, so their manifests use fromZone:"
     NAME_SERVERS = "Check that these name servers still serve their zone. Otherwise a stranger could create it there:"
+    FIXED_DS = "Check that these DS values still fit their zone's keys. If it is a Zone here, prefer rdata.fromZone:"
     ADOPTS = (
         "These records stayed when their RecordSets were deleted. Their manifests adopt them, so leave out any that "
         "you gave up on purpose. A shared or protected zone may need the annotation dns.appthrust.io/allow-adoption:"
@@ -131,6 +132,7 @@ class Step(Enum):
     PATCH = "kubectl apply may leave the fields that were added to these. If they remain after the manifests, run:"
     SOURCE = "A source made these, and would overwrite a manifest. Restore the route, Service, Ingress or DNSEndpoint:"
     CHILD = "These follow a child Zone with ns.fromZone. Restore that Zone, or check and enter the old name servers:"
+    SIGNING = "These follow the signing of a child Zone. Change that Zone's spec.dnssec, or the RecordSet, by hand:"
     JOINED = "These had several strings in one value. A RecordSet joins them, which changes their meaning for DNS-SD:"
     INEXACT = "No RecordSet can say exactly what these had. Pause the Zone and set them at the provider:"
     OTHER_PROVIDER = "These were written for another domain, provider or version. Write their manifests by hand:"

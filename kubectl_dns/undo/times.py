@@ -71,7 +71,7 @@ def of_write(write: Write, holder: Document | None) -> datetime | None:
     """Return when a write was asked for, if that is known. `holder` has its record today."""
     if write.new is None:
         return of(write.record_set, "deletedAt")
-    if claims.child_of(holder["spec"], "") if holder else write.key[1] == "NS":
+    if claims.child_of(holder["spec"], "") if holder else write.key[1] in {"NS", "DS"}:
         return None  # it can change with its child Zone
     time = asked(holder) if holder and edits_after(write, holder) == 0 else None
     if time and time <= write.time:

@@ -273,6 +273,7 @@ def test_a_record_set_that_may_not_retain_is_kept_if_it_blocks_a_namespace_and_n
 
 SOURCE = {MANAGED_BY_LABEL: MANAGED_BY}
 REFUSED = [{"type": "Accepted", "status": "False", "reason": "NotAllowedByZone", "observedGeneration": 1}]
+DS = {"spec__type": "DS", "spec__a": None, "spec__rdata": {"fromZone": {"name": "lab"}}}
 DELEGATION = {"spec__type": "NS", "spec__a": None, "spec__ns": {"fromZone": {"name": "lab"}}}
 
 
@@ -285,6 +286,7 @@ DELEGATION = {"spec__type": "NS", "spec__a": None, "spec__ns": {"fromZone": {"na
         ([holding(1, metadata__deletionTimestamp=NOW), deleted("a")], ["public", "a"], "The Zone is being deleted"),
         ([holding(1), changed(deleted("a"), status__conditions=REFUSED)], ["a"], "may differ from the record"),
         ([holding(1), deleted("a", **DELEGATION)], ["a"], "delegates to Zone team-a/lab"),
+        ([holding(1), deleted("a", **DS)], ["a"], "A kept DS record does not follow"),
         ([holding(2), deleted("a")], ["a"], "Not kept: 1 other held deletion."),
     ],
 )

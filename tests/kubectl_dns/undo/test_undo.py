@@ -23,6 +23,7 @@ from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.histories import NOW, OLD_ZONE, PROVIDER, RecordedCluster, a, at, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PRIVATE
 from tests.kubectl_dns.protected import RESERVED
+from tests.kubectl_dns.signed import RIGHT
 
 WINDOW = f"--zone dns/public --since {at(10)}"
 DELETIONS = f"{WINDOW} --deleted-from team-a"
@@ -32,6 +33,7 @@ PROXIED = {"a": a(1)["a"], "options": {"proxied": True}}
 SERVERS, OTHER_SERVERS = ({"ttl": 300, "ns": {"nameServers": [f"ns{n}.example.net"]}} for n in (1, 2))
 CHILD = {"namespace": "team-a", "name": "child"}
 FOLLOWS = {"ttl": 300, "ns": {"fromZone": CHILD}}
+FIXED_DS, FOLLOWING_DS = ({"ttl": 300, "rdata": body} for body in ({"values": [RIGHT]}, {"fromZone": CHILD}))
 HOLDING = changed(OLD_ZONE, status__heldDeletions={"count": 60, "token": "t"})
 LEAVING = live(a(1), metadata__deletionTimestamp=at(11))
 SECOND = ref(generation=2)
@@ -314,6 +316,16 @@ CASES = {
         [live(FOLLOWS, "www", "NS")],
         {},
         {Step.CHILD},
+    ),
+    "a deleted DS": Case([write(11, FIXED_DS, None, type="DS")], [], {"www": FIXED_DS}, {Remark.FIXED_DS}),
+    "a deleted DS of a child Zone": Case(
+        [write(11, FIXED_DS, None, type="DS", childZone=CHILD)], [], {"www": FOLLOWING_DS}, {Remark.FROM_ZONE}
+    ),
+    "a DS that its child withdrew": Case(
+        [write(11, FIXED_DS, None, type="DS")], [live(FOLLOWING_DS, "www", "DS")], {}, {Step.SIGNING}
+    ),
+    "a DS whose child became Ready": Case(
+        [write(11, None, FIXED_DS, type="DS")], [live(FOLLOWING_DS, "www", "DS")], {}, {Step.SIGNING}
     ),
     "an edit to fromZone": Case(
         [write(1, None, SERVERS, type="NS"), write(11, SERVERS, OTHER_SERVERS, type="NS", recordSet=SECOND)],
