@@ -1,6 +1,6 @@
 """Checks whether the parent zones delegate to Zones. Queries run in parallel, because DNS may be blocked here."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 
 from kubectl_dns.check.finding import Finding
@@ -20,15 +20,21 @@ DELEGATED = {ExplanationResult.OK: True, ExplanationResult.FAIL: False}
 
 def asked(zones: Sequence[Document]) -> list[Step]:
     """Return for each Zone whether it is delegated to its name servers; `unknown` if no resolver answered in time."""
+    return in_parallel(delegated, zones)
+
+
+def in_parallel(question: Callable[[Document], Step], zones: Sequence[Document]) -> list[Step]:
+    """Ask DNS a question about each Zone."""
     with ThreadPoolExecutor(AT_ONCE) as pool:
-        answers = [pool.submit(_asked, zone) for zone in zones]
+        answers = [pool.submit(question, zone) for zone in zones]
         wait(answers, SECONDS)
         pool.shutdown(wait=False, cancel_futures=True)
     late = Step("delegation", ExplanationResult.UNKNOWN, "no resolver answered")
     return [late if answer.cancelled() else answer.result() for answer in answers]
 
 
-def _asked(zone: Document) -> Step:
+def delegated(zone: Document) -> Step:
+    """Return whether a Zone is delegated to its name servers."""
     servers = zone_facts.name_servers(zone)
     if zone_facts.hides_name_servers(zone):
         return Step("delegation", ExplanationResult.UNKNOWN, "its provider reports no name servers")

@@ -21,7 +21,12 @@ def is_shared(cluster: Cluster, zone: Document) -> bool:
         if error.status != FORBIDDEN:
             raise
         return False
-    tags = (found["spec"].get("parameters") or {}).get("tags") if found else None
+    return found is not None and has_shared_tag(found["spec"].get("parameters") or {})
+
+
+def has_shared_tag(parameters: Document) -> bool:
+    """Return True if the parameters of a ZoneClass mark its zones as shared."""
+    tags = parameters.get("tags")
     return isinstance(tags, dict) and is_true(str(tags.get(SHARED_TAG)))
 
 
