@@ -12,6 +12,7 @@ from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.waiting import beside
 from kubectl_dns.terminal import manual, output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
+from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.names import API_VERSION, GROUP
 from libdnsapi.api.reasons import WarningReason
@@ -33,6 +34,7 @@ def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     yield from leaders.findings(cluster, namespace, installed)
     yield providers.accounts(cluster, installed)
     yield zones(cluster)
+    yield from signing(cluster, namespace)
     yield from protection(cluster, namespace)
     yield records(cluster, namespace)
 
@@ -116,6 +118,19 @@ def _ready_zones(found: Sequence[Document]) -> Finding:
     result = ExplanationResult.FAIL if reasons[named[0]] in problems.NO_ACCESS else ExplanationResult.WAIT
     message += f"; {held.message}" if held else ""
     return Finding("zones", result, message, "runbooks/DnsapiZoneNotProgrammed.md", ALL_ZONES)
+
+
+def signing(cluster: Cluster, namespace: str) -> Iterator[Finding]:
+    """Yield a finding for each Zone whose chain of trust is broken, or whose signing needs a person."""
+    for zone in claims.widest(cluster, "zones", namespace)[0]:
+        if (found := zone_facts.signing(zone)) is None:
+            continue
+        warnings = zone_facts.warnings(zone)
+        is_broken = WarningReason.DS_MISMATCH in warnings or found.state == SigningState.FAILING
+        if is_broken or WarningReason.SIGNING_STALLED in warnings:
+            message = f"{zone_facts.title(zone)}: {warnings.get(WarningReason.DS_MISMATCH, found.message)}"
+            result = ExplanationResult.FAIL if is_broken else ExplanationResult.WAIT
+            yield Finding("dnssec", result, message, manual.DNSSEC)
 
 
 def protection(cluster: Cluster, namespace: str) -> Iterator[Finding]:

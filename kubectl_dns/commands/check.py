@@ -29,7 +29,7 @@ SIGNS = {"ok": "ok", "wait": "warn", "fail": "FAIL", "info": "info", "unknown": 
     help="Find the objects that a rollback to this release would harm.",
 )
 @click.option(
-    "--dns/--no-dns", "ask", default=True, show_default=True, help="Check that the parent zones delegate to the Zones."
+    "--dns/--no-dns", "ask", default=True, show_default=True, help="Check the Zones' delegations and DS records in DNS."
 )
 @click.option("--strict", is_flag=True, help="Exit with 1 for warnings, too.")
 @output_option("text", "json", "yaml")
@@ -80,6 +80,7 @@ def _looked(cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | N
     yield from tokens.findings(cluster)
     yield from pods.findings(cluster)
     if ask:
-        from kubectl_dns.check import delegations  # noqa: PLC0415 — slow imports that --no-dns does not need
+        from kubectl_dns.check import delegations, public_ds  # noqa: PLC0415 — slow imports that --no-dns does not need
 
         yield from delegations.findings(cluster)
+        yield from public_ds.findings(cluster, namespace)

@@ -122,6 +122,16 @@ def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resol
     return Step("delegation", ExplanationResult.FAIL, f"{domain} is delegated to {', '.join(sorted(found))}: {remedy}")
 
 
+def public_ds(domain: str) -> tuple[str, ...] | None:
+    """Return the DS values that the local resolver has for a domain, or None if it does not answer."""
+    try:
+        return tuple(map(_text, dns.resolver.resolve(f"{domain}.", "DS", lifetime=SECONDS)))
+    except (dns.resolver.NXDOMAIN, dns.resolver.NoAnswer):
+        return ()
+    except (OSError, dns.exception.DNSException):
+        return None
+
+
 def caches(
     record: ClaimedRecord,
     resolver: dns.resolver.Resolver | None = None,

@@ -4,6 +4,7 @@ NAMESPACE = "dns-system"
 """The namespace in which the manual installs dnsapi."""
 TITLES = {
     "how-to/certificates.md": "Certificates",
+    "how-to/dnssec.md": "Signed zones",
     "how-to/install.md": "Install",
     "how-to/kubectl-dns.md": "kubectl dns",
     "how-to/restore.md": "Back up and restore",
@@ -16,6 +17,7 @@ TITLES = {
     "troubleshooting.md": "Troubleshooting",
 }
 """The titles in the manual's navigation."""
+DNSSEC = "how-to/dnssec.md"
 WEBHOOK_UNREACHABLE = "troubleshooting.md#dnsapiwebhookunreachable"
 _SECTIONS = {WEBHOOK_UNREACHABLE: "DnsapiWebhookUnreachable"}
 

@@ -18,6 +18,12 @@ class Hazard(Enum):
         "controller, or delete the RecordSet."
     )
     WILDCARD_COPY = "0.4.0 would never remove this copy of a wildcard. Wait until its Challenge is over."
+    FOLLOWING_DS = (
+        "0.4.0 cannot read rdata.fromZone. Replace it by rdata.values with the values of status.ds. If there are none, "
+        "delete the RecordSet."
+    )
+    SIGNING_KEY = "0.4.0 refuses a class with the parameter dnssec.kmsKeyARN. Remove dnssec; signed zones stay signed."
+    DNSSEC = "0.4.0 ignores spec.dnssec, and drops status.dnssec. Signing stays as it is, and nothing guards the DS."
     WILDCARD_ANSWERS = "0.4.0 ignores keep-wildcard-answers, so a Challenge takes its host away from a wildcard again."
 
     CERTIFICATES = "0.3.0 has no solver and cleans up no tokens. Switch off certificates."
@@ -52,6 +58,7 @@ class Hazard(Enum):
 WARNINGS = frozenset(
     {
         Hazard.WILDCARD_ANSWERS,
+        Hazard.DNSSEC,
         Hazard.PROTECTION,
         Hazard.IMMEDIATE,
         Hazard.MOVE,
@@ -64,6 +71,15 @@ WARNINGS = frozenset(
 """A feature is lost, but the rollback itself changes no record."""
 OF_RELEASE = {
     "0.3.0": tuple(Hazard),
-    "0.4.0": (Hazard.DEFAULT_TARGETS, Hazard.LEVEL, Hazard.KEPT_ADDRESS, Hazard.WILDCARD_COPY, Hazard.WILDCARD_ANSWERS),
+    "0.4.0": (
+        Hazard.DEFAULT_TARGETS,
+        Hazard.LEVEL,
+        Hazard.KEPT_ADDRESS,
+        Hazard.WILDCARD_COPY,
+        Hazard.WILDCARD_ANSWERS,
+        Hazard.FOLLOWING_DS,
+        Hazard.SIGNING_KEY,
+        Hazard.DNSSEC,
+    ),
 }
 """The hazards of a rollback to each release."""

@@ -46,6 +46,7 @@ def _judged(cluster: Cluster) -> Iterator[tuple[str, rules.Hazards]]:
         {Hazard.CERTIFICATES: any(solver.findings(cluster))},
     )
     yield from ((_title(one), rules.of_provider(one)) for one in cluster.list("providers"))
+    yield from ((_title(one), rules.of_class(one)) for one in cluster.list("zoneclasses"))
     yield from ((_title(one), rules.of_zone(one)) for one in zones)
     yield from ((_title(one), rules.of_record_set(one)) for one in record_sets)
     yield from ((_title(one), rules.of_pipeline(one)) for one in pipelines)

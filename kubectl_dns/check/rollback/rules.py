@@ -36,11 +36,20 @@ def of_provider(provider: Document) -> Hazards:
     return {Hazard.ALIAS_TYPES: is_outside and any(one.get("recordSet", {}).get("aliasTypes") for one in versions)}
 
 
+def of_class(zone_class: Document) -> Hazards:
+    """Return the rollback hazards of a ZoneClass."""
+    spec = zone_class["spec"]
+    return {
+        Hazard.SIGNING_KEY: spec["provider"]["name"] == names.ROUTE53_GROUP and "dnssec" in spec.get("parameters", ())
+    }
+
+
 def of_zone(zone: Document) -> Hazards:
     """Return the rollback hazards of a Zone."""
     return {
         Hazard.DELETION: "deletionTimestamp" in zone["metadata"],
         Hazard.PROTECTION: zone_facts.is_protected(zone),
+        Hazard.DNSSEC: "dnssec" in zone["spec"],
         Hazard.WILDCARD_ANSWERS: is_true(annotations(zone).get(KEEP_WILDCARDS_ANNOTATION)),
     }
 
@@ -54,6 +63,7 @@ def of_record_set(claim: Document) -> Hazards:
         Hazard.WILDCARD_COPY: is_wildcard_copy(claim["metadata"].get("labels", {})),
         Hazard.KEPT_ADDRESS: KEPT_WITHOUT_ADDRESS_ANNOTATION in noted and sources.POLICY_ANNOTATION not in noted,
         Hazard.ALIAS: _is_newer_alias(spec),
+        Hazard.FOLLOWING_DS: "fromZone" in spec.get("rdata", {}),
         Hazard.KEEP_TTL: "keepTTL" in spec.get("adoption", {}),
         Hazard.IMMEDIATE: noted.get(names.DELETION_POLICY_ANNOTATION) == "Immediate",
         Hazard.MOVE: names.MOVE_TO_ANNOTATION in noted,

@@ -12,9 +12,10 @@ from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, WILDCARD_COPY
 from libdnsapi.api.externaldns import names as sources
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns._labels import hashed
-from tests.apiserver.manifests import ITEM, PROVIDER_OBJECT, ZONE_UNIT, ZONE_UNIT_SLICE, changed
+from tests.apiserver.manifests import ITEM, PROVIDER_OBJECT, ZONE_CLASS, ZONE_UNIT, ZONE_UNIT_SLICE, changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim, zone
+from tests.kubectl_dns.signed import DS, RIGHT, fixed
 
 TIME = "2026-01-01T00:00:00Z"
 CHILD = zone("child", "www.example.com")
@@ -26,7 +27,10 @@ class ReadOnly(MemoryCluster):
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document, **errors: int) -> None:
         super().__init__(monkeypatch)
-        self.objects = {(f"{one['kind'].lower()}s", "", str(number)): one for number, one in enumerate(objects)}
+        self.objects = {
+            (f"{one['kind'].lower()}s".replace("sss", "sses"), "", str(number)): one
+            for number, one in enumerate(objects)
+        }
         self.errors = errors
 
     def request(self, method: str, path: str, body: object = None, content_type: str = "") -> ClusterAnswer:
@@ -67,6 +71,9 @@ SINCE_FOURTH: list[tuple[str, list[Document]]] = [
     ("fail default-targets", [pipeline(defaults={"targets": ["tunnel.example.com"]})]),
     ("fail kept-address", [claim("www", metadata__annotations={KEPT_WITHOUT_ADDRESS_ANNOTATION: "true"})]),
     ("fail wildcard-copy", [claim("www", metadata__labels={WILDCARD_COPY_LABEL: "true"})]),
+    ("fail following-ds", [DS, changed(fixed(RIGHT), metadata__name="fixed")]),
+    ("fail signing-key", [changed(ZONE_CLASS, spec__parameters={"dnssec": {"kmsKeyARN": "arn"}})]),
+    ("warn dnssec", [changed(PUBLIC, spec__dnssec={}), ZONE_CLASS]),
     ("warn wildcard-answers", [changed(PUBLIC, metadata__annotations={KEEP_WILDCARDS_ANNOTATION: "true"})]),
 ]
 SECOND_LEVEL = ("fail level", [pipeline(compatibility={"level": 2})])
