@@ -1,4 +1,4 @@
-"""Checks `ns.fromZone` in the plan: the child Zone must match, and its deletion ends the delegation."""
+"""Checks `fromZone` in the plan: the child Zone must match, and its deletion ends the delegation."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -8,9 +8,9 @@ from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, record
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.surroundings import Absent, Surroundings
+from libdnsapi.dns._rdata import body_field
 
-FIELD = "spec.ns.fromZone"
-WITHDRAWN = "The NS record of RecordSet {} is withdrawn first, unless its deletion policy is Retain."
+WITHDRAWN = "The {} record of RecordSet {} is withdrawn first, unless its deletion policy is Retain."
 
 
 def judged(
@@ -36,19 +36,26 @@ def _judge(
     name, domain = record(one, domains)[1], domains.get(key[1:])
     if child is not None and child.action is PlannedAction.DELETE and not child.is_refused:
         if not around.is_online:  # otherwise the webhook has said it
-            planned[key] = child.noted(WITHDRAWN.format("/".join(one.key[1:])))
+            planned[key] = child.noted(WITHDRAWN.format(_type(one), "/".join(one.key[1:])))
     elif name is not None and name.has_full_name and domain not in (None, name.name):
         planned[one.key] = _refused(one, f"{title} has the domain {domain}, but this name is {name.name}.")
     elif _is_private(key, planned) or (not isinstance(stored, Absent) and zone_facts.is_private(stored)):
         planned[one.key] = _refused(one, f"{title} is private, and only a public Zone can be delegated to.")
     elif stored is Absent.MISSING and (child is None or child.is_refused) and one.action is not PlannedAction.NONE:
-        planned[one.key] = one.noted(f"{title} does not exist. The RecordSet waits until it has name servers.")
+        planned[one.key] = one.noted(
+            f"{title} does not exist. The RecordSet waits until it has {name and name.followed}."
+        )
+
+
+def _type(one: PlannedChange) -> str:
+    return one.place[2] if one.place else ""
 
 
 def _refused(one: PlannedChange, why: str) -> PlannedChange:
     """Return a refused change, without the webhook's warning that says the same."""
-    return replace(one, notes=tuple(note for note in one.notes if not note.startswith(FIELD))).refused(
-        f"{FIELD}: {why}"
+    field = f"spec.{body_field(_type(one))}.fromZone"
+    return replace(one, notes=tuple(note for note in one.notes if not note.startswith(field))).refused(
+        f"{field}: {why}"
     )
 
 

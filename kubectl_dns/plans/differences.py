@@ -62,7 +62,7 @@ def shown(value: object) -> str:
 def _differing(path: str, old: object, new: object) -> Iterator[tuple[str, object, object]]:
     if old == new:
         return
-    if path == "protection" and None in (old, new):  # it counts even if it is empty
+    if path in {"protection", "dnssec"} and None in (old, new):  # it counts even if it is empty
         yield path, old, new
     elif isinstance(old, dict | None) and isinstance(new, dict | None):
         before, after = old or {}, new or {}

@@ -16,6 +16,7 @@ from kubectl_dns.plans import (
     owners,
     protection,
     rules,
+    signing,
     targets,
     texts,
 )
@@ -75,7 +76,8 @@ def _together(
     """Evaluate how the changes affect each other."""
     owned = owners.judged(children.judged(found, domains, around), pairs, around)
     noted = targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
-    return protection.noted(noted, pairs, around)
+    noted, notes = protection.noted(noted, pairs, around)
+    return signing.noted(noted, domains, around), notes
 
 
 def _zones(found: Manifests) -> dict[ZoneKey, Document]:

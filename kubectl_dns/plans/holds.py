@@ -22,6 +22,8 @@ from libdnsapi.ledger._zone_size import is_too_small, would_hold
 
 def is_owner(stored: Document, around: Surroundings) -> bool:
     """Return True if a stored RecordSet owns its name. If core refuses the end of a preview, it is still one."""
+    if claims.has_no_ds(stored):
+        return False
     reason = conditions(stored).get(ConditionType.ACCEPTED, {}).get("reason", Reason.ACCEPTED)
     if not claims.has_name(stored) or reason == Reason.ACCEPTED or "adoption" not in stored["spec"]:
         return claims.has_name(stored)

@@ -19,13 +19,17 @@ from webhook.routes import ENTRIES
 from webhook.validators.snapshot import Snapshot
 
 HERE = Path(__file__).parent
-PROVIDERS = ProviderContracts({objects.PROVIDER: objects.provider()}.get)
+WITH_DS: Document = objects.provider()
+WITH_DS["spec"]["versions"][0]["recordSet"]["rdataTypes"] = ["DS"]
+PROVIDERS = ProviderContracts({objects.PROVIDER: WITH_DS}.get)
 RULES = {entry.resource.kind: entry for entry in ENTRIES if not entry.warns}
 NOT_BY_PEOPLE = {"ZoneUnit", "ZoneUnitSlice", "ZoneGrant", "ZoneHistory", "Order"}
 SELECTOR: Any = {"matchLabels": {"team": "a"}, "matchExpressions": [{"key": "tier", "operator": "In", "values": ["a"]}]}
 VALID: list[Document] = [
     objects.record_set(spec__zoneRef__namespace="dns", spec__options={"flat": True}),
     objects.record_set(spec__type="NS", spec__a=None, spec__ns={"fromZone": {"namespace": "app", "name": "child"}}),
+    objects.record_set(spec__type="DS", spec__a=None, spec__rdata={"fromZone": {"namespace": "app", "name": "child"}}),
+    objects.zone(spec__dnssec={"state": "Signed"}),
     objects.zone(spec__adoption={"id": "Z1"}, spec__protection={"deletionDelay": "5m"}),
     objects.zone_class(
         spec__allowedZones={"namespaces": {"from": "Selector", "selector": SELECTOR}, "domainNames": ["example.com"]}
