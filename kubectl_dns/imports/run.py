@@ -5,7 +5,7 @@ import sys
 from dataclasses import replace
 from pathlib import Path
 
-from kubectl_dns.imports import files, formats, protection, summary, terraform
+from kubectl_dns.imports import files, formats, protection, signatures, summary, terraform
 from kubectl_dns.imports.found import Found, Read, ReadOptions
 from kubectl_dns.imports.manifests import ImportResult, make
 from kubectl_dns.imports.target import (
@@ -68,13 +68,13 @@ def run(  # noqa: PLR0913 — one argument an option
         _suffix(name_suffix),
     )
     with files.named(name):
-        result = make(read.found, target)
+        result = make(signatures.left_out(read), target)
     if read.private:
         notes.append(f"this is a private zone: its records become public unless Zone {zone} is private, too")
     is_private = read.private or zone_facts.is_private(stored_zone or {})
     if is_private and not name_suffix and not read.from_record_sets:
         notes.append("if a public Zone has this domain too, --name-suffix private keeps the objects' names apart")
-    notes += [*read.notes, *read.unread]
+    notes += [*read.notes, *read.unread, *signatures.notes(read, adopts=adopt)]
     protected = protection.protected(stored_zone) if protect and stored_zone else None
     if stored_zone:
         notes += protection.notes(protected or stored_zone, result.manifests, is_printed=bool(protected))

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Sequence
 
+from kubectl_dns.imports import signatures
 from kubectl_dns.imports.found import Found, Read
 from kubectl_dns.imports.manifests import MANAGED, ImportResult
 from kubectl_dns.objects import members
@@ -25,7 +26,8 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
     for note in notes:
         output.say(f"  note      {note}")
     _list("changed ", changes(result), everything=everything)
-    _list("left out", [(one, one.left) for one in result.left], everything=everything)
+    left = [(one, one.left) for one in result.left if everything or one.left != signatures.REASON]
+    _list("left out", left, everything=everything)
     if written:
         output.say("Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.")
     if any("adoption" in one["spec"] for one in result.manifests):
