@@ -52,6 +52,10 @@ def _provider_options(function: F) -> F:
     "names below that. Can be given several times.",
 )
 @click.option("--pipeline", is_flag=True, help="Add a pipeline that publishes Ingresses, routes and DNSEndpoints.")
+@click.option(
+    "--dnssec", is_flag=True, help="Have the provider sign the zone. At a DNS server, only watch its signing."
+)
+@click.option("--kms-key", metavar="ARN", help="route53: The KMS key to sign with. Required with --dnssec.")
 @click.option("--name", help="The name of the Zone. Default: its domain.")
 @click.option(
     "-n", "--namespace", type=NAMESPACE, default="dns-platform", show_default=True, help="The Zone's namespace."

@@ -234,6 +234,8 @@ init|--zone-id|text|Use the existing zone with this id. Without it, a cloud gets
 init|--secret|text|The name of the Secret with the credentials. Default: the controller's own credentials where the provider has such, else the Zone's name with -credentials.
 init|--owner|text|Let a team publish these names, such as 'team-a=*.apps,www'. Without NAMES, it gets NAMESPACE.DOMAIN and the names below that. Can be given several times.
 init|--pipeline||Add a pipeline that publishes Ingresses, routes and DNSEndpoints.
+init|--dnssec||Have the provider sign the zone. At a DNS server, only watch its signing.
+init|--kms-key|text|route53: The KMS key to sign with. Required with --dnssec.
 init|--name|text|The name of the Zone. Default: its domain.
 init|-n|namespace|The Zone's namespace.
 init|--namespace|namespace|The Zone's namespace.
@@ -379,8 +381,8 @@ migrate remove-markers|--help||Show this message and exit.
 check|--wait|text|Repeat until nothing fails, for up to this time, such as 5m.
 check|--pre||Check whether dnsapi can be installed here.
 check|--rollback-to|0.3.0,0.4.0|Find the objects that a rollback to this release would harm.
-check|--dns||Check that the parent zones delegate to the Zones.
-check|--no-dns||Check that the parent zones delegate to the Zones.
+check|--dns||Check the Zones' delegations and DS records in DNS.
+check|--no-dns||Check the Zones' delegations and DS records in DNS.
 check|--strict||Exit with 1 for warnings, too.
 check|-o|text,json,yaml|Output format.
 check|--output|text,json,yaml|Output format.

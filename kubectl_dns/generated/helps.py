@@ -464,6 +464,10 @@ Options:
                                   Can be given several times.
   --pipeline                      Add a pipeline that publishes Ingresses,
                                   routes and DNSEndpoints.
+  --dnssec                        Have the provider sign the zone. At a DNS
+                                  server, only watch its signing.
+  --kms-key ARN                   route53: The KMS key to sign with. Required
+                                  with --dnssec.
   --name TEXT                     The name of the Zone. Default: its domain.
   -n, --namespace NAMESPACE       The Zone's namespace.  [default: dns-
                                   platform]
@@ -790,8 +794,8 @@ Options:
   --pre                          Check whether dnsapi can be installed here.
   --rollback-to [0.3.0|0.4.0]    Find the objects that a rollback to this
                                  release would harm.
-  --dns / --no-dns               Check that the parent zones delegate to the
-                                 Zones.  [default: dns]
+  --dns / --no-dns               Check the Zones' delegations and DS records
+                                 in DNS.  [default: dns]
   --strict                       Exit with 1 for warnings, too.
   -o, --output [text|json|yaml]  Output format.  [default: text]
   -n, --namespace NAMESPACE      The namespace. Default: that of the

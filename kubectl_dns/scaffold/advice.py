@@ -107,6 +107,12 @@ def _next_steps(request: ZoneRequest) -> Iterator[Step]:
     if SETUPS[request.provider].zone_ids and not request.zone_id:
         command = f"kubectl get {zone} {where} --output 'jsonpath={{.status.nameServers}}'"
         yield Step("When the zone has all its records, delegate the domain to these name servers:", (command,))
+    if request.dnssec:
+        words = (
+            "When the domain is delegated and signing is Ready, which can take two days, enter the value of `ds` at "
+            "the registrar or in the parent zone. `kubectl dns check` then compares it with public DNS:"
+        )
+        yield Step(words, (f"kubectl get {zone} {where} --output 'jsonpath={{.status.dnssec}}'",))
     if not fqdn_problem("test", request.domain):
         chosen = f" --zone {request.name}" * (request.name != request.domain)
         yield Step(

@@ -53,11 +53,12 @@ def _identity(request: ZoneRequest) -> Document:
 def _zone_class(request: ZoneRequest, name: str) -> Document:
     setup = SETUPS[request.provider]
     policies = {"zoneCreationPolicy": "Deny" if request.zone_id else "Create", "zoneDeletionPolicy": "Retain"}
+    key = setup.key_parameters(request.kms_key) if setup.key_parameters and request.kms_key else None
     spec = {
         "provider": {"name": request.provider.group, "version": VERSION},
         "controllerName": setup.controller_name(request),
         "identityRef": {"name": name},
-        "parameters": {**(policies if setup.zone_ids else {}), **setup.parameters},
+        "parameters": {**(policies if setup.zone_ids else {}), **setup.parameters, **(key or {})},
         "allowedZones": {"namespaces": {"from": "Same"}},
     }
     return _document(request, "ZoneClass", name, spec)
@@ -72,6 +73,8 @@ def _zone(request: ZoneRequest, class_name: str) -> Document:
     }
     if request.zone_id and (ids := SETUPS[request.provider].zone_ids):
         spec["adoption"] = ids.adoption(request, request.zone_id)
+    if request.dnssec:
+        spec["dnssec"] = SETUPS[request.provider].dnssec
     if request.owners:
         spec["allowedRecordSets"] = [*map(teams.rule, request.owners)]
     zone = _document(request, "Zone", request.name, spec)

@@ -29,6 +29,8 @@ class ZoneRequest:
     owners: Sequence[ImportOwner]
     has_pipeline: bool
     creates_namespace: bool
+    dnssec: bool
+    kms_key: str | None
 
     @property
     def as_pipeline(self) -> PipelineSpec:
@@ -84,6 +86,10 @@ class ProviderSetup:
     """None if the provider cannot create zones. Its Zones then need no adoption."""
     parameters: JsonObject = field(default_factory=dict)
     """The class's parameters, beside the policies for creating and deleting zones."""
+    dnssec: JsonObject | None = None
+    """The Zone's `spec.dnssec` with --dnssec. None if dnsapi has no DNSSEC for the provider."""
+    key_parameters: Callable[[str], JsonObject | None] | None = None
+    """Returns the class's parameters for --kms-key, or None for an unusable key. None if it needs no key."""
     completed: Callable[[Mapping[str, str], str], Mapping[str, str]] = lambda config, _domain: config
     """Returns the config with the settings that follow from the domain."""
     problems: Callable[[ZoneRequest], Iterable[tuple[str, str]]] = lambda _: ()

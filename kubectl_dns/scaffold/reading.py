@@ -37,6 +37,8 @@ class InitOptions:
     create_namespace: bool
     owners: Sequence[str]
     pipeline: bool
+    dnssec: bool
+    kms_key: str | None
     config: Mapping[str, str]
 
 
@@ -52,7 +54,7 @@ def read(options: InitOptions) -> ZoneRequest:
     if row is None:
         raise _refusal([*problems, f"--provider must be one of {NAMES}"])
     request = _request(options, row, domain, owners)
-    problems += [*_provider_problems(options, request), *_config_problems(request)]
+    problems += [*_provider_problems(options, request), *_signing_problems(request), *_config_problems(request)]
     if problems:
         raise _refusal(problems)
     return request
@@ -84,6 +86,8 @@ def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequen
         secret=secret if setup.secret_step else "",
         zone_id=options.zone_id,
         owners=owners,
+        dnssec=options.dnssec,
+        kms_key=options.kms_key,
         has_pipeline=options.pipeline,
         creates_namespace=options.create_namespace and options.namespace not in _EXISTING_NAMESPACES,
     )
@@ -116,6 +120,17 @@ def _provider_problems(options: InitOptions, request: ZoneRequest) -> Iterator[s
             yield f"--zone-id is not for the provider {name}, which finds the existing zone by its domain"
         elif setup.zone_ids.adoption(request, options.zone_id) is None:
             yield f"--zone-id must be {setup.zone_ids.words}"
+
+
+def _signing_problems(request: ZoneRequest) -> Iterator[str]:
+    setup, name = SETUPS[request.provider], request.provider.name
+    if request.dnssec and setup.dnssec is None:
+        yield f"--dnssec is not for the provider {name}: dnsapi can neither start nor watch signing there"
+    if request.dnssec and setup.key_parameters:
+        if not setup.key_parameters(request.kms_key or ""):
+            yield "--dnssec needs --kms-key with the ARN of a key, such as arn:aws:kms:us-east-1:123456789012:key/ID"
+    elif request.kms_key is not None:
+        yield "--kms-key needs --dnssec" if setup.key_parameters else f"--kms-key is not for the provider {name}"
 
 
 def _config_problems(request: ZoneRequest) -> Iterator[str]:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from kubectl_dns.scaffold.model import ProviderOption, ProviderSetup, ZoneIds, ZoneRequest
 from kubectl_dns.scaffold.secrets import store_step
 from kubectl_dns.terminal.steps import Step
+from libdnsapi.api._dnssec import SIGNED
 from libdnsapi.api.cloudflare._account import SECRET_KEY, identity_spec
 from libdnsapi.api.cloudflare.identity import CloudflareIdentity
 from libdnsapi.api.cloudflare.payloads import ID_PATTERN
@@ -35,5 +36,6 @@ SETUP = ProviderSetup(
     identity=identity_spec,
     preparations=_preparations,
     secret_step=lambda request: store_step("the API token", request.secret, request.namespace, [SECRET_KEY]),
+    dnssec={"state": SIGNED},
     zone_ids=ZoneIds(_adoption, "the Zone ID from Cloudflare's dashboard: 32 digits and letters a to f"),
 )

@@ -8,6 +8,7 @@ from kubectl_dns.generated.built_in import PROVIDERS
 from kubectl_dns.scaffold.model import ProviderOption, ProviderSetup, ZoneIds, ZoneRequest
 from kubectl_dns.scaffold.secrets import create_command
 from kubectl_dns.terminal.steps import Step
+from libdnsapi.api._dnssec import SIGNED
 from libdnsapi.api.google._account import identity_spec
 from libdnsapi.api.google._pipeline import IMPERSONATE, KEY_FILE, PROJECT
 from libdnsapi.api.google.identity import GoogleIdentity
@@ -18,6 +19,7 @@ _FOR_RECORDS = (
     *(f"dns.changes.{verb}" for verb in ("create", "get", "list")),
     *(f"dns.resourceRecordSets.{verb}" for verb in ("list", "create", "update", "delete")),
 )
+_FOR_SIGNING = ("dns.dnsKeys.list", "dns.managedZones.update", "dns.managedZoneOperations.get")
 _FOR_NEW_ZONES = ("dns.managedZones.list", "dns.managedZones.create")
 
 
@@ -31,7 +33,9 @@ def _preparations(request: ZoneRequest) -> Iterator[Step]:
         )
     if other := request.config.get(IMPERSONATE):
         yield Step(f"Give {own} roles/iam.serviceAccountTokenCreator on {other}.")
-    permissions = ", ".join((*_FOR_RECORDS, *(() if request.zone_id else _FOR_NEW_ZONES)))
+    permissions = ", ".join(
+        (*_FOR_RECORDS, *(() if request.zone_id else _FOR_NEW_ZONES), *_FOR_SIGNING * request.dnssec)
+    )
     yield Step(f"Give {other or own} roles/dns.admin in the project, or a role with these permissions: {permissions}.")
 
 
@@ -57,6 +61,7 @@ SETUP = ProviderSetup(
     preparations=_preparations,
     secret_step=_secret_step,
     runtime_values=lambda request: {"settings": {"runtimeIdentityNamespaces": [request.namespace]}},
+    dnssec={"state": SIGNED},
     zone_ids=ZoneIds(_adoption, "the name or number of the managed zone, such as example-com"),
     parameters={"sameNameZonePolicy": "Deny"},
 )

@@ -25,6 +25,8 @@ def _preparations(request: ZoneRequest) -> Iterator[Step]:
         "their present entries. If the zone has allow-update, add the key there and leave out update-policy:"
     )
     yield Step(words, (f'update-policy {{ grant "{key}" zonesub ANY; }};', allow_transfer(key)))
+    if request.dnssec:
+        yield Step("Let the server sign the zone and publish a CDS record. dnsapi only watches its signing.")
 
 
 SETUP = ProviderSetup(
@@ -38,5 +40,6 @@ SETUP = ProviderSetup(
     identity=identity_spec,
     preparations=_preparations,
     secret_step=lambda request: store_step(_STORED, request.secret, request.namespace, [SECRET_KEY]),
+    dnssec={},
     completed=lambda config, domain: {**config, ZONE: domain},
 )

@@ -7,10 +7,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from kubectl_dns.scaffold.model import ProviderOption, ProviderSetup, ZoneIds, ZoneRequest
 from kubectl_dns.scaffold.secrets import store_step
 from kubectl_dns.terminal.steps import Step
+from libdnsapi.api._dnssec import SIGNED
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.route53._account import REGIONS, ROLE_ACCOUNT, identity_spec, region
 from libdnsapi.api.route53.identity import Route53Identity
-from libdnsapi.api.route53.payloads import HOSTED_ZONE_ID_PATTERN
+from libdnsapi.api.route53.payloads import HOSTED_ZONE_ID_PATTERN, ZoneClassParameters
 
 ROLE, REGION = "aws-assume-role", "aws-region"
 _ACTIONS = {
@@ -21,6 +22,10 @@ _ACTIONS = {
     ),
     "change/*": ("GetChange",),
 }
+_FOR_SIGNING = (
+    *("GetDNSSEC", "EnableHostedZoneDNSSEC", "DisableHostedZoneDNSSEC"),
+    *(f"{verb}KeySigningKey" for verb in ("Create", "Activate", "Deactivate", "Delete")),
+)
 _KEYS = ("aws_access_key_id", "aws_secret_access_key")
 
 
@@ -59,6 +64,12 @@ def _preparations(request: ZoneRequest) -> Iterator[Step]:
             "value route53.aws.roleARN. To use an access key instead, add --secret NAME."
         )
     actions = actions_without("ListHostedZones", "DeleteHostedZone", *(["CreateHostedZone"] if request.zone_id else []))
+    if request.dnssec:
+        actions["hostedzone/*"] += (f"route53:{one}" for one in _FOR_SIGNING)
+        yield Step(
+            "The KMS key must be an ECC_NIST_P256 signing key in us-east-1. In its key policy, allow kms:DescribeKey, "
+            f"kms:GetPublicKey, kms:Sign and kms:CreateGrant to dnssec-route53.amazonaws.com and to {role or own}."
+        )
     yield Step(f"Give {role or own} this policy:", policy(actions, _partition(request)))
     if role:
         yield Step(f"Let {role} trust {own}, and allow {own} sts:AssumeRole on it.")
@@ -67,6 +78,15 @@ def _preparations(request: ZoneRequest) -> Iterator[Step]:
 def _adoption(_: ZoneRequest, text: str) -> JsonObject | None:
     bare = text.removeprefix("/hostedzone/")
     return {"hostedZoneId": bare} if re.fullmatch(HOSTED_ZONE_ID_PATTERN, bare) else None
+
+
+def _key_parameters(arn: str) -> JsonObject | None:
+    parameters: JsonObject = {"dnssec": {"kmsKeyARN": arn}}
+    try:
+        ZoneClassParameters.model_validate(parameters)
+    except ValueError:
+        return None
+    return parameters
 
 
 SETUP = ProviderSetup(
@@ -81,6 +101,8 @@ SETUP = ProviderSetup(
     preparations=_preparations,
     secret_step=lambda request: store_step("the access key", request.secret, request.namespace, _KEYS),
     runtime_values=lambda _: {},
+    dnssec={"state": SIGNED},
+    key_parameters=_key_parameters,
     zone_ids=ZoneIds(_adoption, "the id of the hosted zone, such as Z0123456789ABCDEFGHIJ"),
     parameters={"sameNameZonePolicy": "Deny"},
     problems=_problems,

@@ -258,3 +258,41 @@ def test_the_other_rights_are_those_of_the_manual(options: str, pattern: str, un
 
     assert named
     assert named == {*re.findall(pattern, page(options.split()[1]))} - {*unneeded}
+
+
+KMS_KEY = "arn:aws:kms:us-east-1:012345678989:key/1234-abcd"
+
+
+@pytest.mark.parametrize(
+    ("options", "dnssec", "said"),
+    [
+        (f"{AWS} --kms-key {KMS_KEY}", {"state": "Signed"}, "route53:CreateKeySigningKey"),
+        (GOOGLE, {"state": "Signed"}, "dns.dnsKeys.list"),
+        (CLOUDFLARE, {"state": "Signed"}, "registrar"),
+        (SERVER, {}, "only watches"),
+    ],
+)
+def test_a_signed_zone_comes_with_its_rights_and_steps(options: str, dnssec: object, said: str) -> None:
+    found, plain = printed(f"{options} --dnssec"), init(options.partition(" --kms-key")[0])
+    key = {"kmsKeyARN": KMS_KEY} if KMS_KEY in options else None
+
+    assert (found["Zone"]["spec"]["dnssec"], found["ZoneClass"]["spec"]["parameters"].get("dnssec")) == (dnssec, key)
+    assert said in init(f"{options} --dnssec").err
+    assert ("dnssec" in plain.out, said in plain.err) == (False, False)
+
+
+@pytest.mark.parametrize(
+    ("options", "said"),
+    [
+        (f"{AWS} --dnssec", "--dnssec needs --kms-key"),
+        (f"{AWS} --dnssec --kms-key alias/dns", "the ARN of a key"),
+        (f"{AWS} --kms-key {KMS_KEY}", "--kms-key needs --dnssec"),
+        (f"{GOOGLE} --dnssec --kms-key {KMS_KEY}", "--kms-key is not for the provider google"),
+        (f"{AZURE} --dnssec", "--dnssec is not for the provider azure"),
+        (f"{BRIDGE} --dnssec", "--dnssec is not for the provider bridge"),
+    ],
+)
+def test_signing_that_cannot_work_is_refused(options: str, said: str) -> None:
+    done = init(options)
+
+    assert (done.status, done.out, said in done.err) == (2, "", True)
