@@ -7,7 +7,7 @@ from itertools import cycle
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.faults import refused
 from tests.simulation.actors import contents
-from tests.simulation.world.network import Accident, Request, Route
+from tests.simulation.world.network import Accident, Network, Request, Route
 from tests.simulation.world.world import World
 
 LEASE = 15
@@ -18,21 +18,11 @@ BEFORE_LIST = 2
 """The most seconds between the end of an expired watch and the next list."""
 
 
-class FaultyProvider:
-    """The provider on a bad day."""
+class FaultyCalls:
+    """What can happen to any call of a provider."""
 
-    def __init__(self, world: World) -> None:
-        self._zone, self._network, self._judge = world.zone, world.network, world.judge
-
-    def refuse(self, name: str, seconds: float) -> None:
-        """Refuse all new content at a name."""
-        self._zone.refuses[contents.key(name, "").name] = self._network.clock.monotonic() + seconds
-        self._zone.out_of_order(seconds)
-
-    def limit_reads(self, reads: int, seconds: float) -> None:
-        """Leave the budget only this many of the reads that can wait."""
-        self._network.budget.limit(reads, seconds)
-        self._network.out_of_order(seconds)
+    def __init__(self, network: Network) -> None:
+        self._network = network
 
     def throttle(self, route: Route, *, skip: int = 0) -> None:
         self._fail(route, skip, Failure.THROTTLED, after=False)
@@ -51,6 +41,31 @@ class FaultyProvider:
             raise ServiceError(Failure.UNKNOWN_OUTCOME, "timeout")
 
         self._network.accidents.append(Accident("write", 0, False, happen))
+
+    def _fail(self, route: Route, skip: int, failure: Failure, *, after: bool) -> None:
+        async def happen(_: Request) -> None:
+            self._network.out_of_order(60)  # the longest wait before a retry
+            raise ServiceError(failure, failure.value)
+
+        self._network.accidents.append(Accident(route, skip, after, happen))
+
+
+class FaultyProvider(FaultyCalls):
+    """The provider on a bad day."""
+
+    def __init__(self, world: World) -> None:
+        super().__init__(world.network)
+        self._zone, self._judge = world.zone, world.judge
+
+    def refuse(self, name: str, seconds: float) -> None:
+        """Refuse all new content at a name."""
+        self._zone.refuses[contents.key(name, "").name] = self._network.clock.monotonic() + seconds
+        self._zone.out_of_order(seconds)
+
+    def limit_reads(self, reads: int, seconds: float) -> None:
+        """Leave the budget only this many of the reads that can wait."""
+        self._network.budget.limit(reads, seconds)
+        self._network.out_of_order(seconds)
 
     def lag(self, seconds: float) -> None:
         """From the next write on, have reads show the state before it."""
@@ -81,13 +96,6 @@ class FaultyProvider:
     def propagate_in(self, *seconds: float) -> None:
         """Have the next changes take these times in turn."""
         self._zone.propagation = cycle(seconds)
-
-    def _fail(self, route: Route, skip: int, failure: Failure, *, after: bool) -> None:
-        async def happen(_: Request) -> None:
-            self._network.out_of_order(60)  # the longest wait before a retry
-            raise ServiceError(failure, failure.value)
-
-        self._network.accidents.append(Accident(route, skip, after, happen))
 
 
 class Machine:
