@@ -138,15 +138,16 @@ def record_set_status(
     generation = claim.metadata.generation
     status = result if isinstance(result, RecordSetItemStatus) else None
     conditions = known(claim.status.conditions)
+    needs_no_item = result is ItemResult.NONE and blocked is not None and is_ds(claim)
     if verdict is not None:
-        provider = _item_verdict(status, ConditionType.ACCEPTED, generation)
+        provider = verdict if needs_no_item else _item_verdict(status, ConditionType.ACCEPTED, generation)
         composed = compose(verdict, provider, find_condition(conditions, ConditionType.ACCEPTED))
         if composed is not None:
             conditions = with_verdict(conditions, composed, generation, now)
     wanted, waits_for = None, claim.status.waits_for
     if not isinstance(result, ItemResult):
         wanted = blocked or _programmed_record_set(claim, status, conditions, verdict)
-    elif result is ItemResult.NONE and blocked is not None and is_ds(claim):
+    elif needs_no_item:
         wanted = blocked
     elif result is ItemResult.NONE:
         conditions, waits_for = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED), None
@@ -159,6 +160,7 @@ def record_set_status(
         observed_generation=generation,
         zone=resolved_zone(claim) if verdict is None or verdict.reason not in _NO_ZONE else None,
         provider=_public(status.provider) if status is not None else None,
+        ds=() if needs_no_item else None,
         conditions=conditions,
         waits_for=waits_for,
     )

@@ -58,8 +58,7 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
     projected = record_set_status(claim, decision.verdict, result, snapshot.now, decision.programmed)
     if decision.facts.child is not None:  # ZoneNotResolved can only be about the child then
         projected = projected.model_copy(update={"zone": resolved_zone(claim)})
-    has_no_ds = is_ds(claim) and result is ItemResult.NONE and decision.programmed is not None
-    if (values := () if has_no_ds else followed_values(claim, decision.place)) is not None:
+    if values := followed_values(claim, decision.place) or projected.ds:
         projected = projected.model_copy(update={"ds" if is_ds(claim) else "name_servers": values})
     status = with_notices(snapshot, group, decision.facts, projected)
     if status == claim.status:
