@@ -17,11 +17,12 @@ from libdnsapi.engine.adapter import (
     RecordSet,
     Service,
 )
+from libdnsapi.engine.signing import Signing
 
 ResultT = TypeVar("ResultT")
 Hook = Callable[[str], Awaitable[None]]
 """A function that gets the name of a call, such as submit. If it raises a ServiceError, the engine gets that."""
-WRITES = frozenset({"submit", "create_zone", "delete_zone", "change_tags", "change_network"})
+WRITES = frozenset({"submit", "create_zone", "delete_zone", "change_tags", "change_network", "set_signing"})
 
 
 async def nothing(_: str) -> None:
@@ -136,6 +137,14 @@ class Interceptor(Service):
     async def change_tags(self, zone_id: str, add: Mapping[str, str], remove: Sequence[str]) -> None:
         """Forward the call to the wrapped service."""
         await self._pass("change_tags", lambda: self.inner.change_tags(zone_id, add, remove))
+
+    async def signing(self, zone_id: str) -> Signing | None:
+        """Forward the call to the wrapped service."""
+        return await self._pass("signing", lambda: self.inner.signing(zone_id))
+
+    async def set_signing(self, zone_id: str, key: str, *, signed: bool) -> str:
+        """Forward the call to the wrapped service."""
+        return await self._pass("set_signing", lambda: self.inner.set_signing(zone_id, key, signed=signed))
 
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
         """Forward the call to the wrapped service."""
