@@ -53,7 +53,7 @@ class SigningCalls:
     async def _made(self, call: SigningCall, service: Service, before: SigningSight | None) -> SigningSight:
         sight = SigningSight(call, None)
         if before is not None and (before.call.circumstances, before.call.wanted) == (call.circumstances, call.wanted):
-            sight = replace(before, call=call, signing=None, read_error=None, again_at=None)
+            sight = replace(before, call=call, signing=None, read_error=None, again_at=None, has_propagated=False)
         if call.switches:
             sight = await _switched(sight, service)
         sight = await _read(sight, service)
@@ -87,7 +87,7 @@ async def _read(sight: SigningSight, service: Service) -> SigningSight:
         return sight
     try:
         if sight.change_id and await service.is_over(sight.call.zone_id, sight.change_id, priority=Priority.VERIFY):
-            sight = replace(sight, change_id="")
+            sight = replace(sight, change_id="", has_propagated=True)
         return replace(sight, signing=await service.signing(sight.call.zone_id))
     except ServiceError as error:
         change_id = "" if error.failure is Failure.NO_SUCH_CHANGE else sight.change_id

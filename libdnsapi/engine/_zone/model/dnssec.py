@@ -67,6 +67,8 @@ class SigningSight:
     """The error of the last attempt to turn signing on or off."""
     change_id: str = ""
     """The change that has yet to reach all name servers."""
+    has_propagated: bool = False
+    """True if the provider has just confirmed that. A crash or a lost answer leaves no change to ask about."""
     attempts: int = 0
     """How many calls in a row have not led to a result."""
     again_at: datetime | None = None

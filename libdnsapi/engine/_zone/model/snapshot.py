@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from libdnsapi.api._certificates import REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api.conditions import Verdict
@@ -98,6 +98,11 @@ class ZoneSnapshot:
     def zone_status(self) -> ZoneTargetStatus:
         """The stored result for the zone itself."""
         return self.unit.status.zone or ZoneTargetStatus()
+
+    @property
+    def propagation(self) -> timedelta:
+        """How long name servers may still give old answers after the provider shows a change."""
+        return self.settings.propagation if self.dialect.traits.propagates else timedelta()
 
     @property
     def wants_private(self) -> bool:

@@ -1,6 +1,7 @@
 """Decides when a zone's signing is read, and adds its new state to a plan. Pure."""
 
 from dataclasses import replace
+from datetime import timedelta
 from hashlib import sha256
 
 from libdnsapi.api._dnssec import SIGNED, SigningCause, SigningState
@@ -71,11 +72,14 @@ def _stored(snapshot: ZoneSnapshot) -> SigningReport:
 
 
 def _read(snapshot: ZoneSnapshot, observation: Observation, *, wanted: bool | None) -> SigningCall:
-    """Return the read that is due: with each comparison, and when a parent asks or has another DS."""
+    """Return the read that is due: with each comparison, when a wait ends, and when a parent asks or has another DS."""
+    until = _stored(snapshot).until
+    has_waited = until is not None and until <= snapshot.now
     parents = ((one.dnssec.asked_at, one.dnssec.ds) for one in snapshot.parents if one.dnssec)
     key = snapshot.parameters.signing_key if isinstance(snapshot.parameters, ZonePolicy) else ""
     circumstances = (snapshot.unit.metadata.uid, snapshot.state.zone_id, circumstances_of(snapshot))
-    return SigningCall(snapshot.state.zone_id, wanted, (observation.compared_at, *parents), circumstances, key=key)
+    occasion = (observation.compared_at, has_waited, *parents)
+    return SigningCall(snapshot.state.zone_id, wanted, occasion, circumstances, key=key)
 
 
 def _largest_ttl(observation: Observation) -> int | None:
@@ -112,6 +116,8 @@ def _step(
         parents=snapshot.parents,
         ds_removed=snapshot.unit.metadata.annotations.get(DS_REMOVED_ANNOTATION, ""),
         paused=paused(snapshot),
+        propagation=timedelta() if sight.has_propagated else snapshot.propagation,
+        late_call=max(snapshot.settings.unconfirmed_wait, snapshot.settings.longest_call),
     )
     step = next_step(facts, _with_ttl(facts, stored))
     if obstacle and step.report.state != SigningState.FAILING:

@@ -40,6 +40,10 @@ class Facts:
     parents: Sequence[ChildReport]
     ds_removed: str
     paused: bool
+    propagation: timedelta = timedelta()
+    """How long some name servers may lag behind this read."""
+    late_call: timedelta = timedelta()
+    """How long a call without an answer may still take effect."""
 
     def fits(self, ds: Sequence[str] | None) -> bool:
         """Return True if a DS record set refers to one of the zone's keys."""
@@ -98,7 +102,8 @@ def _signed(facts: Facts, report: SigningReport) -> SigningReport:
         report = changed(report, ds=None)
         if report.largest_ttl is None or facts.sight.change_id or facts.seen.switch is Switch.HALFWAY:
             return told(report, State.SETTLING, Cause.PROVIDER)
-        until = report.until or max(cached_until(facts.now, report.largest_ttl), report.lowered_until or facts.now)
+        expired_at = cached_until(facts.now + facts.propagation, report.largest_ttl)
+        until = report.until or max(expired_at, report.lowered_until or facts.now)
         if facts.now < until:
             return told(changed(report, until=until), State.SETTLING, Cause.CACHED_ANSWERS, shown_time(until))
     if ds is None:
@@ -108,6 +113,9 @@ def _signed(facts: Facts, report: SigningReport) -> SigningReport:
 
 def _after_leaving(facts: Facts, report: SigningReport) -> SigningReport:
     """End `Leaving`. A zone that was Ready, and has been signed ever since, need not settle again."""
+    if report.stopping and facts.seen.keys:  # the call may still arrive
+        late = cached_until(facts.now + facts.late_call, 0)
+        report = changed(report, lowered_until=max(late, report.lowered_until or late))
     until = facts.now if report.was_ready and not report.stopping else None
     return changed(report, leaving_since=None, stopping=None, asked_at=None, until=until, was_ready=None)
 
