@@ -14,6 +14,7 @@ from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.work import paused
 from libdnsapi.engine.adapter import RecordSet
 
 Records = Mapping[str, tuple[RecordSet, ...]]
@@ -82,20 +83,21 @@ def _ds_report(name: _Delegation, observation: Observation) -> DSReport | None:
     is_wanted = any(item.type == "DS" for item in name.items) or any(one.has_dnssec for one in name.zones)
     if not (is_wanted or "DS" in name.seen or name.old.dnssec):
         return None
-    old, now, pending = name.old.dnssec or DSReport(), name.snapshot.now, _pending(name)
+    old, now = name.old.dnssec or DSReport(), name.snapshot.now
     ds, ttl = (old.ds, old.ttl) if name.is_changing else (None, None)
     if seen := name.seen.get("DS"):
         ds, ttl = tuple(one[:MAX_TEXT] for one in canonical(seen.values)[:MAX_ENTRIES]), _ttl(seen)
     report = DSReport(
         ds=ds,
         ttl=ttl,
-        former=_former(old, now, is_replaced=ds != old.ds or (ttl or 0) < (old.ttl or 0)),
+        former=_former(name.snapshot, old, is_replaced=ds != old.ds or (ttl or 0) < (old.ttl or 0)),
         delegationTTL=_delegation_ttl(name, old),
         moved_until=_moved_until(name, old),
-        pending=pending,
-        asked_at=old.asked_at if pending == old.pending else now if pending else None,
         answers=_answers(name, old, observation),
     )
+    if pending := _pending(name, report):
+        asked_at = old.asked_at if pending == old.pending else now
+        report = report.model_copy(update={"pending": pending, "asked_at": asked_at})
     return report if is_wanted or ds or any(deadlines(report)) else None
 
 
@@ -103,11 +105,12 @@ def _ttl(record_set: RecordSet) -> int:
     return AUTOMATIC_TTL if record_set.ttl in (None, 1) else record_set.ttl or 0
 
 
-def _former(old: DSReport, now: datetime, *, is_replaced: bool) -> tuple[FormerDS, ...] | None:
+def _former(snapshot: ZoneSnapshot, old: DSReport, *, is_replaced: bool) -> tuple[FormerDS, ...] | None:
     """Return the DS record sets that resolvers may still have. A lower TTL does not shorten what they have."""
+    now = snapshot.now
     until = {one.ds: one.until for one in old.former or () if one.until > now}
     if old.ds and is_replaced:
-        until[old.ds] = max(until.get(old.ds, now), cached_until(now, old.ttl or 0))
+        until[old.ds] = max(until.get(old.ds, now), cached_until(now + snapshot.propagation, old.ttl or 0))
     return tuple(FormerDS(ds=ds, until=until[ds]) for ds in sorted(until, key=until.__getitem__)[-MAX_ENTRIES:]) or None
 
 
@@ -124,12 +127,12 @@ def _moved_until(name: _Delegation, old: DSReport) -> datetime | None:
     now = name.snapshot.now
     until = old.moved_until or now
     if old.delegation_ttl and not name.new.reaches(name.old.name_servers or ()):
-        until = max(until, cached_until(now, old.delegation_ttl))
+        until = max(until, cached_until(now + name.snapshot.propagation, old.delegation_ttl))
     return until if until > now else None
 
 
-def _pending(name: _Delegation) -> str | None:
-    """Return a digest of the unpublished NS and DS, and of the ledgers on both sides, which a restore replaces."""
+def _pending(name: _Delegation, report: DSReport) -> str | None:
+    """Return a digest of the unpublished NS and DS. It also changes after a wait or a restore, which age an answer."""
     matches = name.snapshot.dialect.matches
     wanted = sorted(
         item.digest
@@ -138,7 +141,8 @@ def _pending(name: _Delegation) -> str | None:
         if item.type not in name.seen or not matches(item.desired, name.seen[item.type])
     )
     ledgers = [name.snapshot.unit.metadata.uid, str(name.snapshot.state.restored_at), *(one.uid for one in name.zones)]
-    return sha256(" ".join([*wanted, *ledgers]).encode()).hexdigest()[:12] if wanted else None
+    waits = (paused(name.snapshot), name.is_changing, report.ds, sum(map(bool, deadlines(report))))
+    return sha256(" ".join([*wanted, *ledgers, str(waits)]).encode()).hexdigest()[:12] if wanted else None
 
 
 def _answers(name: _Delegation, old: DSReport, observation: Observation) -> tuple[datetime, ...] | None:
