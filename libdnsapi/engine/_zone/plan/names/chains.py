@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from libdnsapi.api._dnssec import SigningCause, SigningState
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns._dnssec import DSReport, SigningReport
@@ -20,6 +21,7 @@ from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine._zone.plan.names.successors import wait_for_successors
 from libdnsapi.engine.adapter import RecordSet
 
+_Rule = Callable[[RelatedZone, SigningReport], Wait | None]
 _MOVING = Wait(WaitCause.CACHED_DELEGATION, "until the delegation has moved")
 
 
@@ -47,18 +49,20 @@ class _Delegation:
         self.draft.retry_at = earliest(self.draft.retry_at, moment)
         return Wait(WaitCause.CACHED_DELEGATION, f"until {shown_time(moment)}")
 
-    def judged(self, servers: frozenset[str], rule: Callable[[SigningReport], Wait | None]) -> Wait | None:
+    def judged(self, servers: frozenset[str], rule: _Rule) -> Wait | None:
         """Apply a rule to the Zones on these servers. Zones can share servers, so one that passes is enough."""
         waits = [self._judged(one, rule) for one in self.zones if not servers.isdisjoint(one.servers)]
         return waits[0] if waits and all(waits) else None
 
-    def _judged(self, zone: RelatedZone, rule: Callable[[SigningReport], Wait | None]) -> Wait | None:
-        signing, asked_at, unread = zone.signing, self.report.asked_at or self.now, Wait(WaitCause.CHILD_KEYS)
-        if signing is None:
-            return unread if zone.has_dnssec or self.until(asked_at + ANSWER_TIME) else None
-        if signing.keys is None and not zone.has_dnssec:
-            return None  # a Zone that asks for nothing needs no right to read its keys
-        return rule(signing) if signing.keys is not None and asked_at in (signing.answers or ()) else unread
+    def _judged(self, zone: RelatedZone, rule: _Rule) -> Wait | None:
+        """Apply a rule to fresh keys. A Zone without `spec.dnssec` need not be readable, nor answer at all."""
+        signing, asked_at = zone.signing, self.report.asked_at or self.now
+        if signing is not None and signing.state == SigningState.UNKNOWN and not zone.has_dnssec:
+            return None
+        is_read = signing is not None and signing.keys is not None and asked_at in (signing.answers or ())
+        if not is_read and (zone.has_dnssec or self.until(asked_at + ANSWER_TIME)):
+            return Wait(WaitCause.CHILD_KEYS)
+        return None if signing is None else rule(zone, signing)
 
 
 def keep_chain(
@@ -79,9 +83,9 @@ def _ns_wait(name: _Delegation, new: RecordSet) -> Wait | None:
     """Delegate to another Zone only if each DS that a resolver can have fits it."""
     report, domain = name.report, name.draft.name
 
-    def rule(child: SigningReport) -> Wait | None:
+    def rule(_: RelatedZone, child: SigningReport) -> Wait | None:
         keys = () if child.leaving_since else child.keys
-        if name.is_changing("DS"):
+        if name.is_changing("DS") or (report.ds and not name.draft.of_type("DS")):
             return Wait(WaitCause.EARLIER_CHANGE)
         if report.ds and not fits(domain, report.ds, keys):
             advice = "Delete the DS, or let its rdata.fromZone name that Zone."
@@ -96,7 +100,8 @@ def _ns_wait(name: _Delegation, new: RecordSet) -> Wait | None:
 def _ds_wait(name: _Delegation, new: RecordSet) -> Wait | None:
     """Publish other DS values only if they fit the Zone that every resolver asks."""
     report, domain, values = name.report, name.draft.name, canonical(new.values)
-    if name.draft.of_type("DS") and values == report.ds:
+    is_first = not name.draft.of_type("DS")  # the correction of a wrong DS ends an outage, so it waits for no cache
+    if not is_first and values == report.ds:
         return None
     items = (one.item for one in name.states if one.item.type == "NS" and one.item.allowed and not one.leaves)
     wanted = server_names(value for item in items if item.desired for value in item.desired.values)
@@ -104,7 +109,7 @@ def _ds_wait(name: _Delegation, new: RecordSet) -> Wait | None:
     is_moved_now = is_moving and any(one.key.type == "NS" for one in name.draft.creates.values())
     earlier = {*(report.ds or ()), *(value for one in report.former or () for value in one.ds)}
 
-    def rule(child: SigningReport) -> Wait | None:
+    def rule(zone: RelatedZone, child: SigningReport) -> Wait | None:
         if child.leaving_since:
             return Wait(WaitCause.DS_MISMATCH, "its signing is about to stop. Delete this DS, or keep the Zone signed.")
         if not fits(domain, values, child.keys):
@@ -112,11 +117,17 @@ def _ds_wait(name: _Delegation, new: RecordSet) -> Wait | None:
             return _MOVING if is_moving else Wait(WaitCause.DS_MISMATCH, f"this DS fits none of its keys. {advice}")
         if is_moved_now or name.is_changing("NS"):
             return _MOVING
-        if report.moved_until and earlier.isdisjoint(values):
+        if child.state == SigningState.UNKNOWN or (is_first and zone.has_dnssec and not _has_settled(child)):
+            return Wait(WaitCause.CHILD_KEYS, f" It is {child.state}.")
+        if is_first and report.moved_until and earlier.isdisjoint(values):
             return name.until(report.moved_until)
         return _after_lowered_ttl(name) if fits(domain, report.ds, child.keys) else None
 
     return name.judged(wanted if is_moved_now or name.is_changing("NS") else name.servers or wanted, rule)
+
+
+def _has_settled(child: SigningReport) -> bool:
+    return bool(child.ds) or (child.waits_for is not None and child.waits_for.cause == SigningCause.CDS)
 
 
 def _after_lowered_ttl(name: _Delegation) -> Wait | None:
