@@ -8,7 +8,9 @@ from datetime import timedelta
 import structlog
 
 from libdnsapi.api.dns._zonehistory import WriteCause
+from libdnsapi.api.dns.zoneunit import ZoneTargetStatus
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.dns._ds import fits
 from libdnsapi.engine._history.journal import Found, Journal, Ledger, Note, Write, overflow
 from libdnsapi.engine._history.limits import BUFFER_BYTES, HistorySettings
 from libdnsapi.engine._history.writer import HistoryWriter
@@ -20,6 +22,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import HistoryStamp
 from libdnsapi.engine._zone.plan.sending.choice import DRIFTED
 from libdnsapi.engine._zone.plan.sending.written import Call, SetChange, cause_of, set_changes
+from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.runtime.clock import micro_time
 
 _INSTANT = timedelta(microseconds=1)
@@ -115,7 +118,7 @@ class HistoryRecorder:
             "cause": cause.value,
             "recordSet": self._record_set(change.writer or change.leaver, snapshot),
             "replaced": self._record_set(change.leaver if change.writer else None, snapshot),
-            "childZone": self._child_zone(change) if change.key.type == "NS" else None,
+            "childZone": self._child_zone(change) if change.key.type in {"NS", "DS"} else None,
             "drifted": cause in {WriteCause.EDITED, WriteCause.DELETED} and _has_drifted(change, snapshot),
             "unconfirmed": not call.confirmed or _was_ignored(change, snapshot),
         }
@@ -140,10 +143,10 @@ class HistoryRecorder:
         return _present(fields)
 
     def _child_zone(self, change: SetChange) -> JsonObject | None:
-        sides = [_hosts(side.values) for side in (change.old, change.new) if side is not None]
+        sides = [side for side in (change.old, change.new) if side is not None]
         for key in sorted(self._stores.units.by_index(BY_DOMAIN, change.key.name)):
             unit = self._stores.units.get(key)
-            if unit is not None and unit.status.zone and _hosts(unit.status.zone.name_servers or ()) in sides:
+            if unit is not None and unit.status.zone and any(_leads_to(side, unit.status.zone) for side in sides):
                 return {"namespace": key.namespace, "name": key.name}
         return None
 
@@ -185,6 +188,12 @@ def _was_ignored(change: SetChange, snapshot: ZoneSnapshot) -> bool:
 
 def _present(fields: JsonObject) -> JsonObject:
     return {name: value for name, value in fields.items() if value}
+
+
+def _leads_to(record_set: RecordSet, zone: ZoneTargetStatus) -> bool:
+    if record_set.key.type == "DS":
+        return zone.dnssec is not None and fits(record_set.key.name, record_set.values, zone.dnssec.keys)
+    return _hosts(zone.name_servers or ()) == _hosts(record_set.values)
 
 
 def _hosts(names: Iterable[str]) -> set[str]:
