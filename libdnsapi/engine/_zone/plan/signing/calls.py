@@ -37,14 +37,8 @@ def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *
         unknown = told(stored, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
         report = _answering(snapshot, unknown)
     elif observation.records is not None:
-        call = _read(snapshot, observation, wanted=wanted)
-        if sight is None or sight.call != call or (sight.again_at and sight.again_at <= snapshot.now):
-            call = replace(call, largest_ttl=_largest_ttl(observation))
-        elif step := _step(snapshot, observation, stored, sight, wanted=wanted):
-            report = _answering(snapshot, step.report)
-            call = replace(sight.call, switches=True) if step.switches else None
-        else:
-            call = None
+        new, call = _next(snapshot, observation, stored, wanted=wanted)
+        report = report if new is None else _answering(snapshot, new)
     times = (report.until if report else None, sight.again_at if sight else None)
     wake_at = earliest(plan.wake_at, *(time for time in times if time and time > snapshot.now))
     status = replace(plan.status, zone=replace(plan.status.zone, signing=report))
@@ -94,17 +88,37 @@ def _answering(snapshot: ZoneSnapshot, report: SigningReport) -> SigningReport:
     return changed(report, answers=tuple(sorted(asked)[:MAX_ENTRIES]) or None)
 
 
+def _next(
+    snapshot: ZoneSnapshot, observation: Observation, stored: SigningReport, *, wanted: bool | None
+) -> tuple[SigningReport | None, SigningCall | None]:
+    """Return the new report, if the last read allows one, and the call to make."""
+    read = _read(snapshot, observation, wanted=wanted)
+    sight = SigningSight(read, Signing(Switch.OFF)) if snapshot.state.private else observation.signing
+    is_due = sight is None or sight.call != read or (sight.again_at is not None and sight.again_at <= snapshot.now)
+    call = replace(read, largest_ttl=_largest_ttl(observation)) if is_due else None
+    # A call that hangs can be outdated whenever it ends, so a failure counts until the next result.
+    if sight is not None and sight.signing is None and sight.call.circumstances == read.circumstances:
+        return _unreadable(stored, sight), call
+    if sight is None or sight.signing is None or is_due:
+        return None, call
+    step = _step(snapshot, observation, stored, sight, sight.signing)
+    return step.report, replace(sight.call, switches=True) if step.switches else None
+
+
+def _unreadable(stored: SigningReport, sight: SigningSight) -> SigningReport | None:
+    """Return None after a failure that may pass."""
+    if sight.read_error is None:
+        return told(stored, SigningState.UNKNOWN, SigningCause.REPAIR, "dnsapi has no DNSSEC for this provider.")
+    cause, text = error_wait(sight.read_error)
+    is_lasting = cause is SigningCause.REPAIR or sight.attempts >= LASTING
+    return told(stored, SigningState.UNKNOWN, cause, text) if is_lasting else None
+
+
 def _step(
-    snapshot: ZoneSnapshot, observation: Observation, stored: SigningReport, sight: SigningSight, *, wanted: bool | None
-) -> Step | None:
-    """Return what follows from a current read, or None after a failure that may pass."""
-    seen = Signing(Switch.OFF) if snapshot.state.private else sight.signing
-    if seen is None and sight.read_error is not None:
-        cause, text = error_wait(sight.read_error)
-        is_lasting = cause is SigningCause.REPAIR or sight.attempts >= LASTING
-        return Step(told(stored, SigningState.UNKNOWN, cause, text)) if is_lasting else None
-    if seen is None:
-        return Step(told(stored, SigningState.UNKNOWN, SigningCause.REPAIR, "dnsapi has no DNSSEC for this provider."))
+    snapshot: ZoneSnapshot, observation: Observation, stored: SigningReport, sight: SigningSight, seen: Signing
+) -> Step:
+    """Return what follows from a current read."""
+    wanted = sight.call.wanted
     obstacle = "" if wanted is None else _obstacle(snapshot, observation, seen)
     facts = Facts(
         now=snapshot.now,
