@@ -74,7 +74,8 @@ def next_step(facts: Facts, stored: SigningReport) -> Step:
     keys = tuple(sorted(key for key in seen.keys if len(key) <= MAX_TEXT)[:MAX_ENTRIES])
     ds_ttl = max((one.ttl or 1 for one in facts.published if facts.fits(one.ds)), default=stored.ds_ttl)
     report = changed(stored, keys=keys, ds_ttl=ds_ttl)
-    if (keys or seen.failure) and (facts.wanted is False or (facts.wanted is None and seen.deletes_ds)):
+    may_sign = keys or seen.failure or (seen.deletes_ds and seen.switch is Switch.HALFWAY)
+    if may_sign and (facts.wanted is False or (facts.wanted is None and seen.deletes_ds)):
         return _leaving(facts, report)
     if report.leaving_since is not None:
         report = _after_leaving(facts, report)
