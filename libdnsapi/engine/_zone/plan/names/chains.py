@@ -123,7 +123,24 @@ def _ds_wait(name: _Delegation, new: RecordSet) -> Wait | None:
             return name.until(report.moved_until)
         return _after_lowered_ttl(name) if fits(domain, report.ds, child.keys) else None
 
-    return name.judged(wanted if is_moved_now or name.is_changing("NS") else name.servers or wanted, rule)
+    servers = wanted if is_moved_now or name.is_changing("NS") else name.servers or wanted
+    if servers and all(servers.isdisjoint(one.servers) for one in name.zones):
+        return _delegated_elsewhere(name, values)
+    return name.judged(servers, rule)
+
+
+def _delegated_elsewhere(name: _Delegation, values: Sequence[str]) -> Wait | None:
+    """Keep a Zone's DS from other servers. A published DS that fits shows that they are its own, under other names."""
+    domain, published = name.draft.name, name.report.ds
+
+    def rule(_: RelatedZone, child: SigningReport) -> Wait | None:
+        text = "this DS is for a Zone that the delegation does not lead to. Move the delegation first."
+        is_early = fits(domain, values, child.keys) and not fits(domain, published, child.keys)
+        return Wait(WaitCause.DS_MISMATCH, text) if is_early else None
+
+    return next(
+        filter(None, (name.judged(one.servers, rule) for one in name.zones if one.has_dnssec or published)), None
+    )
 
 
 def _has_settled(child: SigningReport) -> bool:
