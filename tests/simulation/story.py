@@ -14,6 +14,8 @@ from typing import Any
 
 from tests.simulation.actors.contents import MORE_NAMES
 from tests.simulation.challenges.simulation import ChallengeSimulation
+from tests.simulation.dnssec.provider import SIGNERS
+from tests.simulation.dnssec.simulation import DnssecSimulation
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
@@ -96,6 +98,8 @@ class Story:
 
     @property
     def _world(self) -> type[Simulation]:
+        if self.provider in SIGNERS:
+            return DnssecSimulation
         if "teams" in self.options:
             return ChallengeSimulation
         return SourcesSimulation if "pipeline" in self.options else Simulation

@@ -18,6 +18,8 @@ from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.authors.sight import BridgeSightAuthor, SightAuthor
 from tests.simulation.authors.signing import SigningAuthor
 from tests.simulation.challenges.author import RENEWING, ChallengesAuthor, RenewalsAuthor, WildcardAuthor
+from tests.simulation.dnssec.author import DnssecAuthor
+from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.sources.authors import ChildAuthor, PipelinesAuthor, RoutingAuthor, SourcesAuthor
 from tests.simulation.sources.protection import ProtectedPipelinesAuthor, ProtectedRoutingAuthor, ProtectedSourcesAuthor
 from tests.simulation.sources.rebuild_author import RebuildAuthor
@@ -81,5 +83,6 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "challenges": (tuple(PROVIDERS), ChallengesAuthor),
     "challenges-wildcard": (tuple(PROVIDERS), WildcardAuthor),
     "challenges-alone": (RENEWING, RenewalsAuthor),
+    "dnssec": (tuple(SIGNERS), DnssecAuthor),
     **SHORT,
 }

@@ -44,6 +44,10 @@ class Excuse(Enum):
     )
     REPORT_AFTER_NEXT_CALL = "A status about one change can be stored just after the next call."
     CHANGE_IN_TWO_STEPS = "Without atomic batches, a name is empty between a deletion and the creation that follows."
+    ANSWER_BETWEEN_READS = (
+        "Nothing shows a stranger's DS, key or TTL that lasts only between two reads, or is brand new."
+    )
+    ANSWER_AFTER_BACKUP = "A backup does not know a DS, NS or TTL that came after it, and went before the restore."
 
     # The manual promises this behaviour.
     ANOTHER_SUCCESSOR_WON = "Of two successors that exclude each other, only one gets the name."

@@ -1,0 +1,46 @@
+"""An operator who restores the parent Zone and its children. The judge stays, because resolvers forget nothing."""
+
+from kubectl_dns.objects import ledgers
+from kubectl_dns.restores import finishing
+from kubectl_dns.restores.review import Review
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from tests.simulation.actors.backups import CLAIMS, LEDGER, Backups
+from tests.simulation.dnssec.objects import is_live, key
+
+
+class SignedBackups(Backups):
+    """The ways are those of `Backups`."""
+
+    def back_up(self) -> None:
+        super().back_up()
+        self._saved_at = self._world.judge.now
+
+    def recover(self, way: str) -> None:
+        """Follow the whole runbook."""
+        if self._saved:
+            self.restore(way)
+            self.apply_manifests()
+            self.finish()
+
+    def finish(self) -> None:
+        """Do what `kubectl dns restore --yes` does, for each Zone."""
+        world, kinds = self._world, {kind.kind: kind for kind in LEDGER}
+        world.wait(120)
+        for ledger in ledgers.grouped(each for found in self._read(*LEDGER).values() for each in found.values()):
+            zone = world.objects.zone(ledger.unit["metadata"]["name"])
+            left = finishing.left_over(Review(ledger, zone or None, self._read(RECORD_SETS)[RECORD_SETS]))
+            for each in (*ledger.slices, ledger.unit):
+                place = kinds[each["kind"]], key(each["metadata"]["name"])
+                if found := self._api.read(*place):
+                    world.run(self._api.replace(*place, finishing.finished(found, left, adopts=False)))
+
+    def _lose_cluster(self) -> None:
+        world = self._world
+        world.end_faults()
+        world.wait(60)
+        self._today = {
+            kind: {name: each for name, each in documents.items() if is_live(each)}
+            for kind, documents in self._read(*CLAIMS).items()
+        }
+        world.judge.forgotten = self._saved_at, world.judge.now
+        world.below.processes["engine"].kill(1)
