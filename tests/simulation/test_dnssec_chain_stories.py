@@ -63,6 +63,20 @@ def test_an_unreadable_or_missing_child_changes_no_ds() -> None:
         assert s.ds == ds
 
 
+def test_a_pasted_ds_that_begins_to_follow_a_failing_child_stays() -> None:
+    with DnssecSimulation(PLAIN) as s:
+        s.secure()
+        s.parent.paste()
+        s.signer.roll()
+        s.rest()
+        ds = s.ds
+        s.signer.set(fails=True)
+        s.rest()
+        s.parent.follow()
+        s.rest()
+        assert s.ds == ds
+
+
 def test_a_strangers_ds_makes_a_zone_without_the_field_watched() -> None:
     with DnssecSimulation(PLAIN) as s:
         s.blue.create(None)

@@ -257,10 +257,10 @@ def _restore_in_leaving(way: str) -> None:
 
 
 def test_leaving_begins_again_after_a_restore_of_etcd() -> None:
-    _restore_in_leaving("etcd")
+    _restore_in_leaving("snapshot")
 
 
-@pytest.mark.parametrize("way", ["command", "kubectl", "velero"])
+@pytest.mark.parametrize("way", ["etcd", "command", "kubectl", "velero"])
 def test_leaving_begins_again_after_a_restore_of_the_ledger(way: str) -> None:
     _restore_in_leaving(way)
 

@@ -5,6 +5,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from tests.simulation.actors import contents
+from tests.simulation.dnssec.provider import PLAIN
+from tests.simulation.dnssec.simulation import HOUR, DnssecSimulation
 from tests.simulation.helpers import answers
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
@@ -112,3 +114,27 @@ def test_a_record_that_is_replaced_while_its_zone_is_not_accepted_needs_no_excep
         s.tenants.replace(WWW, "CNAME", pause=1)
         s.time.wait(150)
         assert answers(s, "www", "A") == ["192.0.1.1"]
+
+
+def test_signing_stops_although_a_stranger_had_a_ds_between_two_reads() -> None:
+    USES.clear()
+    with DnssecSimulation(PLAIN, interval=4 * HOUR) as s:
+        s.secure()
+        s.blue.ask("Unsigned")
+        s.until("Leaving CachedDS")
+        s.registrar.paste(ttl=HOUR)
+        s.time.wait(60)
+        s.registrar.remove_ds()
+    assert USES[Excuse.ANSWER_BETWEEN_READS.name]
+
+
+def test_signing_stops_although_the_ds_had_a_higher_ttl_after_the_backup() -> None:
+    USES.clear()
+    with DnssecSimulation(PLAIN) as s:
+        s.secure()
+        s.backups.back_up()
+        s.parent.follow(ttl=HOUR)
+        s.time.wait(60)
+        s.blue.ask("Unsigned")
+        s.backups.recover("command")
+    assert USES[Excuse.ANSWER_AFTER_BACKUP.name]

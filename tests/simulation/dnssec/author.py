@@ -24,7 +24,7 @@ class DnssecAuthor(Author):
         self.options = {"deletes_zones": self.one(False, True), "protected": self.one(False, False, True)}
 
     def steps(self, objects: Objects) -> Iterator[Step]:
-        self._is_manual = objects.provider.is_manual
+        self._objects, self._is_manual = objects, objects.provider.is_manual
         for child in CHILDREN[: self.one(1, 2)]:
             yield from (step(f"{child}.create", ""), step("time.wait", 5), self._signing(child))
         yield from (step("parent.delegate"), step("parent.follow", ttl=self.one(*TTLS)))
@@ -33,28 +33,32 @@ class DnssecAuthor(Author):
         restore = backup + self.one(0, 1, 2, 4)
         for scene in range(self.SCENES):
             yield from (self._fault() for _ in range(self.one(0, 0, 1, 2)))
-            yield self.one(*self._actors())(self.one(self._child, self._child, self._child, *CHILDREN))
+            child = self.one(self._child, self._child, self._child, *CHILDREN)
+            yield (self.one(*self._actors()) if objects.zone(child) else self._creation_of)(child)
             self._child = objects.followed("ns") or self._child
             yield step("rest") if self._random.random() < 0.08 else step("time.wait", self.one(*PAUSES))
             if self._restores and scene == backup:
                 yield step("backups.back_up")
             if self._restores and scene == restore:
-                yield step("backups.recover", self.one("etcd", "command"))
+                yield step("backups.recover", self.one("etcd", "command", "snapshot"))
 
     def _actors(self) -> list[Callable[[str], Step]]:
         return [*[self._owner] * 4, *[self._parent] * 3, *[self._stranger] * self._strangers]
+
+    def _creation_of(self, child: str) -> Step:
+        return step(f"{child}.create", "" if self._is_manual else "Signed", adopts=self.one(False, True))
 
     def _signing(self, child: str) -> Step:
         return step("signer.start", child) if self._is_manual else step(f"{child}.ask", "Signed")
 
     def _owner(self, child: str) -> Step:
         cds = step("signer.set", child, **{self.one("deletes_ds", "hides_cds"): self.one(False, True)})
+        is_secure = self._objects.status(child).get("state") in {"Settling", "Ready"}
         return self.pick(
-            (6, self._signing(child)),
-            (6, cds if self._is_manual else step(f"{child}.ask", "Unsigned")),
+            (1 if is_secure else 12, self._signing(child)),
+            (6 if is_secure else 1, cds if self._is_manual else step(f"{child}.ask", "Unsigned")),
             (2, step(f"{child}.ask", self.one(None, ""))),
             (2, step(f"{child}.delete")),
-            (4, step(f"{child}.create", "" if self._is_manual else "Signed", adopts=self.one(False, True))),
             (1, step(f"{child}.{self.one('pause', 'resume', 'publish')}")),
             (2, step("signer.roll", child, assumed_ttl=max(TTLS))),
         )

@@ -1,26 +1,32 @@
 """An operator who restores the parent Zone and its children. The judge stays, because resolvers forget nothing."""
 
 from kubectl_dns.objects import ledgers
-from kubectl_dns.restores import finishing
+from kubectl_dns.restores import finishing, loading
 from kubectl_dns.restores.review import Review
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from tests.simulation.actors.backups import CLAIMS, LEDGER, Backups
+from tests.simulation.actors.faults import BEFORE_LIST
 from tests.simulation.dnssec.objects import is_live, key
 
 
 class SignedBackups(Backups):
-    """The ways are those of `Backups`."""
+    """The ways are those of `Backups`, and "snapshot": etcd is restored while the controllers keep their memory."""
 
     def back_up(self) -> None:
         super().back_up()
-        self._saved_at = self._world.judge.now
+        self._saved_at, self._snapshot = self._world.judge.now, self._api.snapshot()
 
     def recover(self, way: str) -> None:
         """Follow the whole runbook."""
-        if self._saved:
+        if not self._saved:
+            return
+        if way == "snapshot":
+            self._roll_back()
+        else:
             self.restore(way)
-            self.apply_manifests()
-            self.finish()
+            self._world.below.processes["engine"].kill(1)
+        self.apply_manifests()
+        self.finish()
 
     def finish(self) -> None:
         """Do what `kubectl dns restore --yes` does, for each Zone."""
@@ -43,4 +49,12 @@ class SignedBackups(Backups):
             for kind, documents in self._read(*CLAIMS).items()
         }
         world.judge.forgotten = self._saved_at, world.judge.now
-        world.below.processes["engine"].kill(1)
+
+    def _roll_back(self) -> None:
+        self._lose_cluster()
+        self._api.stop()
+        self._api.start_from(self._snapshot, raises_revision=True)
+        self._world.network.out_of_order(BEFORE_LIST)
+        for kind, documents in self._read(*LEDGER).items():
+            for name, document in documents.items():
+                self._world.patch(kind, name, {"metadata": {"annotations": loading.first_annotations(document)}})

@@ -84,8 +84,11 @@ class ChainJudge:
             if (old := caches.current(subject)).values and not new.values:
                 ended[subject] = old
             caches.serve(subject, new, self._provider.propagation if is_ours else 0)
-        for gone in map(caches.current, caches.answers.keys() - served.keys()):
-            gone.until = min(gone.until, now)
+        for subject in sorted(caches.answers.keys() - served.keys()):
+            if (gone := caches.current(subject)).until == inf:
+                gone.until = now
+                if gone.values and self._may_stop_until[subject] == inf and not self._provider.is_manual:
+                    ended[subject] = gone  # the deletion of a zone whose signing is ours
         if sent_at is None:
             return
         for subject, old in ended.items():
@@ -103,7 +106,8 @@ class ChainJudge:
             records = provider.zones[self._parent_id].records.get(RecordKey(CHILD_DOMAIN, type_), ())
             yield type_, frozenset(each.value.lower().rstrip(".") for each in records), records[0].ttl if records else 0
         for zone_id, keys in provider.keys.items():
-            yield keys.server, frozenset(keys.published), KEY_TTL if keys.signs else provider.largest_ttl(zone_id)
+            ttl = provider.largest_ttl(zone_id)
+            yield keys.server, frozenset(keys.published), min(ttl, KEY_TTL) if keys.signs else ttl
 
     def _check_end_of(self, subject: str, old: Answer, sent_at: float) -> None:
         if subject == "DS" and not self.may_lose_ds:
@@ -121,8 +125,10 @@ class ChainJudge:
         """A person takes a DS to the registrar as soon as the status shows it."""
         keys, ds = self.objects.keys(child), self.objects.status(child).get("ds", [])
         had_one, self._offered[child] = self._offered.get(child), ds
-        if had_one or not ds or keys is None or self.now == self.forgotten[1]:
+        if had_one or not ds or keys is None:
             return
+        if Excuse.NOT_NOTICED_YET.covers(self.forgotten[1] <= self.now and self._is_recent(self.forgotten[1], self.now)):
+            return  # the status of the backup
         if any(fits(each.values, keys.made) for each in self.caches.answers["DS"]):
             return  # the parent's DS was there first, so the offer does no harm
         for each in self.caches.cached(keys.server, self.now):

@@ -40,7 +40,9 @@ class Results:
         wish = None if objects.provider.is_manual else objects.wish(child)
         is_held = wish and keys.signs and (self._has_ds(keys) or objects.cause(child) == "Registrar")
         if not is_live(objects.zone(child)):
-            if not is_held:
+            uses = {"ns": keys.server in self._ns, "ds": self._has_ds(keys)}
+            has_no_heir = any(is_used and objects.followed(claim) not in {"", child} for claim, is_used in uses.items())
+            if not (is_held or has_no_heir):  # a record stays until the Zone that its RecordSet names now can take over
                 yield ENDS, f"the deleted Zone {child} stays"
         elif (wish == "Signed" and not keys.signs) or (wish == "Unsigned" and keys.made and not is_held):
             yield ENDS, f"{child} is not {wish}: {objects.status(child)}"
