@@ -24,6 +24,8 @@ class Terms:
     """With `Traits.grants_zones`: a sentence that says what to do if the identity has no zone of a domain."""
     unlisted: str = ""
     """Sentences about why an accepted record set may not be listed."""
+    lowered_ttl: str = ""
+    """Sentences about why an accepted record set may be listed with a lower TTL."""
 
     @property
     def subject(self) -> str:

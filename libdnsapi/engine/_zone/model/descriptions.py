@@ -62,7 +62,9 @@ def refused(dialect: Dialect) -> str:
     return f"{dialect.words.subject} refused this record set"
 
 
-def why_not_shown(observed: RecordSet | None, dialect: Dialect) -> str:
+def why_not_shown(sent: RecordSet | None, observed: RecordSet | None, dialect: Dialect) -> str:
     """Return the likely reasons why the provider still shows `observed` after it has accepted a change."""
+    if sent and observed and (observed.ttl or 0) < (sent.ttl or 0) and dialect.words.lowered_ttl:
+        return dialect.words.lowered_ttl if same_answers(sent, observed, dialect) else _ALTERED
     why = _IGNORED if dialect.traits.best_effort else _ALTERED
     return f"{dialect.words.unlisted} {why}" if observed is None and dialect.words.unlisted else why

@@ -51,10 +51,8 @@ def repeated(state: RecordState, now: datetime) -> Refuse | None:
         return None
     found = "nothing" if observed is None else shown(observed, dialect)
     what = "this record set" if repeat.digest else "the deletion"
-    message = (
-        f"{dialect.words.provider} accepted {what} but shows {found}. {why_not_shown(observed, dialect)} It is sent "
-        "again from time to time."
-    )
+    why = why_not_shown(state.item.desired if repeat.digest else None, observed, dialect)
+    message = f"{dialect.words.provider} accepted {what} but shows {found}. {why} It is sent again from time to time."
     return Refuse(Reason.PROVIDER_CONFLICT, message, repeat.retry_at)
 
 
