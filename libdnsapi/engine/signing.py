@@ -33,3 +33,5 @@ class Signing:
     """Why signatures may expire, and what to do: whole sentences that are safe to show."""
     unlisted_ttl: int = 0
     """The largest TTL of the records that `Service.page` leaves out."""
+    key_ttl: int | None = None
+    """The TTL of the DNSKEY records. If the provider does not tell, one hour is assumed."""

@@ -48,6 +48,8 @@ class SigningReport(DNSSECStatus):
     """Identifies the ledger and its last restore. If it changes, all waiting times begin again."""
     largest_ttl: int | None = Field(default=None, ge=0, alias="largestTTL")
     """The largest TTL in the zone."""
+    key_ttl: int | None = Field(default=None, ge=0, alias="keyTTL")
+    """The highest TTL of its DNSKEY records. Unbound trusts validated keys for that long after their DS has expired."""
     lowered_until: datetime | None = None
     """Until when resolvers may have answers from before largestTTL was lowered."""
     ds_ttl: int | None = Field(default=None, ge=0, alias="dsTTL")
@@ -74,7 +76,7 @@ class FormerDS(WireModel):
     ds: tuple[Text, ...] = Field(max_length=MAX_ENTRIES)
     """Its values."""
     until: datetime
-    """Until when resolvers may have it."""
+    """Until when resolvers may have it, or keys that they validated with it."""
 
 
 class DSReport(WireModel):
@@ -84,6 +86,8 @@ class DSReport(WireModel):
     """The published values, whoever wrote them."""
     ttl: int | None = Field(default=None, ge=0)
     """Their TTL."""
+    key_ttl: int | None = Field(default=None, ge=0, alias="keyTTL")
+    """The highest keyTTL of the Zones that a published or former DS has fitted."""
     former: tuple[FormerDS, ...] | None = Field(default=None, max_length=MAX_ENTRIES)
     """Earlier record sets whose TTL has not passed."""
     delegation_ttl: int | None = Field(default=None, ge=0, alias="delegationTTL")

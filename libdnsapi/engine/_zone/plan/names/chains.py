@@ -151,4 +151,4 @@ def _after_lowered_ttl(name: _Delegation) -> Wait | None:
     """Delay a rollover while the DS is cached with a higher TTL. A signer keeps its old key for the present one."""
     report = name.report
     until = max((one.until for one in report.former or () if one.ds == report.ds), default=name.now)
-    return name.until(until - timedelta(seconds=report.ttl or 0))
+    return name.until(until - timedelta(seconds=(report.ttl or 0) + (report.key_ttl or 0)))

@@ -23,6 +23,7 @@ from libdnsapi.engine.signing import Signing, Switch
 
 FRESH = timedelta(minutes=5)
 """For this long, the parent's answer proves that it has no DS."""
+ASSUMED_KEY_TTL = 3600
 _KEY_GONE = "The provider no longer signs with the key of the DS. Sign with that key again, or delete the DS."
 
 
@@ -73,7 +74,8 @@ def next_step(facts: Facts, stored: SigningReport) -> Step:
     seen = facts.seen
     keys = tuple(sorted(key for key in seen.keys if len(key) <= MAX_TEXT)[:MAX_ENTRIES])
     ds_ttl = max((one.ttl or 1 for one in facts.published if facts.fits(one.ds)), default=stored.ds_ttl)
-    report = changed(stored, keys=keys, ds_ttl=ds_ttl)
+    key_ttl = (ASSUMED_KEY_TTL if seen.key_ttl is None else seen.key_ttl) if keys or seen.deletes_ds else 0
+    report = changed(stored, keys=keys, ds_ttl=ds_ttl, key_ttl=max(key_ttl, stored.key_ttl or 0) or None)
     may_sign = keys or seen.failure or (seen.deletes_ds and seen.switch is Switch.HALFWAY)
     if may_sign and (facts.wanted is False or (facts.wanted is None and seen.deletes_ds)):
         return _leaving(facts, report)
@@ -152,7 +154,7 @@ def _cached_ds(facts: Facts, report: SigningReport) -> tuple[SigningReport, tupl
             return changed(report, asked_at=now), (Cause.PARENT, "")
         if not is_answered:
             return report, (Cause.PARENT, "")
-        until = report.until or cached_until(now, report.ds_ttl)
+        until = report.until or cached_until(now, report.ds_ttl and report.ds_ttl + (report.key_ttl or 0))
     elif facts.ds_removed == token:
         until = report.until or now.replace(microsecond=0) + REGISTRY_TTL
     else:

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from hashlib import sha256
 
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, MAX_SERVERS, ChildReport, server_names
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, DSReport, FormerDS
-from libdnsapi.dns._ds import canonical
+from libdnsapi.dns._ds import canonical, fits
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, RelatedZone, cached_until
 from libdnsapi.engine._zone.model.items import Item
@@ -87,10 +87,12 @@ def _ds_report(name: _Delegation, observation: Observation) -> DSReport | None:
     ds, ttl = (old.ds, old.ttl) if name.is_changing else (None, None)
     if seen := name.seen.get("DS"):
         ds, ttl = tuple(one[:MAX_TEXT] for one in canonical(seen.values)[:MAX_ENTRIES]), _ttl(seen)
+    key_ttl = _key_ttl(name, old, ds)
     report = DSReport(
         ds=ds,
         ttl=ttl,
-        former=_former(name.snapshot, old, is_replaced=ds != old.ds or (ttl or 0) < (old.ttl or 0)),
+        keyTTL=key_ttl or None,
+        former=_former(name.snapshot, old, key_ttl, is_replaced=ds != old.ds or (ttl or 0) < (old.ttl or 0)),
         delegationTTL=_delegation_ttl(name, old),
         moved_until=_moved_until(name, old),
         answers=_answers(name, old, observation),
@@ -105,12 +107,20 @@ def _ttl(record_set: RecordSet) -> int:
     return AUTOMATIC_TTL if record_set.ttl in (None, 1) else record_set.ttl or 0
 
 
-def _former(snapshot: ZoneSnapshot, old: DSReport, *, is_replaced: bool) -> tuple[FormerDS, ...] | None:
+def _key_ttl(name: _Delegation, old: DSReport, ds: Sequence[str] | None) -> int:
+    """Return for how long resolvers may trust a child's keys after their DS. The value outlives a deleted child."""
+    values = [*(ds or ()), *(old.ds or ()), *(value for one in old.former or () for value in one.ds)]
+    signed = (one.signing for one in name.zones if one.signing and fits(one.domain, values, one.signing.keys))
+    return max([old.key_ttl or 0, *(one.key_ttl or 0 for one in signed)]) if values else 0
+
+
+def _former(snapshot: ZoneSnapshot, old: DSReport, key_ttl: int, *, is_replaced: bool) -> tuple[FormerDS, ...] | None:
     """Return the DS record sets that resolvers may still have. A lower TTL does not shorten what they have."""
-    now = snapshot.now
-    until = {one.ds: one.until for one in old.former or () if one.until > now}
+    now, raised = snapshot.now, timedelta(seconds=key_ttl - (old.key_ttl or 0))
+    until = {one.ds: one.until + raised for one in old.former or () if one.until > now}
     if old.ds and is_replaced:
-        until[old.ds] = max(until.get(old.ds, now), cached_until(now + snapshot.propagation, old.ttl or 0))
+        end = cached_until(now + snapshot.propagation, old.ttl or 0) + timedelta(seconds=key_ttl)
+        until[old.ds] = max(until.get(old.ds, now), end)
     return tuple(FormerDS(ds=ds, until=until[ds]) for ds in sorted(until, key=until.__getitem__)[-MAX_ENTRIES:]) or None
 
 
