@@ -1373,6 +1373,7 @@
   old: report.was_ready and not report.stopping
   new: 'True'
   provider: dnssec
+  story: test_leaving_is_no_shortcut_through_settling
 - rule: A DS is offered only for a published key
   function: engine.plan.signing.states:_signed
   old: if facts.fits(one))
@@ -1402,6 +1403,7 @@
   old: if now < until
   new: if False
   provider: dnssec
+  seed: 1
 - rule: Leaving counts a DS TTL that was lowered
   function: engine.plan.zone.child_reports:_ds_report
   old: (ttl or 0) < (old.ttl or 0)
@@ -1491,6 +1493,7 @@
   old: earlier.isdisjoint(values)
   new: 'False'
   provider: dnssec
+  seed: 8
 - rule: A DS waits until a move has reached all name servers
   function: engine.plan.zone.child_reports:_moved_until
   old: ' + name.snapshot.propagation'
@@ -1514,6 +1517,7 @@
   old: if needs_no_ds(facts)
   new: if False
   provider: dnssec
+  seed: 8
 - rule: A DS is withdrawn before its delegation moves
   function: core.plan.deletion.withdrawals:_ds_ends
   old: return moves and
@@ -1526,3 +1530,15 @@
   new: is not True
   provider: dnssec
   story: test_a_pasted_ds_that_begins_to_follow_a_failing_child_stays
+- rule: Leaving also waits for the TTL of the keys
+  function: engine.plan.signing.states:next_step
+  old: max(key_ttl, stored.key_ttl or 0) or None
+  new: None
+  provider: dnssec
+  seed: 1
+- rule: A delegation also waits for the TTL of the former keys
+  function: engine.plan.zone.child_reports:_former
+  old: ' + timedelta(seconds=key_ttl)'
+  new: ''
+  provider: dnssec
+  story: test_a_delegation_moves_between_signed_zones

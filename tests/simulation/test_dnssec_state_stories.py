@@ -107,6 +107,16 @@ def test_leaving_is_taken_back_with_the_same_keys(state: str | None) -> None:
         assert (s.state(), s.ds) == ("Ready", ds)
 
 
+def test_leaving_is_no_shortcut_through_settling() -> None:
+    with DnssecSimulation(PLAIN, registry=True) as s:
+        s.blue.create("Signed")
+        s.until("Settling")
+        s.blue.ask("Unsigned")
+        s.until("Leaving")
+        s.blue.ask("Signed")
+        s.until("Ready")
+
+
 def test_a_zone_that_is_half_turned_off_and_shows_no_key_still_waits() -> None:
     with DnssecSimulation(PLAIN) as s:
         s.secure()
@@ -159,7 +169,7 @@ def test_below_a_registry_signing_stops_two_days_after_the_confirmation() -> Non
     with DnssecSimulation(PLAIN, registry=True, interval=4 * HOUR) as s:
         for _ in range(2):  # the second time, the annotation of the first is still there
             s.blue.ask("Signed")
-            s.secure(ttl=2 * DAY)
+            s.secure(ttl=2 * DAY - HOUR)
             s.blue.ask("Unsigned")
             s.time.wait(3 * DAY)
             assert (s.state(), s.objects.warnings("blue")) == ("Leaving Registrar", {"SigningStalled"})
@@ -269,7 +279,7 @@ def test_a_deleted_zone_stays_signed_until_no_resolver_has_its_ds() -> None:
     with DnssecSimulation(PLAIN, deletes_zones=True) as s:
         s.secure()
         s.blue.delete()
-        s.time.wait(290)
+        s.time.wait(410)
         assert [each.signs for each in s.world.provider.keys.values()] == [True]
         s.time.wait(60)
         assert not s.world.provider.keys

@@ -77,11 +77,19 @@ class Caches:
     def cached(self, subject: str, now: float) -> list[Answer]:
         return [each for each in self.answers[subject] if now < each.expires]
 
+    def rejects(self, ds: Answer, keys: frozenset[str], now: float) -> bool:
+        """Return True if a DS still rules out these keys. Unbound trusts what it has validated for the keys' TTL."""
+        if now < ds.expires or not ds.values:
+            return bool(ds.values) and not fits(ds.values, keys)
+        key_sets = (each for subject, found in self.answers.items() if subject not in {"DS", "NS"} for each in found)
+        validated = (each for each in key_sets if each.since < ds.expires and fits(ds.values, each.values))
+        return any(now < min(ds.expires, each.until) + each.ttl and keys.isdisjoint(each.values) for each in validated)
+
     def bogus(self, now: float) -> Iterator[Bogus]:
         """A resolver asks a server until its NS expires, and keeps the last answer for that answer's TTL."""
-        signers = [each for each in self.cached("DS", now) if each.values]
         for ns in self.answers["NS"]:
             for server, keys in ((server, each) for server in sorted(ns.values) for each in self.answers[server]):
                 last_asked = min(ns.expires, keys.until)
                 if max(ns.since, keys.since) < last_asked and now < last_asked + keys.ttl:
-                    yield from (Bogus(server, ds, ns, keys) for ds in signers if not fits(ds.values, keys.values))
+                    unfit = (ds for ds in self.answers["DS"] if self.rejects(ds, keys.values, now))
+                    yield from (Bogus(server, ds, ns, keys) for ds in unfit)

@@ -117,9 +117,9 @@ class ChainJudge:
         asked_until = self._may_stop_until[subject]
         if asked_until < sent_at and not Excuse.NOT_NOTICED_YET.covers(self._is_recent(asked_until, sent_at)):
             self._note(ASKED, f"signing stopped on {subject}")
-        for ds in self.caches.cached("DS", self.now):
+        for ds in (each for each in self.caches.answers["DS"] if self.caches.rejects(each, frozenset(), self.now)):
             if fits(ds.values, old.values) and not self._is_unknown("DS", ds, sent_at):
-                self._note(STAYS_SIGNED, f"signing stopped on {subject}, but a DS is cached until {ds.expires:.0f} s")
+                self._note(STAYS_SIGNED, f"signing stopped on {subject}, but the DS of {ds.since:.0f} s still counts")
 
     def _check_offer(self, child: str) -> None:
         """A person takes a DS to the registrar as soon as the status shows it."""
@@ -127,7 +127,9 @@ class ChainJudge:
         had_one, self._offered[child] = self._offered.get(child), ds
         if had_one or not ds or keys is None:
             return
-        if Excuse.NOT_NOTICED_YET.covers(self.forgotten[1] <= self.now and self._is_recent(self.forgotten[1], self.now)):
+        if Excuse.NOT_NOTICED_YET.covers(
+            self.forgotten[1] <= self.now and self._is_recent(self.forgotten[1], self.now)
+        ):
             return  # the status of the backup
         if any(fits(each.values, keys.made) for each in self.caches.answers["DS"]):
             return  # the parent's DS was there first, so the offer does no harm

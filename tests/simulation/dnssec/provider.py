@@ -12,7 +12,7 @@ from libdnsapi.engine.adapter import Guard, ProviderZone, RecordKey, RecordSet, 
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.signing import Signing, Switch
 from libdnsapi.testing.memory import MemoryDialect, MemoryProvider
-from tests.simulation.dnssec.caches import ds_of
+from tests.simulation.dnssec.caches import KEY_TTL, ds_of
 from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.network import Network
 from tests.simulation.world.records import CHILD_DOMAIN
@@ -111,6 +111,7 @@ class SigningProvider(MemoryProvider):
             keys.published,
             tuple(map(ds_of, keys.offered)) if offers else (),
             deletes_ds=keys.signs and keys.deletes_ds,
+            key_ttl=KEY_TTL,
             failure="The key is disabled." if keys.signs and keys.fails else "",
         )
 

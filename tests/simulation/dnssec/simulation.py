@@ -20,7 +20,7 @@ HOUR, DAY = 3600, 86400
 class DnssecSimulation(Simulation):
     """Begins with the parent Zone, unless the parent is a `registry`. Zones are compared every `interval` seconds."""
 
-    def __init__(  # noqa: PLR0913 — the options of a story
+    def __init__(
         self,
         provider: str,
         *,
