@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 import orjson
 
 from core_controller.zoneunit.caches import BY_CLAIM, BY_UNIT, BY_UNIT_AND_NAME, CoreCaches, unit_and_name
-from core_controller.zoneunit.snapshot import PlacedItem
+from core_controller.zoneunit.placed_items import PlacedItem
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.ledger.documents import claim_key, entries, number_at, object_at

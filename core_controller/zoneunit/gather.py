@@ -10,6 +10,7 @@ from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME
 from core_controller.zoneunit.delegations import parent_claims, parent_zones
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import VisibleZone
+from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values, is_ds, placed_values
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
 from core_controller.zoneunit.plan.acceptance.zones import keeps
@@ -19,10 +20,8 @@ from core_controller.zoneunit.snapshot import (
     LedgerLimits,
     NameGroup,
     OwnerState,
-    PlacedItem,
     PublishedClaim,
     UnitSnapshot,
-    is_item_of,
 )
 from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet

@@ -5,30 +5,20 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum
 
+from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
-from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
-from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneUnit
+from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import END_DELAY_ANNOTATION
-from libdnsapi.api.reasons import Reason
 from libdnsapi.contract.conversion import ConversionOutcome
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.visibility import Visibility
 from libdnsapi.ledger.edits import LedgerRef
-
-_NOT_PUBLISHED = frozenset(
-    {
-        Reason.PROVIDER_CONFLICT,
-        Reason.PROVIDER_INVALID_REQUEST,
-        Reason.EXTERNAL_RESOURCE_MISMATCH,
-        Reason.EXTERNAL_RESOURCE_NOT_FOUND,
-    }
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,94 +48,6 @@ class PublishedClaim:
     def servers(self) -> tuple[str, ...]:
         """The name servers of a delegation."""
         return self.resolved or self.claim.name_servers
-
-
-@dataclass(frozen=True, slots=True)
-class PlacedItem:
-    """An item and its status entry in one ledger object. `item` is None where only the status entry is left."""
-
-    ref: LedgerRef
-    item: RecordSetItem | None
-    status: RecordSetItemStatus | None
-    foreign: bool = False
-    """True in a slice of another ZoneUnit with the same name, and in an object that was just restored.
-
-    Its status counts only after core has adopted the object.
-    """
-    unobserved: bool = False
-    """The provider has not seen the newest version of the ledger object."""
-
-    @property
-    def generation(self) -> int:
-        """The claim's generation that the item was built from; -1 without an item."""
-        return (self.item.observed_generation or 0) if self.item else -1
-
-    @property
-    def is_marked(self) -> bool:
-        """Whether the provider keeps state for the item, which it does for every record set that it published."""
-        state = self.status.provider.state if self.status is not None and self.status.provider is not None else None
-        return any(key != REJECTED_KEY for key in state or ())
-
-    @property
-    def has_digest(self) -> bool:
-        """Whether the mark has a digest of the content. Those of early releases and other implementations have none."""
-        output = self.status.provider if self.status is not None else None
-        return output is not None and "digest" in (output.state or ())
-
-    @property
-    def is_programmed(self) -> bool:
-        """Whether the provider says that any generation of the item is published."""
-        said = find_condition(self.status.conditions if self.status is not None else (), ConditionType.PROGRAMMED)
-        return said is not None and said.is_true
-
-    @property
-    def reason(self) -> str:
-        """The reason of the provider's Programmed condition, or ""."""
-        said = find_condition(self.status.conditions if self.status is not None else (), ConditionType.PROGRAMMED)
-        return said.reason if said is not None else ""
-
-    @property
-    def cause(self) -> str:
-        """What the provider waits for, or ""."""
-        return self.status.waits_for.cause if self.status is not None and self.status.waits_for is not None else ""
-
-    @property
-    def may_have_record(self) -> bool:
-        """False only if the item has no mark and the provider's latest result says that it could not be published."""
-        return self.is_marked or not self.is_reported or self.reason not in _NOT_PUBLISHED
-
-    @property
-    def is_reported(self) -> bool:
-        """Whether the provider has seen this version of the item or a later one."""
-        status = None if self.foreign else self.status
-        return status is not None and (status.observed_generation or 0) >= self.generation
-
-    @property
-    def has_answer(self) -> bool:
-        """Whether the provider has a result for the newest version of the ledger object."""
-        return not self.unobserved and self.reason not in {Reason.PROVIDER_UNAVAILABLE, Reason.RECONCILING}
-
-    @property
-    def is_settled(self) -> bool:
-        """Whether it has that result, and no change is on its way. A revocation has then come in time."""
-        return self.has_answer and self.reason != Reason.PROVIDER_CHANGE_PENDING
-
-    @property
-    def has_saved_result(self) -> bool:
-        """Whether the item is restored, and its entry still has the result from the backup."""
-        is_reset = self.item is not None and self.item.restored is not None and not self.generation
-        return is_reset and self.status is not None and bool(self.status.observed_generation)
-
-    @property
-    def is_clean(self) -> bool:
-        """Whether the provider has deleted the record set, so that the item can be removed."""
-        return not self.foreign and self.status is not None and bool(self.status.deletion_completed)
-
-
-def is_item_of(item: RecordSetItem, claim: RecordSet) -> bool:
-    """Return whether an item has the claim's name, type and set identifier. A claim cannot change these."""
-    spec = claim.spec
-    return (item.name, item.type, item.set_identifier) == (spec.name, spec.type, spec.set_identifier)
 
 
 class OwnerState(Enum):

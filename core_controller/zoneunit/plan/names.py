@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from enum import Enum, auto
 
+from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
 from core_controller.zoneunit.plan.deletion.cleanup import clean_up, evict_duplicates
 from core_controller.zoneunit.plan.deletion.delayed_items import decide_delayed_items
@@ -27,7 +28,7 @@ from core_controller.zoneunit.plan.ownership.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership.orphans import note_orphans
 from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER, returns_to
 from core_controller.zoneunit.plan.placement import ItemPlacement
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot, is_item_of
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem

@@ -7,6 +7,7 @@ zero at first, and `REVERT_TIME` when it starts again.
 
 from collections.abc import Sequence
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.plan.deletion.due import after_outage, is_due, is_paused
 from core_controller.zoneunit.plan.deletion.withdrawals import delegates_to, withdrawn
@@ -16,7 +17,7 @@ from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.readiness import ready_successor, refused_successor
 from core_controller.zoneunit.plan.ownership.returns import free_key, is_copy
 from core_controller.zoneunit.plan.ownership.successors import are_standbys, foreign_successors, own_successors
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
+from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import WITHDRAWAL
 from libdnsapi.api._waits import WaitCause

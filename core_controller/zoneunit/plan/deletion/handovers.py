@@ -6,6 +6,7 @@ only when they are there. The provider then replaces the record in one change.
 
 from collections.abc import Container, Iterable, Sequence
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict
 from core_controller.zoneunit.plan.acceptance.record_sets import rules_verdict
 from core_controller.zoneunit.plan.deletion.due import is_due
@@ -15,7 +16,7 @@ from core_controller.zoneunit.plan.ownership.items import desired_item, has_item
 from core_controller.zoneunit.plan.ownership.name_state import Handover, NameState
 from core_controller.zoneunit.plan.ownership.readiness import enters_with
 from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors, pipeline_successors
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
+from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zoneunit import RecordSetItem

@@ -1,5 +1,6 @@
 """Releases a deleted RecordSet that has no item, and tells its team if the record stays."""
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import (
     RETAIN,
     Outcome,
@@ -11,7 +12,7 @@ from core_controller.zoneunit.plan.ownership.conflicts import end_of_wait
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, is_released, without_finalizer
 from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.plan.ownership.new_claims import had_item
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet

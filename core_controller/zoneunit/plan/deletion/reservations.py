@@ -4,13 +4,14 @@ An unmanaged record could be adopted only with a permission for all namespaces. 
 reserved for its own namespace. While a successor asks for it, it is a delayed item again, and is replaced like one.
 """
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.plan.deletion.revocations import answer_due_in
 from core_controller.zoneunit.plan.ownership.items import newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.returns import is_copy, moved_key
 from core_controller.zoneunit.plan.ownership.successors import own_successors
-from core_controller.zoneunit.snapshot import OwnerState, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.snapshot import OwnerState, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import WITHDRAWAL, ended_until
 from libdnsapi.api.dns.annotations import listed_uids

@@ -10,9 +10,10 @@ Older provider controllers stop as well. They only never say that it was too lat
 
 from datetime import datetime, timedelta
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.actions import Action, UnitPlan
 from core_controller.zoneunit.plan.ownership.name_state import NameState
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
+from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.ledger.edits import EditLedger
 

@@ -10,6 +10,7 @@ A DS with `rdata.fromZone` is withdrawn in the same way, and also when it would 
 
 from collections.abc import Iterable
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import (
     child_ends,
     child_values,
@@ -26,7 +27,7 @@ from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, wit
 from core_controller.zoneunit.plan.ownership.items import is_served, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.waits import removal
-from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true

@@ -4,9 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome, outlives_namespace
 from core_controller.zoneunit.plan.ownership.items import newest_places, subject
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview

@@ -3,9 +3,10 @@
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.actions import EmitEvent, SetFinalizers
 from core_controller.zoneunit.plan.ownership.items import subject
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict, as_permitted, lacks_permission
 from core_controller.zoneunit.plan.acceptance.child_zones import values_in
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, rules_verdict, zone_refuses
@@ -20,7 +21,7 @@ from core_controller.zoneunit.plan.ownership.moves import still_permitted
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.restores import after_restore
 from core_controller.zoneunit.plan.ownership.returns import until_proven
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
+from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview

@@ -4,13 +4,14 @@ The claim's copy there enters the ledger before the old item leaves it. So the n
 No deletion is requested: the copy adopts the record, and without a copy it is simply retained.
 """
 
+from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
 from core_controller.zoneunit.plan.acceptance.record_sets import zone_admits
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
 from core_controller.zoneunit.plan.ownership.decisions import is_released
 from core_controller.zoneunit.plan.ownership.items import has_same_content
 from core_controller.zoneunit.plan.ownership.name_state import Move, NameState
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot, is_item_of
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem

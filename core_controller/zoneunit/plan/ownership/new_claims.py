@@ -1,5 +1,6 @@
 """Admits or refuses the live claims that have no item. The oldest that conflicts with no owner gets the name."""
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict, as_permitted
 from core_controller.zoneunit.plan.acceptance.child_zones import child_verdict, needs_no_ds, own_report
 from core_controller.zoneunit.plan.acceptance.deletion_policy import gets_delay
@@ -22,7 +23,7 @@ from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.returns import returns_to, take_back, waits_in
 from core_controller.zoneunit.plan.ownership.wildcard_copies import copy_verdict
 from core_controller.zoneunit.plan.waits import waiting
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api._dnssec import SIGNED, SigningState

@@ -7,6 +7,7 @@ can be published together, and have two rules of their own.
 
 from collections.abc import Iterable, Sequence
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, zone_admits
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, age, name_conflict
@@ -19,7 +20,7 @@ from core_controller.zoneunit.plan.ownership.items import (
 )
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.wildcard_copies import may_replace
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._providers import is_standby
 from libdnsapi.api._waits import WaitCause

@@ -8,12 +8,13 @@ from collections.abc import Sequence
 from datetime import datetime
 from enum import Enum
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import as_permitted
 from core_controller.zoneunit.plan.acceptance.child_zones import is_ds, values_in
 from core_controller.zoneunit.plan.acceptance.zones import keeps, zone_target
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.waits import as_verdict, published_wait, removal, waiting
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._kstatus import KSTATUS_TYPES
 from libdnsapi.api._waits import WaitCause
