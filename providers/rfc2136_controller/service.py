@@ -1,6 +1,7 @@
 """The engine's `Service` for one DNS server and key."""
 
 import asyncio
+import time
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
@@ -9,8 +10,6 @@ from hashlib import sha256
 
 import dns.flags
 import dns.message
-import dns.name
-import dns.rrset
 import dns.update
 from dns.rcode import Rcode
 from dns.rdatatype import RdataType
@@ -18,8 +17,10 @@ from dns.serial import Serial
 
 from libdnsapi.engine.adapter import NameChange, Page, Priority, ProviderZone, RecordSet, Service
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.signing import Signing
 from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import KeyRefusedError, RefusedError, Server, ask
+from rfc2136_controller.signing import Answer, signing_of
 from rfc2136_controller.transfers import TransferLimits, ZoneCopy
 from rfc2136_controller.updating import ZoneUpdate
 
@@ -68,7 +69,7 @@ class Rfc2136Service(Service):
         del priority
         domain = self._domain(zone_id)
         answer = await self._ask(domain, RdataType.NS)
-        servers = sorted(rdata.target.to_text(omit_final_dot=True).lower() for rdata in answer)
+        servers = sorted(rdata.target.to_text(omit_final_dot=True).lower() for rdata in answer.records)
         return ProviderZone(zone_id, domain, name_servers=tuple(servers))
 
     async def zones_of(self, domain: str) -> tuple[ProviderZone, ...]:
@@ -86,25 +87,42 @@ class Rfc2136Service(Service):
         return str(await self._serial(self._domain(zone_id)))
 
     async def _serial(self, domain: str) -> int:
-        return int((await self._ask(domain, RdataType.SOA))[0].serial)
+        return int((await self._ask(domain, RdataType.SOA)).records[0].serial)
 
-    async def _ask(self, domain: str, type_: RdataType) -> dns.rrset.RRset:
+    async def signing(self, zone_id: str) -> Signing:
+        """Return the signing at the server for transfers, which may sign for a hidden primary.
+
+        It sends queries, because PowerDNS changes keys without raising the serial. The keys are read last, so that
+        they are never older than the CDS.
+        """
+        domain = self._domain(zone_id)
+        least = await self._least_serial(domain)
+        types = (RdataType.SOA, RdataType.CDS, RdataType.DNSKEY)
+        soa, cds, dnskey = [await self._ask(domain, type_, dnssec=True) for type_ in types]
+        _check_serial(soa.records[0].serial, least)
+        return signing_of(cds, dnskey, soa, int(time.time()))
+
+    async def _least_serial(self, domain: str) -> int | None:
+        return await self._serial(domain) if self.source != self.server else None
+
+    async def _ask(self, domain: str, type_: RdataType, *, dnssec: bool = False) -> Answer:
         """Return the records of the zone's apex; raises NO_SUCH_ZONE if the server has no authority over it."""
-        query = dns.message.make_query(domain, type_, flags=0)
-        query.use_tsig(self.server.key)
+        server = self.source if dnssec else self.server
+        query = dns.message.make_query(domain, type_, flags=0, want_dnssec=dnssec)
+        query.use_tsig(server.key)
         with self.watch("Query"):
             try:
-                answer = await ask(self.server, query)
+                answer = await ask(server, query)
             except RefusedError as error:
                 raise _no_answer(error) from None
             except ServiceError as error:
                 if error.failure is Failure.UNKNOWN_OUTCOME:  # a question changes nothing
                     raise ServiceError(Failure.UNAVAILABLE, error.message) from None
                 raise
-        found = answer.get_rrset(answer.answer, dns.name.from_text(domain), query.question[0].rdclass, type_)
-        if found is None or not answer.flags & dns.flags.AA:
+        find = partial(answer.find_rrset, answer.answer, query.question[0].name, query.question[0].rdclass, create=True)
+        if not answer.flags & dns.flags.AA or (type_ in {RdataType.SOA, RdataType.NS} and not find(type_)):
             raise ServiceError(Failure.NO_SUCH_ZONE, NOT_SERVED)
-        return found
+        return Answer(find(type_), tuple(find(RdataType.RRSIG, type_)))
 
     async def page(self, zone_id: str, start: Hashable = None, *, priority: Priority = Priority.USER) -> Page:
         """Return all record sets in one page. This is always an AXFR: an edit can leave the serial as it was."""
@@ -130,7 +148,7 @@ class Rfc2136Service(Service):
     async def _read(self, domain: str, *, whole: bool = False) -> ZoneContent:
         """Return the zone with every change that `server` had before this call."""
         copy = self.copies.setdefault(domain, ZoneCopy(domain, self.limits))
-        least = await self._serial(domain) if self.source != self.server else None
+        least = await self._least_serial(domain)
         try:
             with self.watch("Transfer"):
                 content = await copy.refresh(self.source, whole=whole)
@@ -138,9 +156,7 @@ class Rfc2136Service(Service):
             await self._serial(domain)  # says so where the zone or the key is the reason
             message = f"the DNS server refuses zone transfers with the TSIG key ({error})"
             raise ServiceError(Failure.ACCESS_DENIED, message, advice=ALLOW_TRANSFERS) from None
-        if least is not None and not Serial(content.soa.serial) >= least:  # serials wrap around (RFC 1982)
-            message = "the server for zone transfers does not have the latest changes yet"
-            raise ServiceError(Failure.UNAVAILABLE, message)
+        _check_serial(content.soa.serial, least)
         return content
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
@@ -164,6 +180,11 @@ class Rfc2136Service(Service):
 
 NOT_SERVED = "the DNS server has no authority over this zone, or shows it to other keys only"
 ALLOW_TRANSFERS = "allow them at the server: allow-transfer (BIND), acl (Knot DNS) or TSIG-ALLOW-AXFR (PowerDNS)"
+
+
+def _check_serial(serial: int, least: int | None) -> None:
+    if least is not None and not Serial(serial) >= least:  # serials wrap around (RFC 1982)
+        raise ServiceError(Failure.UNAVAILABLE, "the server for zone transfers does not have the latest changes yet")
 
 
 def _no_answer(error: RefusedError) -> ServiceError:
