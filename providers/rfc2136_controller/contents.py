@@ -14,15 +14,13 @@ from dns.rdtypes.ANY.SOA import SOA
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from rfc2136_controller import computed
 
-_SIGNING = frozenset({"RRSIG", "NSEC", "NSEC3"})
-"""The types that a server adds itself when it signs a zone."""
-_SIGNING_AT_APEX = _SIGNING | {"NSEC3PARAM", "DNSKEY", "CDS", "CDNSKEY", "TYPE65534"}
-"""At other names, the further types are somebody's records."""
+_SIGNING_AT_APEX = frozenset({"NSEC3PARAM", "DNSKEY", "CDS", "CDNSKEY", "TYPE65534"})
+"""The types that a server adds itself when it signs a zone. At other names, they are somebody's records."""
 
 
 @dataclass(frozen=True, slots=True)
 class ZoneContent:
-    """One version of a zone. Later transfers do not change it."""
+    """One version of a zone, without its signatures. Later transfers do not change it."""
 
     soa: SOA
     nodes: Mapping[dns.name.Name, dns.node.Node]
@@ -46,7 +44,7 @@ def _of_node(name: str, node: dns.node.Node | None) -> Iterable[RecordSet]:
         type_ = dns.rdatatype.to_text(rdataset.rdtype)
         if rdataset.rdtype in computed.NAMES:
             yield from _computed(name, rdataset)
-        elif type_ not in (_SIGNING_AT_APEX if is_apex else _SIGNING):
+        elif not (is_apex and type_ in _SIGNING_AT_APEX):
             values = tuple(sorted(rdata.to_text() for rdata in rdataset))
             yield RecordSet(RecordKey(name, type_), rdataset.ttl, values)
 

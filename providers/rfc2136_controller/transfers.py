@@ -14,6 +14,7 @@ import dns.tsig
 import dns.xfr
 import dns.zone
 from dns.rcode import Rcode
+from dns.rdatatype import RdataType
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -23,8 +24,10 @@ from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, ServerConnection, connected, failure
 
 BROKEN_OFF = "the DNS server aborted a zone transfer"
-_ANSWER_COUNT = slice(6, 8)
-"""The position of the record count in a message's header (RFC 1035, 4.1.1)."""
+_SIGNATURES = frozenset({RdataType.RRSIG, RdataType.NSEC, RdataType.NSEC3})
+"""These are dropped as they arrive, so only the limit of time applies to them."""
+_RECORD_HEADER = 12
+"""The octets before a record's data, if its name is compressed (RFC 1035, 4.1.3)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,23 +103,24 @@ class ZoneCopy:
             while not done:
                 async with asyncio.timeout(ANSWER_SECONDS):
                     answer = await connection.receive()
-                self._count(answer)
-                done, context = await asyncio.to_thread(_take, answer, query, inbound, context)
+                message, octets = await asyncio.to_thread(_parse, answer, query, inbound, context)
+                self._count(sum(map(len, message.answer)), octets)
+                done, context = await asyncio.to_thread(inbound.process_message, message), message.tsig_ctx
 
-    def _count(self, wire: bytes) -> None:
-        """Count a message before it is parsed. Raises TooLargeError."""
-        self.records += int.from_bytes(wire[_ANSWER_COUNT])
-        self.octets += len(wire)
+    def _count(self, records: int, octets: int) -> None:
+        """Count a message before it is stored. Raises TooLargeError."""
+        self.records += records
+        self.octets += octets
         if self.records > self.limits.records:
             raise TooLargeError(f"{self.limits.records:,} records", "--max-transfer-records")
         if self.octets > self.limits.octets:
             raise TooLargeError(f"{self.limits.octets:,} bytes", "--max-transfer-bytes")
 
 
-def _take(
+def _parse(
     wire: bytes, query: dns.message.Message, inbound: dns.xfr.Inbound, context: dns.tsig.HMACTSig | None
-) -> tuple[bool, dns.tsig.HMACTSig | None]:
-    """Process one message of a transfer. Return True if it was the last one."""
+) -> tuple[dns.message.Message, int]:
+    """Return one message of a transfer without its DNSSEC signatures, and the size of the rest."""
     try:
         message = dns.message.from_wire(
             wire,
@@ -134,4 +138,8 @@ def _take(
         raise failure(error, wire) from None
     if message.rcode() != Rcode.NOERROR:
         raise RefusedError(message.rcode(), signed=message.had_tsig)
-    return inbound.process_message(message), message.tsig_ctx
+    kept = [rrset for rrset in message.answer if rrset.rdtype not in _SIGNATURES]
+    if len(kept) == len(message.answer):
+        return message, len(wire)
+    message.answer = kept
+    return message, sum(_RECORD_HEADER + len(rdata.to_digestable()) for rrset in kept for rdata in rrset)
