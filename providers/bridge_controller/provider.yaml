@@ -30,6 +30,9 @@ spec:
               type: object
               description: Public data of a Zone; there is none.
               additionalProperties: false
+        validationRules:
+          - rule: "!has(self.spec.dnssec) || !has(self.spec.dnssec.state)"
+            message: spec.dnssec.state must be absent, because webhook providers cannot turn signing on and off
       recordSet:
         supportedTypes: [A, AAAA, TXT, CNAME, MX, NS]
         rdataTypes: [SRV]

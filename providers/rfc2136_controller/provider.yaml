@@ -37,6 +37,9 @@ spec:
               type: object
               description: Public data of a Zone; there is none beside its name servers.
               additionalProperties: false
+        validationRules:
+          - rule: "!has(self.spec.dnssec) || !has(self.spec.dnssec.state)"
+            message: spec.dnssec.state must be absent, because only the DNS server's administrator can turn signing on and off
       recordSet:
         supportedTypes: [A, AAAA, TXT, CNAME, MX, CAA, NS]
         rdataTypes: [SRV, PTR, DS, HTTPS, SVCB, TLSA, SSHFP, NAPTR, CERT, LOC, OPENPGPKEY, SMIMEA, URI]
