@@ -29,4 +29,5 @@ interop-certificates: $(VENV) ## `certificates` with cert-manager's controller: 
 
 live: $(VENV) ## test PROVIDER=name in the real zone ZONE=domain with IDENTITY=file; without these, at its emulator
 	@exec $(PY) -m e2e.live "$(PROVIDER)" $(call given,ZONE,zone) $(call given,IDENTITY,identity) \
-	  $(call given,URL,url) $(call given,ZONE_ID,zone-id) $(call given,ONLY,only) $(call given,CLEAN,clean)
+	  $(call given,URL,url) $(call given,ZONE_ID,zone-id) $(call given,ONLY,only) $(call given,CLEAN,clean) \
+	  $(call given,KMS_KEY,kms-key)
