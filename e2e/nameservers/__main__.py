@@ -2,14 +2,14 @@
 
 import sys
 
-from e2e.nameservers.programs import PROGRAMS, find_dig, find_server
+from e2e.nameservers.programs import FOR_DNSSEC, PROGRAMS, find_dig, find_server
 from e2e.toolchain.ways import MissingError
 
 
 def main() -> int:
     """Get what is missing; exit code 1 with the reasons where a server cannot be had."""
     try:
-        for name in PROGRAMS:
+        for name in PROGRAMS | FOR_DNSSEC:
             print(find_server(name))
         print(find_dig())
     except MissingError as error:

@@ -1,5 +1,7 @@
 """BIND: journals beside the zone files; IXFR from the journal."""
 
+import os
+import signal
 from dataclasses import dataclass
 
 import dns.flags
@@ -18,6 +20,10 @@ options {{
   allow-query {{ any; }}; allow-transfer {{ {transfer}; }};
 }};
 controls {{ }};
+dnssec-policy quick {{
+  keys {{ csk lifetime unlimited algorithm 13; }};
+  dnskey-ttl 3; max-zone-ttl 5; zone-propagation-delay 1; publish-safety 1; retire-safety 1;
+}};
 """
 _ZONE = 'zone "{zone}" {{ {role} {more} }};\n'
 
@@ -30,6 +36,8 @@ class Bind(NameServer):
     """More statements for each zone."""
     inline: bool = True
     """Whether it signs a copy of each zone. Updates then go to the unsigned zone, and reads follow a moment later."""
+    policy: str = "default"
+    """Its dnssec-policy. With `quick`, the CDS appears after seconds."""
 
     @property
     def program(self) -> str:
@@ -46,8 +54,14 @@ class Bind(NameServer):
 
     def _role(self, zone: str) -> str:
         role = f'type primary; file "{self.zone_file(zone).name}"; allow-update {{ key "{self.key.name}."; }};'
-        signing = f" dnssec-policy default; inline-signing {'yes' if self.inline else 'no'};"
+        signing = f" dnssec-policy {self.policy}; inline-signing {'yes' if self.inline else 'no'};"
         return role + signing if self.signed else role
+
+    def reload(self) -> None:
+        """Apply the present fields while it keeps answering."""
+        assert self.daemon is not None
+        self.configure()
+        os.kill(self.daemon.pid, signal.SIGHUP)
 
     def forget(self) -> None:
         """Remove the journals, and the zone files into which BIND may have copied them when it stopped."""

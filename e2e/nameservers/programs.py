@@ -14,6 +14,10 @@ PROGRAMS = {
     "knotd": DebianProgram("usr/sbin/knotd", PACKAGES),
     "pdns_server": DebianProgram("usr/sbin/pdns_server", PACKAGES, ("--module-dir={libraries}/pdns",)),
 }
+FOR_DNSSEC = {
+    "unbound": DebianProgram("usr/sbin/unbound", ("unbound",)),
+    "knotc": DebianProgram("usr/sbin/knotc", PACKAGES),
+}
 DIG = DebianProgram("usr/bin/dig", ("bind9-dnsutils",))
 
 
@@ -24,11 +28,12 @@ def find_dig() -> Path:
 
 
 def find_server(name: str, environ: Mapping[str, str] = os.environ) -> Path:
-    """Return one of PROGRAMS, getting it where necessary. Raises MissingError, which says how to get one."""
-    folder = environ.get(VARIABLE)
+    """Return one of PROGRAMS or FOR_DNSSEC, getting it where necessary. Raises MissingError, which has advice."""
+    folder, programs = environ.get(VARIABLE), PROGRAMS | FOR_DNSSEC
     try:
-        return find(name, VARIABLE, Path(folder) / name if folder else None, (PROGRAMS[name], Installed(name)))
+        return find(name, VARIABLE, Path(folder) / name if folder else None, (programs[name], Installed(name)))
     except MissingError as error:
         raise MissingError(
-            f"{error}\nInstall {', '.join(PACKAGES)}, or set {VARIABLE} to a folder with {', '.join(PROGRAMS)}."
+            f"{error}\nInstall {', '.join(programs[name].packages)}, "
+            f"or set {VARIABLE} to a folder with {', '.join(programs)}."
         ) from None

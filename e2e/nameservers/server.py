@@ -58,6 +58,8 @@ class NameServer(ABC):
     """Whether whoever has the key may transfer zones."""
     signed: bool = False
     """Whether it signs its zones with DNSSEC, with keys of its own."""
+    first_version: str = ZONE
+    """The text of each new zone file."""
     pids: Path | None = None
     """The folder of its pid file, where it is not that of all its files."""
     daemon: Daemon | None = None
@@ -100,7 +102,7 @@ class NameServer(ABC):
         """Write the first version of a zone, unless there is one."""
         file = self.zone_file(zone)
         if not file.exists():
-            file.write_text(ZONE)
+            file.write_text(self.first_version)
 
     def stop(self) -> None:
         """End it, and wait until it is gone and its port is free: its last thread may close that a moment later."""
