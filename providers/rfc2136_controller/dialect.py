@@ -30,6 +30,7 @@ class Rfc2136Dialect(ZoneFileDialect):
         change="UpdateZone",
         account="server or key name",
         missing_zone="Check that it serves the zone, and that its views and allow-query admit the key.",
+        lowered_ttl="BIND cuts TTLs to the max-zone-ttl of its dnssec-policy, one day by default. Lower spec.ttl.",
     )
     traits = Traits(guard=Guard.CONTENT, atomic=True, batch_load=(MAX_MESSAGE,), grants_zones=True, versions=True)
 
