@@ -1,7 +1,7 @@
 ##@ Tests with real servers on this machine
 
 .PHONY: served apiserver dns-servers charts charts-others alerts e2e gitops certificates kubernetes-versions faults
-.PHONY: acceptance faults-and-upgrade upgrade upgrade-first upgrade-later soak browser
+.PHONY: acceptance faults-and-upgrade upgrade upgrade-first upgrade-later soak browser dnssec dnssec-short
 
 # These need promtool, whose first build takes minutes.
 ALERT_TESTS := tests/charts/test_alerts.py tests/charts/incidents \
@@ -55,6 +55,15 @@ browser: $(VENV) ## the console in Chromium, with screenshots in .local/browser;
 	$(call say,the console in Chromium)
 	@mkdir -p .local && $(GUARDED) $(PY) -m e2e.stack run --directory .local/browser -- $(PY) -m pytest -q $(E2E_ARGS) e2e/browser
 	$(if $(call given,SCREENSHOT,screenshot),cp .local/browser/screenshots/owner-zone.png docs/images/console.png)
+
+DNSSEC = mkdir -p .local && $(GUARDED) $(PY) -m e2e.stack run --directory .local/$@ -- $(PY) -m pytest -q $(E2E_ARGS)
+dnssec: $(VENV) ## Unbound and BIND validate while zones are signed, moved, restored and unsigned, and keys roll
+	$(call say,DNSSEC with validating resolvers)
+	@$(DNSSEC) e2e/dnssec
+
+dnssec-short: $(VENV)
+	$(call say,DNSSEC with validating resolvers: the short scenarios)
+	@$(DNSSEC) e2e/dnssec/test_short.py
 
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others
