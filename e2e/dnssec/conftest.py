@@ -54,7 +54,7 @@ def site(request: pytest.FixtureRequest, sites: None) -> Iterator[None]:
 def _play(test: pytest.Function, own: Site) -> None:
     with closing(own.kube), own.started:
         test.function(own, **(test.callspec.params if hasattr(test, "callspec") else {}))
-    assert not own.judges.failures, f"see the logs in {own.judges.tree.folder}: {own.judges.failures}"
+    assert not own.judges.failures, f"see the logs in {own.judges.tree.folder}: {own.judges.failures[:10]}"
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -129,9 +129,12 @@ class Judges:
             done.set()
             client.join()
 
-    def agree(self, verdict: str, rounds: int = TTL + 2) -> None:
-        """Wait until all answers of some new rounds in a row have this verdict. By default they outlast the TTL."""
+    def agree(self, *verdicts: str, rounds: int = TTL + 2) -> None:
+        """Wait until all answers of some new rounds in a row have these verdicts. By default they outlast TTL."""
         start = len(self._rounds)
         eventually(
-            lambda: self._rounds[start:][-rounds:], lambda last: last == [{verdict}] * rounds, what=verdict, pause=0.5
+            lambda: self._rounds[start:][-rounds:],
+            lambda last: len(last) == rounds and all(one <= {*verdicts} for one in last),
+            what=" or ".join(verdicts),
+            pause=0.5,
         )

@@ -12,7 +12,7 @@ from e2e.dnssec.judges import INSECURE, PARENT, SECURE, TTL, Judges
 from e2e.kube import Document, Kube
 from e2e.nameservers.queries import ask
 from e2e.nameservers.server import NameServer, ServerT
-from e2e.polling import eventually
+from e2e.polling import WITHIN_SECONDS, eventually
 from e2e.stack.layout import ACCOUNT_ID
 from e2e.stack.providers import rfc2136
 from e2e.suite import manifests
@@ -77,7 +77,8 @@ class Site:
         return tree.add(kind(tree.folder / f"{self.name}-{role}", zones=[self.domain], signed=True, **fields))
 
     def on_server(self, server: NameServer, dnssec: Document | None, name: str = "") -> Document:
-        """Publish a Zone on a DNS server."""
+        """Publish a Zone on a DNS server, once that offers a DS."""
+        eventually(partial(ask, server, self.domain, "CDS"), pause=0.5, what="a CDS")
         *_, zone_class = self.apply(*rfc2136.platform(server, server.folder.name))
         return self.publish(zone_in(zone_class, name or self.name, self.domain, dnssec), server.port)
 
@@ -156,6 +157,7 @@ class Site:
             lambda: self.get(zone)["status"]["dnssec"],
             lambda seen: seen["state"] == state and (not cause or seen["waitsFor"]["cause"] == cause),
             pause=1,
+            within=2 * WITHIN_SECONDS,
             what=f"{state} {cause}",
         )
         return signing

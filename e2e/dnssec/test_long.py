@@ -13,6 +13,7 @@ import dns.tsig
 import dns.update
 import pytest
 
+from e2e.dnssec.clouds import at_cloudflare, at_google
 from e2e.dnssec.judges import INSECURE, SECURE, TTL, ds_at
 from e2e.dnssec.site import SIGNED, UNSIGNED, Site, address_of, record, with_dnssec, www
 from e2e.emulators.route53.faults import Fault
@@ -58,6 +59,30 @@ def test_signing_outlasts_a_ds_that_is_deleted_in_the_same_apply(site: Site) -> 
     site.delete(site.following("DS", zone))
 
     site.reaches(zone, "Unsigned")
+    site.judges.agree(INSECURE)
+
+
+@pytest.mark.parametrize("publish", [at_cloudflare, at_google])
+def test_a_zone_whose_keys_outlast_their_ds_is_signed_and_unsigned(
+    site: Site, publish: Callable[[Site], Document]
+) -> None:
+    zone = publish(site)
+    site.delegate(zone)
+    site.apply(site.following("DS", zone), with_dnssec(zone, SIGNED))
+    site.reaches(zone, "Ready")
+    site.judges.agree(SECURE, rounds=1)
+    site.apply(zone)
+    site.reaches(zone, "Unsigned")
+    site.judges.agree(INSECURE)
+    assert not any(one.flags & dns.flags.AD for one in site.judges.answers("never-asked", "A"))
+
+
+def test_a_move_waits_until_no_resolver_trusts_the_old_keys(site: Site) -> None:
+    """Unbound keeps validated keys for their own TTL, also after the DS has expired."""
+    old = site.on_server(site.server(Knot, key_ttl=LONG), {}, f"{site.name}-old")
+    new = site.at_route53(UNSIGNED)
+    site.secure(old)
+    site.program(site.following("NS", new), site.following("DS", new))
     site.judges.agree(INSECURE)
 
 
@@ -173,11 +198,13 @@ def is_served(site: Site, server: NameServer, spec: Document) -> bool:
     if type_ == "NS":
         return set(ask(server, f"{name}.{site.domain}", type_)) == asked(spec)
     wanted = {
-        dns.rdata.from_text("IN", type_, one, dns.name.root, relativize=False)
+        dns.rdata.from_text("IN", type_, one, dns.name.root, relativize=False).to_text().lower()
         for one in spec.get("rdata", {}).get("values") or asked(spec)
     }
     answers = site.judges.answers(name, type_)
-    return all(one.flags & dns.flags.AD and set(one.answer[0]) == wanted for one in answers)
+    return all(
+        one.flags & dns.flags.AD and {each.to_text().lower() for each in one.answer[0]} == wanted for one in answers
+    )
 
 
 @pytest.mark.parametrize("kind", SERVERS)

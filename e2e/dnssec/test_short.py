@@ -1,7 +1,6 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """The scenarios that are part of `make test`."""
 
-
 import dns.flags
 import dns.query
 import dns.rcode
@@ -16,6 +15,7 @@ from e2e.kube import KubeError
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.knot import Knot
 from e2e.nameservers.server import HOST
+from e2e.polling import eventually
 
 WRONG = f"21167 13 2 {'ab' * 32}"
 
@@ -33,6 +33,7 @@ def test_control_both_judges_answer_servfail_when_a_stranger_publishes_a_wrong_d
     site.started.close()
     assert [one.rcode() for one in site.judges.answers("www", "A")] == [dns.rcode.SERVFAIL] * 2
     site.judges.failures.clear()
+    site.compare(site.parent)  # the serial does not reveal a write that comes right after one of ours
     site.wait(zone, lambda status: "DSMismatch" in str(status["warnings"]))
     assert site.published("DS") == [WRONG]
 
@@ -62,8 +63,9 @@ def test_the_policy_insecure_of_bind_removes_the_ds(site: Site) -> None:
     server.reload()
 
     site.reaches(zone, "Leaving")
-    site.judges.agree(INSECURE)
-    assert site.published("DS") == []
+    eventually(lambda: not site.published("DS"), pause=1, what="no DS")
+    # That policy raises the TTL of the keys to an hour, and a resolver may go on validating with them.
+    site.judges.agree(SECURE, INSECURE, rounds=3 * TTL)
 
 
 def test_a_pasted_ds_does_not_return_above_a_child_with_other_keys(site: Site) -> None:

@@ -34,6 +34,7 @@ policy:
     nsec3: {nsec3}
     propagation-delay: 1
     {submission}
+    {key_ttl}
 template:
   - id: default
     storage: "{folder}"
@@ -63,6 +64,8 @@ class Knot(NameServer):
     """Whether signed zones have NSEC3 records instead of NSEC records."""
     update_types: tuple[str, ...] = ()
     """The types that the key may update; all if there are none."""
+    key_ttl: int = 0
+    """The TTL of its DNSKEY records, if it is not that of the SOA."""
     parent: NameServer | None = None
     """The server at which it looks for its DS. A rollover goes on once the new DS is there."""
 
@@ -85,6 +88,7 @@ class Knot(NameServer):
             signed="on" if self.signed else "off",
             parent=_PARENT.format(host=HOST, port=self.parent.port) if self.parent else "",
             submission="ksk-submission: parent" if self.parent else "",
+            key_ttl=f"dnskey-ttl: {self.key_ttl}" if self.key_ttl else "",
             nsec3="on" if self.nsec3 else "off",
         )
         text += "".join(f"  - domain: {zone}\n    file: {self.zone_file(zone).name}\n" for zone in self.zones)

@@ -39,4 +39,5 @@ def signing_of(cds: Answer, dnskey: Answer, soa: Answer, now: int) -> Signing:
         deletes_ds=deletes and len(cds.records) == 1,  # beside other values it is a mistake (RFC 8078, section 4)
         failure=_EXPIRED if has_expired else "",
         unlisted_ttl=dnskey.records.ttl,
+        key_ttl=dnskey.records.ttl,
     )

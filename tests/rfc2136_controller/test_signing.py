@@ -27,7 +27,7 @@ def read(signers: list[str], *cds: str, signs_records: bool = True, now: int = E
     ("signers", "keys"), [([OLD], (OLD,)), ([OLD, NEW], (OLD, NEW)), ([ZSK], (ZSK,)), ([REVOKED, NEW], (NEW,))]
 )
 def test_a_key_counts_if_it_signs_the_keys_and_is_not_revoked(signers: list[str], keys: tuple[str, ...]) -> None:
-    assert read(signers) == Signing(Switch.MANUAL, keys, unlisted_ttl=60)
+    assert read(signers) == Signing(Switch.MANUAL, keys, unlisted_ttl=60, key_ttl=60)
 
 
 def test_keys_and_a_cds_without_signatures_are_an_unsigned_zone() -> None:
