@@ -54,7 +54,10 @@ def _instead(spec: Document, other: Document) -> Iterator[str]:
     if origins.pipeline(other) and (sources := marks.contributors(other)):
         yield f"It was made for {sources[0]}. Add or change the values there."
         return
-    if type_ != "CNAME" and body_field(type_) in other["spec"] and not claims.child_of(other["spec"], namespace):
+    if claims.child_of(other["spec"], namespace):
+        yield f"It follows that Zone. To change it: kubectl edit rset {name} --namespace {namespace}"
+        return
+    if type_ != "CNAME" and body_field(type_) in other["spec"]:
         old = values.as_typed(other["spec"])
         if new := [one for one in values.as_typed(spec) if one not in old]:
             words = [f"rset/{name}", type_, *old, *new, "--namespace", namespace]

@@ -179,4 +179,4 @@ def _with_dns(
 def _is_answered(record: ClaimedRecord, heard: Sequence["DnsAnswer"]) -> bool:
     from kubectl_dns.explain.answers import is_right  # noqa: PLC0415 — slow imports that --no-dns does not need
 
-    return any(is_right([record], one.values) for one in heard)
+    return any(is_right([record], one.values) for one in heard if not (one.error or one.problem))

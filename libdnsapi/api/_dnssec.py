@@ -44,7 +44,7 @@ STATES: Mapping[str, StateRow] = {
         True, "The zone is signed, and its parent may publish the DS.", "Unsigned is asked for, or the CDS says delete"
     ),
     SigningState.LEAVING: StateRow(
-        False, "The zone stays signed until no resolver has its DS.", "the parent's DS is gone, and its TTL has passed"
+        False, "The zone stays signed until no resolver has its DS.", "the parent's DS is gone from all caches"
     ),
     SigningState.FAILING: StateRow(
         None, "Signing fails, so resolvers may refuse the zone.", "the provider recovers, or Unsigned is asked for"

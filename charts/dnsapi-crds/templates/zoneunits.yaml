@@ -802,6 +802,11 @@ spec:
                               type: integer
                               description: Their TTL.
                               format: int64
+                            keyTTL:
+                              minimum: 0
+                              type: integer
+                              description: The highest keyTTL of the Zones that a published or former DS has fitted.
+                              format: int64
                             former:
                               items:
                                 description: A DS record set that is no longer published in this form.
@@ -814,7 +819,8 @@ spec:
                                     maxItems: 16
                                     type: array
                                   until:
-                                    description: Until when resolvers may have it.
+                                    description: Until when resolvers may have it, or keys that they validated with
+                                      it.
                                     format: date-time
                                     type: string
                                 required:
@@ -965,6 +971,12 @@ spec:
                         minimum: 0
                         type: integer
                         description: The largest TTL in the zone.
+                        format: int64
+                      keyTTL:
+                        minimum: 0
+                        type: integer
+                        description: The highest TTL of its DNSKEY records. Unbound trusts validated keys for that
+                          long after their DS has expired.
                         format: int64
                       loweredUntil:
                         format: date-time

@@ -273,3 +273,16 @@ def test_markup_in_a_request_stays_text(owner: Client, field: str) -> None:
     for seen in (*(owner.get(view, **fields) for view in VIEWS), owner.post("preview", **fields)):
         assert seen.status < 500
         assert seen.root.find(".//x-bad") is None
+
+
+def test_a_signed_zone_shows_its_state_and_the_ds_to_copy(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    signing = {"state": "Ready", "message": "It is signed.", "ds": [f"1 13 2 {'ab' * 32}"]}
+    following = record("lab", spec__type="DS", spec__rdata={"fromZone": {"name": "lab"}}, status__ds=[])
+    client = start(RecordedCluster(monkeypatch, changed(DELAYING, status__dnssec=signing), following))
+
+    seen = client.get("zone", zone=ZONE)
+
+    assert "DNSSEC Ready. It is signed." in seen.text
+    assert [seen.root.find(".//dd//pre").text] == seen.json()["items"][0]["dnssec"]["ds"]
+    assert "DNSSEC Ready" in client.get().table("Zones")[0][-1]
+    assert client.get("names").table("Records")[0][3] == "The child Zone offers no DS."
