@@ -248,7 +248,7 @@ def test_the_policy_is_for_the_partition_of_the_region(region: str, partition: s
     [
         (CLOUDFLARE, r"Zone, \w+, (?:Edit|Read)", ()),
         (f"{CLOUDFLARE} --zone-id {'1' * 32}", r"Zone, \w+, (?:Edit|Read)", ("Zone, Zone, Edit",)),
-        (GOOGLE, r"roles/dns\.\w+|dns\.(?!appthrust)\w+\.\w+", ("dns.managedZones.delete",)),
+        (f"{GOOGLE} --dnssec", r"roles/dns\.\w+|dns\.(?!appthrust)\w+\.\w+", ("dns.managedZones.delete",)),
         (AZURE, r"DNS Zone \w+", ()),
         (SERVER, r"(?:update-policy|allow-transfer) \{.*\};", ()),
     ],

@@ -1,0 +1,66 @@
+"""The next state of a zone's signing, for one read."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from libdnsapi.api.dns._child_report import ChildReport
+from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
+from libdnsapi.engine._zone.model.dnssec import SigningCall, SigningSight
+from libdnsapi.engine._zone.plan.signing.states import Facts, Step, next_step
+from libdnsapi.engine.signing import Signing, Switch
+from tests.libdnsapi.dns.test_ds import DS, KEY, OTHER
+
+NOW, HOUR = datetime(2026, 3, 1, tzinfo=UTC), timedelta(hours=1)
+OFF, ON, SERVER = Signing(Switch.OFF), Signing(Switch.ON, (KEY,), (DS,)), Signing(Switch.MANUAL, (KEY,))
+NEW = SigningReport(state="Unsigned", largestTTL=1000)
+READY = SigningReport(state="Ready", ds=(DS,), largestTTL=1000)
+DUE = SigningReport(state="Leaving", dsTTL=60, leaving_since=NOW - HOUR, until=NOW, asked_at=NOW, stopping=True)
+WITH_DS, CLEARED = DSReport(ds=(DS,), ttl=60), DSReport(answers=(NOW,))
+CACHED = DSReport(answers=(NOW,), former=(FormerDS(ds=(DS,), until=NOW + HOUR),))
+
+
+def step(stored: SigningReport, wanted: bool | None, seen: Signing, parent: DSReport | None, token: str = "") -> Step:
+    report = ChildReport(domain_name="example.net", delegated_at="example.net", name_servers=("ns",), dnssec=parent)
+    sight = SigningSight(SigningCall("id", wanted, (), ()), seen)
+    return next_step(Facts(NOW, "example.net", ("ns",), wanted, seen, sight, [report], token, paused=False), stored)
+
+
+@pytest.mark.parametrize(
+    ("stored", "wanted", "seen", "parent", "expected"),
+    [
+        (NEW, None, OFF, None, "Unsigned"),
+        (NEW, True, OFF, None, "Unsigned Provider switches"),
+        (NEW, True, ON, None, "Settling CachedAnswers"),
+        (NEW, None, SERVER, WITH_DS, "Ready ds"),
+        (READY, None, SERVER, None, "Ready ds"),
+        (READY, None, Signing(Switch.MANUAL, (KEY,), (OTHER,)), WITH_DS, "Ready ds"),
+        (READY, None, Signing(Switch.MANUAL, (KEY,), deletes_ds=True), WITH_DS, "Leaving ParentDS"),
+        (READY, True, Signing(Switch.ON, (KEY,), failure="No key."), WITH_DS, "Failing Repair ds"),
+        (READY, None, OFF, WITH_DS, "Failing Repair ds"),
+        (READY, True, OFF, WITH_DS, "Failing Provider ds switches"),
+        (READY, False, ON, WITH_DS, "Leaving ParentDS"),
+        (READY, False, ON, None, "Leaving Registrar"),
+        (READY, False, ON, CLEARED, "Leaving Registrar"),
+        (DUE, False, ON, DSReport(), "Leaving Parent"),
+        (DUE, False, ON, CACHED, "Leaving CachedDS"),
+        (DUE, False, ON, WITH_DS, "Leaving ParentDS"),
+        (DUE, False, ON, CLEARED, "Leaving Provider switches"),
+        (DUE, False, OFF, CLEARED, "Unsigned"),
+    ],
+)
+def test_each_read_leads_to_one_state(
+    stored: SigningReport, wanted: bool | None, seen: Signing, parent: DSReport | None, expected: str
+) -> None:
+    report, switches = step(stored, wanted, seen, parent)
+
+    words = (report.state, report.waits_for and report.waits_for.cause, report.ds and "ds", switches and "switches")
+    assert " ".join(filter(None, words)) == expected
+    assert report.ds in (None, (DS,))
+
+
+def test_only_the_token_of_the_status_starts_the_wait_for_a_registry() -> None:
+    leaving = step(READY, False, ON, None, "true").report
+    token = leaving.message.partition("ds-removed=")[2].partition(".")[0]
+
+    assert (leaving.until, step(leaving, False, ON, None, token).report.until) == (None, NOW + 48 * HOUR)
