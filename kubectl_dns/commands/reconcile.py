@@ -15,7 +15,7 @@ from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 1.0
@@ -88,6 +88,8 @@ def _report(cluster: Cluster, zone: Document, drifted: set[ZoneKey]) -> None:
     cut = f"; the first {SHOWN} are listed" if len(rows) > SHOWN else ""
     said = (f"Zone {'/'.join(key)} was compared. {found}{cut}.", drift.limits(cluster, zone), _state(zone))
     output.say(" ".join(filter(None, said)))
+    if stalled := zone_facts.warnings(cluster.get("zones", key[1], key[0])).get(WarningReason.SIGNING_STALLED):
+        output.say(f"Warning: {stalled}")
     if not whole:
         output.say(f"You may not list RecordSets in all namespaces, so only those of {key[0]} are listed.")
 

@@ -7,6 +7,7 @@ from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, record
 from kubectl_dns.plans.manifests import Key
+from kubectl_dns.plans.replies import waits_for_child
 from kubectl_dns.plans.surroundings import Absent, Surroundings
 from libdnsapi.dns._rdata import body_field
 
@@ -41,10 +42,12 @@ def _judge(
         planned[one.key] = _refused(one, f"{title} has the domain {domain}, but this name is {name.name}.")
     elif _is_private(key, planned) or (not isinstance(stored, Absent) and zone_facts.is_private(stored)):
         planned[one.key] = _refused(one, f"{title} is private, and only a public Zone can be delegated to.")
-    elif stored is Absent.MISSING and (child is None or child.is_refused) and one.action is not PlannedAction.NONE:
-        planned[one.key] = one.noted(
-            f"{title} does not exist. The RecordSet waits until it has {name and name.followed}."
-        )
+    elif stored is Absent.MISSING and (child is None or child.is_refused):
+        missing = f"{title} does not exist. The RecordSet waits until it has {name and name.followed}."
+        if one.action is not PlannedAction.NONE:
+            planned[one.key] = one.noted(missing)
+        elif waits_for_child(one.stored or {}):
+            planned[one.key] = _refused(one, missing)
 
 
 def _type(one: PlannedChange) -> str:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from kubectl_dns.client.cluster import conditions
+from kubectl_dns.client.cluster import Document, conditions
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, Preview
 from libdnsapi.api.admission_warnings import BELONGS_TO, refusal
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
@@ -61,6 +61,14 @@ def stored_verdict(change: PlannedChange) -> Preview | None:
         return None
     if accepted["reason"] == Reason.RECORD_SET_CONFLICT:
         return Preview(conflict=accepted["message"])
+    if waits_for_child(stored):
+        return Preview()  # the plan may bring that Zone
     if accepted["status"] == ConditionStatus.FALSE or accepted["reason"] == Reason.ZONE_NOT_RESOLVED:
         return Preview((accepted["message"],))
     return Preview() if accepted["status"] == ConditionStatus.TRUE else None
+
+
+def waits_for_child(stored: Document) -> bool:
+    """Return True if a RecordSet has found its own Zone, but gets no values from the one in `fromZone`."""
+    is_unresolved = conditions(stored).get(ConditionType.ACCEPTED, {}).get("reason") == Reason.ZONE_NOT_RESOLVED
+    return is_unresolved and "zone" in stored["status"]

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
-from kubectl_dns.objects import claims, sharing, zone_facts
+from kubectl_dns.objects import claims, ledgers, sharing, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import differences, holds
@@ -12,20 +12,26 @@ from kubectl_dns.plans.surroundings import Absent, Surroundings
 from libdnsapi.api._dnssec import SIGNED, UNSIGNED
 from libdnsapi.api._domains import is_below, relative_name
 from libdnsapi.api.dns._child_report import server_names
-from libdnsapi.api.names import RFC2136_PROVIDER
+from libdnsapi.api.names import DS_REMOVED_ANNOTATION
 from libdnsapi.dns._ds import fits
 from libdnsapi.dns.names import fqdn
 
 EFFECTS = {
     SIGNED: "The provider signs the zone. When status.dnssec is Ready, the parent or registrar needs its DS.",
-    UNSIGNED: "Signing stops when the parent's DS is gone and its TTL has passed. At a registrar, remove it yourself.",
+    UNSIGNED: (
+        "This zone and all below it become insecure. Signing stops when no resolver has the DS. At a registrar, remove "
+        "the DS yourself; signing stops 48 hours after you confirm that."
+    ),
     None: "Without spec.dnssec.state, signing is only watched: it neither starts nor stops.",
 }
-REMOVED = "Removing spec.dnssec does not stop signing. To stop it, set spec.dnssec.state: Unsigned."
+REMOVED = "Removing spec.dnssec does not stop signing, and cancels a stop in progress. To stop, set state: Unsigned."
+DS_REMOVED = "If ds-removed has the token of status.dnssec, signing stops 48 hours later. The DS must be gone already."
+DELETED = "This Zone is signed. A new zone with other keys cannot be delegated until no resolver has its DS or keys."
 NO_STATE = "A {} Zone cannot have spec.dnssec.state, so it has no effect. Remove it."
 UNWATCHED = "The child Zone needs spec.dnssec, even an empty one. Until then, this DS waits."
 UNFIT = "This DS fits no key of the Zone of this name, so it waits while that Zone is delegated. Use rdata.fromZone."
-DELAYED = "The protected Zone keeps this DS for its delay. The child must stay signed until then, plus the DS's TTL."
+DELAYED = "The protected Zone keeps this DS for its delay. Those TTLs begin only then."
+DS_GOES = "Names at and below this one become insecure. Keep them signed for the TTL of the DS plus that of their keys."
 NS_WAITS = "Unless the published DS fits the new Zone, this NS waits until that DS is gone and its TTL has passed."
 DS_STAYS = "Delete the DS, or let its rdata.fromZone name the new Zone."
 INSECURE = "{} is signed, but names that move to {} become insecure until that zone is signed and has a DS."
@@ -41,6 +47,10 @@ def noted(
 
 def _state(spec: Document) -> str | None:
     return (spec.get("dnssec") or {}).get("state")
+
+
+def _token(zone: Document | None) -> str | None:
+    return ledgers.annotations(zone).get(DS_REMOVED_ANNOTATION) if zone else None
 
 
 def _signs(zone: Document | None) -> bool:
@@ -68,10 +78,10 @@ class _Chains:
                 self._left[self._name(place)] = place[0]
 
     def noted(self, one: PlannedChange) -> PlannedChange:
-        if one.action is PlannedAction.NONE:
+        if one.key[0] == "Zone":
+            return self._of_zone(one)
+        if one.action is PlannedAction.NONE or (place := one.place) is None:
             return one
-        if (place := one.place) is None:
-            return self._of_zone(one, one.after) if one.key[0] == "Zone" and one.after else one
         if place[2] == "DS":
             return self._of_ds(one, place)
         if one.action is PlannedAction.CREATE and place[0] in self._domains:
@@ -81,7 +91,11 @@ class _Chains:
                 one = one.noted(*self._insecure(parent, self._domains[place[0]], one.key[1]))
         return self._of_ns(one, place, one.after) if place[2] == "NS" and one.after else one
 
-    def _of_zone(self, one: PlannedChange, spec: Document) -> PlannedChange:
+    def _of_zone(self, one: PlannedChange) -> PlannedChange:
+        if (spec := one.after) is None:
+            return one.noted(DELETED) if zone_facts.is_signed(one.stored) else one
+        if _state(spec) == UNSIGNED and _token(self._around.zone(one.key[1:])) not in (None, _token(one.stored)):
+            one = one.warned(DS_REMOVED)
         if spec.get("dnssec") == (one.before or {}).get("dnssec"):
             return one
         if _state(spec) and (obstacle := self._obstacle(one, spec)):
@@ -94,20 +108,20 @@ class _Chains:
         parameters = {} if isinstance(found, Absent) else found["spec"].get("parameters") or {}
         if zone_facts.is_private(one.stored) or parameters.get("zoneType") == zone_facts.PRIVATE:
             return "private"
-        if spec["provider"]["name"] == RFC2136_PROVIDER:
-            return "DNS server's"
         return "shared" if sharing.has_shared_tag(parameters) else ""
 
     def _of_ds(self, one: PlannedChange, place: Place) -> PlannedChange:
         if one.after is None:
+            if one.is_replaced or not holds.has_record(one, self._around):
+                return one
             stays = self._around.protected_zone(place[0]) and holds.is_delayed(one, self._around)
-            is_over = one.is_replaced or (one.stored and claims.deletion_policy(one.stored) == "Immediate")
-            return one.noted(DELAYED) if stays and not is_over else one
+            policy = claims.deletion_policy(one.stored) if one.stored else "Delete"
+            return one if policy == "Retain" else one.noted(DS_GOES, *[DELAYED] * bool(stays and policy != "Immediate"))
         if key := claims.child_of(one.after, one.key[1]):
             child = self._around.zone(key)
             is_unwatched = child and child["spec"].get("dnssec") is None and not zone_facts.signing(child)
             return one.warned(UNWATCHED) if is_unwatched and one.before is None else one
-        results = {_fits(values_of(one.after), child) for child in self._zones(self._name(place))}
+        results = {_fits(values_of(one.after), child) for child in self._zones(self._name(place), one.key[1])}
         return (
             one.warned(UNFIT) if results == {False} and differences.values(one.before or {}, one.after).added else one
         )
@@ -149,10 +163,11 @@ class _Chains:
         if child := claims.child_of(spec, namespace):
             return [*filter(None, [self._around.zone(child)])]
         servers = server_names(values_of(spec))
-        return [one for one in self._zones(name) if servers & server_names(zone_facts.name_servers(one))]
+        return [one for one in self._zones(name, namespace) if servers & server_names(zone_facts.name_servers(one))]
 
-    def _zones(self, name: str) -> list[Document]:
-        found = (self._around.zone(key) for key, domain in self._domains.items() if domain == name)
+    def _zones(self, name: str, namespace: str) -> list[Document]:
+        domains = {**self._around.own_domains(namespace), **self._domains}
+        found = (self._around.zone(key) for key, domain in domains.items() if domain == name)
         return [one for one in found if one and not zone_facts.is_private(one)]
 
     def _name(self, place: Place) -> str:

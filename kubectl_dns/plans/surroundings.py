@@ -43,6 +43,7 @@ class Surroundings:
         self._objects: dict[tuple[str, str, str], Document | Absent] = {}
         self._listed: dict[str, dict[tuple[ZoneKey, str], list[Document]]] = {}
         self.zone = cache(self._zone)
+        self.own_domains = cache(self._own_domains)
         self.ledger = cache(self._ledger)
         self.waiting = cache(self._waiting)
         self.deleted = cache(self._deleted)
@@ -109,6 +110,10 @@ class Surroundings:
             annotations = ledgers.annotations(zone or given) | ledgers.annotations(given)
             zone = (zone or {}) | {"metadata": given["metadata"] | {"annotations": annotations}, "spec": given["spec"]}
         return zone
+
+    def _own_domains(self, namespace: str) -> Mapping[ZoneKey, str]:
+        """Return the domains of a namespace's Zones. A team may list these, but not all Zones."""
+        return claims.domains(claims.readable(self._cluster, "zones", [namespace])) if self._cluster else {}
 
     def _ledger(self, key: ZoneKey) -> ledgers.Ledger | None:
         """Return a ledger that can have records of deleted RecordSets, if it may be read."""

@@ -54,7 +54,7 @@ class Remark(Enum):
     )
     FROM_ZONE = "These had the name servers or DS of a child Zone, so their manifests use fromZone:"
     NAME_SERVERS = "Check that these name servers still serve their zone. Otherwise a stranger could create it there:"
-    FIXED_DS = "Check that these DS values still fit their zone's keys. If it is a Zone here, prefer rdata.fromZone:"
+    FIXED_DS = "These DS values are fixed, and follow no key. If the RecordSet had rdata.fromZone, write that again:"
     ADOPTS = (
         "These records stayed when their RecordSets were deleted. Their manifests adopt them, so leave out any that "
         "you gave up on purpose. A shared or protected zone may need the annotation dns.appthrust.io/allow-adoption:"

@@ -9,6 +9,9 @@ from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import dry_run
 from kubectl_dns.plans.signing import (
     DELAYED,
+    DELETED,
+    DS_GOES,
+    DS_REMOVED,
     DS_STAYS,
     EFFECTS,
     INSECURE,
@@ -18,13 +21,14 @@ from kubectl_dns.plans.signing import (
     UNFIT,
     UNWATCHED,
 )
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, DS_REMOVED_ANNOTATION
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster, claim
 from tests.kubectl_dns.plans.test_plan_groups import PRIVATE_CLASS
 from tests.kubectl_dns.plans.test_plan_offline import planned
 from tests.kubectl_dns.signed import DS, LAB, NO_DS, NS, OTHER_KEY, RIGHT, WRONG, child, fixed
+from tests.kubectl_dns.teams import TeamCluster
 
 SIGNED, UNSIGNED = (changed(PUBLIC, spec__dnssec={"state": state}) for state in ("Signed", "Unsigned"))
 WATCHED, PROTECTED = changed(PUBLIC, spec__dnssec={}), changed(PUBLIC, spec__protection={})
@@ -125,3 +129,30 @@ def test_a_message_names_the_right_field_and_type(
     tmp_path: Path, new: list[Document], old: list[Document], said: str
 ) -> None:
     assert said in planned(tmp_path, written(new), written(old)).out
+
+
+WAITING = {"type": "Accepted", "status": "Unknown", "reason": "ZoneNotResolved", "message": "", "observedGeneration": 1}
+ORPHAN = changed(NS, status={"conditions": [WAITING], "zone": {"ref": {"namespace": "dns", "name": "public"}}})
+
+
+@pytest.mark.parametrize(
+    ("stored", "old", "new", "result"),
+    [
+        ([PUBLIC, child(), NS], [], [fixed(WRONG)], (0, UNFIT)),
+        ([PUBLIC, child(), NS, DS], [DS], [NS], (0, DS_GOES)),
+        ([PUBLIC, child()], [child()], [PUBLIC], (0, DELETED)),
+        ([UNSIGNED], [], [changed(UNSIGNED, metadata__annotations={DS_REMOVED_ANNOTATION: "ds-1"})], (0, DS_REMOVED)),
+        ([PUBLIC, ORPHAN], [], [NS, child()], (0, "+ Zone dns/lab")),
+        ([PUBLIC, ORPHAN], [], [NS], (1, "Zone dns/lab does not exist")),
+    ],
+)
+def test_the_rights_in_one_namespace_are_enough_to_see_the_risky_steps(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, stored: list, old: list, new: list, result: tuple[int, str]
+) -> None:
+    TeamCluster(monkeypatch, changed(SHARED_CLASS, spec__parameters={}), *stored, team="dns")
+    for name, objects in {"old": old, "new": new}.items():
+        (tmp_path / name).write_text(yaml.safe_dump_all(written(objects)))
+
+    ended = called("plan", "-f", tmp_path / "new", "--old", tmp_path / "old", "--namespace=dns")
+
+    assert (ended.status, result[1] in ended.out) == (result[0], True), ended
