@@ -1465,13 +1465,13 @@
   provider: dnssec
   story: test_a_pasted_ds_that_fits_no_key_waits
 - rule: A pasted DS waits for Settling
-  function: engine.plan.names.chains:_ds_wait
+  function: engine.plan.names.chains:_too_early
   old: not _has_settled(child)
   new: 'False'
   provider: dnssec
   story: test_a_pasted_ds_waits_while_the_child_settles
 - rule: A DS waits for a child that cannot be read
-  function: engine.plan.names.chains:_ds_wait
+  function: engine.plan.names.chains:_too_early
   old: child.state == SigningState.UNKNOWN
   new: 'False'
   provider: dnssec
@@ -1489,7 +1489,7 @@
   provider: dnssec
   story: test_the_keys_are_read_again_after_a_ds_has_waited
 - rule: A DS waits for the answers of the former name servers
-  function: engine.plan.names.chains:_ds_wait
+  function: engine.plan.names.chains:_too_early
   old: earlier.isdisjoint(values)
   new: 'False'
   provider: dnssec

@@ -88,7 +88,7 @@ class Caches:
     def bogus(self, now: float) -> Iterator[Bogus]:
         """A resolver asks a server until its NS expires, and keeps the last answer for that answer's TTL."""
         for ns in self.answers["NS"]:
-            for server, keys in ((server, each) for server in sorted(ns.values) for each in self.answers[server]):
+            for server, keys in ((one, each) for one in sorted(ns.values) for each in self.answers[one]):
                 last_asked = min(ns.expires, keys.until)
                 if max(ns.since, keys.since) < last_asked and now < last_asked + keys.ttl:
                     unfit = (ds for ds in self.answers["DS"] if self.rejects(ds, keys.values, now))

@@ -74,21 +74,12 @@ class ChainJudge:
 
     def changed(self, sent_at: float | None) -> None:
         """Note what the name servers answer now. A change without `sent_at` is a stranger's, and is not judged."""
-        caches, now, is_ours = self.caches, self.now, sent_at is not None
-        before, ended = {each.content for each in caches.bogus(now)}, dict[str, Answer]()
+        caches, now = self.caches, self.now
+        before = {each.content for each in caches.bogus(now)}
         was_dark = {
             each.server for each in caches.bogus(now) if each.ds.until == each.ns.until == each.keys.until == inf
         }
-        served = {subject: Answer(values, ttl, now, is_ours) for subject, values, ttl in self._served()}
-        for subject, new in served.items():
-            if (old := caches.current(subject)).values and not new.values:
-                ended[subject] = old
-            caches.serve(subject, new, self._provider.propagation if is_ours else 0)
-        for subject in sorted(caches.answers.keys() - served.keys()):
-            if (gone := caches.current(subject)).until == inf:
-                gone.until = now
-                if gone.values and self._may_stop_until[subject] == inf and not self._provider.is_manual:
-                    ended[subject] = gone  # the deletion of a zone whose signing is ours
+        ended = self._serve(is_ours=sent_at is not None)
         if sent_at is None:
             return
         for subject, old in ended.items():
@@ -99,6 +90,21 @@ class ChainJudge:
                 what = "other keys" if each.keys.values else "unsigned answers"
                 new = "DS" if each.ds.since == now else "delegation" if each.ns.since == now else "signing"
                 self._note(VALID, f"the new {new} lets the DS of {each.ds.since:.0f} s meet {what} of {each.server}")
+
+    def _serve(self, *, is_ours: bool) -> dict[str, Answer]:
+        """Return the last answers of the records and the signing that have ended."""
+        caches, now, ended = self.caches, self.now, dict[str, Answer]()
+        served = {subject: Answer(values, ttl, now, is_ours) for subject, values, ttl in self._served()}
+        for subject, new in served.items():
+            if (old := caches.current(subject)).values and not new.values:
+                ended[subject] = old
+            caches.serve(subject, new, self._provider.propagation if is_ours else 0)
+        for subject in sorted(caches.answers.keys() - served.keys()):
+            if (gone := caches.current(subject)).until == inf:
+                gone.until = now
+                if gone.values and self._may_stop_until[subject] == inf and not self._provider.is_manual:
+                    ended[subject] = gone  # the deletion of a zone whose signing is ours
+        return ended
 
     def _served(self) -> Iterator[tuple[str, frozenset[str], int]]:
         provider = self._provider

@@ -100,14 +100,12 @@ def _ns_wait(name: _Delegation, new: RecordSet) -> Wait | None:
 def _ds_wait(name: _Delegation, new: RecordSet) -> Wait | None:
     """Publish other DS values only if they fit the Zone that every resolver asks."""
     report, domain, values = name.report, name.draft.name, canonical(new.values)
-    is_first = not name.draft.of_type("DS")  # the correction of a wrong DS ends an outage, so it waits for no cache
-    if not is_first and values == report.ds:
+    if name.draft.of_type("DS") and values == report.ds:
         return None
     items = (one.item for one in name.states if one.item.type == "NS" and one.item.allowed and not one.leaves)
     wanted = server_names(value for item in items if item.desired for value in item.desired.values)
     is_moving = bool(wanted and name.servers) and wanted.isdisjoint(name.servers)
     is_moved_now = is_moving and any(one.key.type == "NS" for one in name.draft.creates.values())
-    earlier = {*(report.ds or ()), *(value for one in report.former or () for value in one.ds)}
 
     def rule(zone: RelatedZone, child: SigningReport) -> Wait | None:
         if child.leaving_since:
@@ -115,18 +113,24 @@ def _ds_wait(name: _Delegation, new: RecordSet) -> Wait | None:
         if not fits(domain, values, child.keys):
             advice = "Use rdata.fromZone, or the values in its status.dnssec."
             return _MOVING if is_moving else Wait(WaitCause.DS_MISMATCH, f"this DS fits none of its keys. {advice}")
-        if is_moved_now or name.is_changing("NS"):
-            return _MOVING
-        if child.state == SigningState.UNKNOWN or (is_first and zone.has_dnssec and not _has_settled(child)):
-            return Wait(WaitCause.CHILD_KEYS, f" It is {child.state}.")
-        if is_first and report.moved_until and earlier.isdisjoint(values):
-            return name.until(report.moved_until)
-        return _after_lowered_ttl(name) if fits(domain, report.ds, child.keys) else None
+        return _MOVING if is_moved_now or name.is_changing("NS") else _too_early(name, values, zone, child)
 
     servers = wanted if is_moved_now or name.is_changing("NS") else name.servers or wanted
     if servers and all(servers.isdisjoint(one.servers) for one in name.zones):
         return _delegated_elsewhere(name, values)
     return name.judged(servers, rule)
+
+
+def _too_early(name: _Delegation, values: Sequence[str], zone: RelatedZone, child: SigningReport) -> Wait | None:
+    """Return what a DS that fits the child's keys still waits for."""
+    report, domain = name.report, name.draft.name
+    is_first = not name.draft.of_type("DS")  # the correction of a wrong DS ends an outage, so it waits for no cache
+    earlier = {*(report.ds or ()), *(value for one in report.former or () for value in one.ds)}
+    if child.state == SigningState.UNKNOWN or (is_first and zone.has_dnssec and not _has_settled(child)):
+        return Wait(WaitCause.CHILD_KEYS, f" It is {child.state}.")
+    if is_first and report.moved_until and earlier.isdisjoint(values):
+        return name.until(report.moved_until)
+    return _after_lowered_ttl(name) if fits(domain, report.ds, child.keys) else None
 
 
 def _delegated_elsewhere(name: _Delegation, values: Sequence[str]) -> Wait | None:
