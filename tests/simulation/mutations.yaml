@@ -1542,3 +1542,9 @@
   new: ''
   provider: dnssec
   story: test_a_delegation_moves_between_signed_zones
+- rule: A rollback releases no DS
+  function: engine.plan.signing.calls:_stored
+  old: had_spec=True
+  new: had_spec=None
+  provider: dnssec
+  story: test_a_rollback_of_the_field_releases_no_ds_that_waits

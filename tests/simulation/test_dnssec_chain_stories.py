@@ -149,6 +149,18 @@ def test_a_pasted_ds_waits_while_the_child_settles() -> None:
         assert s.ds
 
 
+def test_a_rollback_of_the_field_releases_no_ds_that_waits() -> None:
+    with DnssecSimulation(PLAIN) as s:
+        s.blue.create("Signed")
+        s.parent.delegate()
+        s.until("Settling")
+        s.parent.paste()
+        s.time.wait(10)
+        s.blue.ask(None)
+        s.rest()
+        assert s.ds
+
+
 def test_a_pasted_ds_needs_no_cds() -> None:
     with DnssecSimulation(MANUAL) as s:
         s.blue.create("")

@@ -39,6 +39,11 @@ class RelatedZone:
     children: Mapping[str, ChildReport] = field(default_factory=dict, compare=False)
     """Those of its reports that are about DNSSEC, by domain."""
 
+    @property
+    def had_dnssec(self) -> bool:
+        """True if it has `spec.dnssec`, or has been watched ever since it had that."""
+        return self.has_dnssec or bool(self.signing and self.signing.had_spec)
+
     @classmethod
     def of(cls, unit: ZoneUnit) -> "RelatedZone":
         """Summarise a ZoneUnit."""

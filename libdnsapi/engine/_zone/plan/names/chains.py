@@ -126,7 +126,7 @@ def _too_early(name: _Delegation, values: Sequence[str], zone: RelatedZone, chil
     report, domain = name.report, name.draft.name
     is_first = not name.draft.of_type("DS")  # the correction of a wrong DS ends an outage, so it waits for no cache
     earlier = {*(report.ds or ()), *(value for one in report.former or () for value in one.ds)}
-    if child.state == SigningState.UNKNOWN or (is_first and zone.has_dnssec and not _has_settled(child)):
+    if child.state == SigningState.UNKNOWN or (is_first and zone.had_dnssec and not _has_settled(child)):
         return Wait(WaitCause.CHILD_KEYS, f" It is {child.state}.")
     if is_first and report.moved_until and earlier.isdisjoint(values):
         return name.until(report.moved_until)
@@ -143,7 +143,7 @@ def _delegated_elsewhere(name: _Delegation, values: Sequence[str]) -> Wait | Non
         return Wait(WaitCause.DS_MISMATCH, text) if is_early else None
 
     return next(
-        filter(None, (name.judged(one.servers, rule) for one in name.zones if one.has_dnssec or published)), None
+        filter(None, (name.judged(one.servers, rule) for one in name.zones if one.had_dnssec or published)), None
     )
 
 

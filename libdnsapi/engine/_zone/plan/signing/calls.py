@@ -58,6 +58,7 @@ def must_unsign(snapshot: ZoneSnapshot, observation: Observation) -> bool:
 def _stored(snapshot: ZoneSnapshot) -> SigningReport:
     """Return the stored report. After a restore its waiting times begin again, because a DS may have come since."""
     unit, stored = snapshot.unit, snapshot.zone_status.dnssec or SigningReport(state=SigningState.UNKNOWN)
+    stored = changed(stored, had_spec=True) if unit.spec.zone.dnssec else stored
     basis = sha256(f"{unit.metadata.uid} {snapshot.state.restored_at} {is_in_review(unit)}".encode()).hexdigest()[:12]
     if stored.basis == basis:
         return stored
