@@ -9,7 +9,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from tests.simulation.dnssec.caches import KEY_TTL, ds_of, fits
-from tests.simulation.dnssec.objects import PARENT, key
+from tests.simulation.dnssec.objects import PARENT, is_live, key
 from tests.simulation.dnssec.provider import Keys
 from tests.simulation.dnssec.world import SignedWorld
 from tests.simulation.world.records import CHILD_DOMAIN, DOMAIN
@@ -84,7 +84,8 @@ class Child(_Owner):
 
     def ask(self, state: str | None) -> None:
         field = None if state is None else {"state": state or None}
-        self._world.patch(ZONES, key(self._name), {"spec": {"dnssec": field}})
+        if is_live(self._objects.zone(self._name)):
+            self._world.patch(ZONES, key(self._name), {"spec": {"dnssec": field}})
 
     def publish(self, ttl: int = 60) -> None:
         self._publish(self._name, {"name": "www", "type": "A", "ttl": ttl, "a": {"addresses": ["192.0.2.1"]}})

@@ -153,7 +153,7 @@ class ChainJudge:
             wish, is_deleted = objects.wish(child), not is_live(objects.zone(child))
             stops = wish == "Unsigned" or (is_deleted and bool(wish))
             self._may_stop_until[keys.server] = inf if stops else min(self._may_stop_until[keys.server], self.now)
-            if child == target:
+            if child == target or fits(self.caches.current("DS").values, keys.published):
                 own = [key for each in self.caches.answers[keys.server] for key in each.values]
                 ds = self.caches.current("DS").values
                 is_of_no_use = bool(ds) and not (fits(ds, own) and keys.server in self.caches.current("NS").values)

@@ -103,7 +103,7 @@ class SigningProvider(MemoryProvider):
     async def signing(self, zone_id: str) -> Signing:
         keys = self._keys(zone_id)
         if keys.signs and keys.hides_keys:
-            return Signing(Switch.HALFWAY, deletes_ds=True)
+            return Signing(Switch.HALFWAY, deletes_ds=True, key_ttl=KEY_TTL)
         switch = Switch.ON if keys.signs else Switch.HALFWAY if keys.made else Switch.OFF
         offers = keys.signs and not (keys.hides_cds or keys.deletes_ds)
         return Signing(
