@@ -1544,7 +1544,7 @@
   story: test_a_delegation_moves_between_signed_zones
 - rule: A rollback releases no DS
   function: engine.plan.signing.calls:_stored
-  old: had_spec=True
+  old: had_spec=had_spec or None
   new: had_spec=None
   provider: dnssec
   story: test_a_rollback_of_the_field_releases_no_ds_that_waits

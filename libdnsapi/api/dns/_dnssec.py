@@ -47,7 +47,7 @@ class SigningReport(DNSSECStatus):
     basis: Text = ""
     """Identifies the ledger and its last restore. If it changes, all waiting times begin again."""
     had_spec: bool | None = None
-    """True: the Zone has or had spec.dnssec. A rollback that removes the field releases no DS that waits."""
+    """True: the keys were read for spec.dnssec. It outlasts a rollback of that field until the parent has a DS."""
     largest_ttl: int | None = Field(default=None, ge=0, alias="largestTTL")
     """The largest TTL in the zone."""
     key_ttl: int | None = Field(default=None, ge=0, alias="keyTTL")

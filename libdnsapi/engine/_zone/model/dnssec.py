@@ -41,7 +41,7 @@ class RelatedZone:
 
     @property
     def had_dnssec(self) -> bool:
-        """True if it has `spec.dnssec`, or has been watched ever since it had that."""
+        """True if it has `spec.dnssec`, or lost that while its first DS waited."""
         return self.has_dnssec or bool(self.signing and self.signing.had_spec)
 
     @classmethod

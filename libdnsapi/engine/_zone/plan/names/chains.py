@@ -57,10 +57,10 @@ class _Delegation:
     def _judged(self, zone: RelatedZone, rule: _Rule) -> Wait | None:
         """Apply a rule to fresh keys. A Zone without `spec.dnssec` need not be readable, nor answer at all."""
         signing, asked_at = zone.signing, self.report.asked_at or self.now
-        if signing is not None and signing.state == SigningState.UNKNOWN and not zone.has_dnssec:
+        if signing is not None and signing.state == SigningState.UNKNOWN and not zone.had_dnssec:
             return None
         is_read = signing is not None and signing.keys is not None and asked_at in (signing.answers or ())
-        if not is_read and (zone.has_dnssec or self.until(asked_at + ANSWER_TIME)):
+        if not is_read and (zone.had_dnssec or self.until(asked_at + ANSWER_TIME)):
             return Wait(WaitCause.CHILD_KEYS)
         return None if signing is None else rule(zone, signing)
 

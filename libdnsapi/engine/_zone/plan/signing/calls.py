@@ -58,7 +58,9 @@ def must_unsign(snapshot: ZoneSnapshot, observation: Observation) -> bool:
 def _stored(snapshot: ZoneSnapshot) -> SigningReport:
     """Return the stored report. After a restore its waiting times begin again, because a DS may have come since."""
     unit, stored = snapshot.unit, snapshot.zone_status.dnssec or SigningReport(state=SigningState.UNKNOWN)
-    stored = changed(stored, had_spec=True) if unit.spec.zone.dnssec else stored
+    has_ds = any(one.dnssec and one.dnssec.ds for one in snapshot.parents)
+    had_spec = stored.keys is not None if unit.spec.zone.dnssec else stored.had_spec and not has_ds
+    stored = changed(stored, had_spec=had_spec or None)
     basis = sha256(f"{unit.metadata.uid} {snapshot.state.restored_at} {is_in_review(unit)}".encode()).hexdigest()[:12]
     if stored.basis == basis:
         return stored
