@@ -47,3 +47,17 @@ def test_a_pasted_ds_waits_for_a_zone_without_the_field_that_was_just_signed() -
         s.time.wait(60)
         s.signer.start()
         s.parent.paste()
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a restore releases the items that were withdrawn")
+def test_a_child_that_was_deleted_during_a_move_to_it_goes_after_a_restore() -> None:
+    with DnssecSimulation(PLAIN) as s:
+        s.green.create("Signed")
+        s.secure()
+        s.parent.pause()
+        s.time.wait(10)
+        s.parent.move("green")
+        s.time.wait(10)
+        s.green.delete()
+        s.backups.back_up()
+        s.backups.recover("snapshot")
