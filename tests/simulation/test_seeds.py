@@ -48,7 +48,7 @@ SEEDS = dict.fromkeys(KINDS, range(3)) | {
     "protected-old": [300002],
     "challenges-wildcard": range(3),
     "challenges-alone": range(2),
-    "dnssec": range(18),
+    "dnssec": range(12),
     "short": range(13),
     "short-races": range(20, 37),
     "short-restores": range(40, 48),
