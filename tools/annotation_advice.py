@@ -91,7 +91,7 @@ ANNOTATIONS: dict[str, Marking] = {
     names.DS_REMOVED_ANNOTATION: Marking(
         "Zone",
         "the token in `status.dnssec.message`",
-        "Confirms that the registrar has no DS any more. With `state: Unsigned`, signing stops 48 hours later.",
+        "Confirms that the registrar has no DS any more. With `state: Unsigned`, signing stops 49 hours later.",
     ),
     names.ALLOW_ADOPTION_ANNOTATION: Marking(
         "Zone",

@@ -55,7 +55,7 @@ def _provider_options(function: F) -> F:
 @click.option(
     "--dnssec", is_flag=True, help="Have the provider sign the zone. At a DNS server, only watch its signing."
 )
-@click.option("--kms-key", metavar="ARN", help="route53: The KMS key to sign with. Required with --dnssec.")
+@click.option("--kms-key", metavar="ARN", help="The AWS KMS key to sign with. At AWS, --dnssec needs it.")
 @click.option("--name", help="The name of the Zone. Default: its domain.")
 @click.option(
     "-n", "--namespace", type=NAMESPACE, default="dns-platform", show_default=True, help="The Zone's namespace."

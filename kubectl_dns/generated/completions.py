@@ -235,7 +235,7 @@ init|--secret|text|The name of the Secret with the credentials. Default: the con
 init|--owner|text|Let a team publish these names, such as 'team-a=*.apps,www'. Without NAMES, it gets NAMESPACE.DOMAIN and the names below that. Can be given several times.
 init|--pipeline||Add a pipeline that publishes Ingresses, routes and DNSEndpoints.
 init|--dnssec||Have the provider sign the zone. At a DNS server, only watch its signing.
-init|--kms-key|text|route53: The KMS key to sign with. Required with --dnssec.
+init|--kms-key|text|The AWS KMS key to sign with. At AWS, --dnssec needs it.
 init|--name|text|The name of the Zone. Default: its domain.
 init|-n|namespace|The Zone's namespace.
 init|--namespace|namespace|The Zone's namespace.

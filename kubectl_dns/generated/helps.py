@@ -466,8 +466,8 @@ Options:
                                   routes and DNSEndpoints.
   --dnssec                        Have the provider sign the zone. At a DNS
                                   server, only watch its signing.
-  --kms-key ARN                   route53: The KMS key to sign with. Required
-                                  with --dnssec.
+  --kms-key ARN                   The AWS KMS key to sign with. At AWS,
+                                  --dnssec needs it.
   --name TEXT                     The name of the Zone. Default: its domain.
   -n, --namespace NAMESPACE       The Zone's namespace.  [default: dns-
                                   platform]

@@ -20,12 +20,12 @@ EFFECTS = {
     SIGNED: "The provider signs the zone. When status.dnssec is Ready, the parent or registrar needs its DS.",
     UNSIGNED: (
         "This zone and all below it become insecure. Signing stops when no resolver has the DS. At a registrar, remove "
-        "the DS yourself; signing stops 48 hours after you confirm that."
+        "the DS yourself; signing stops 49 hours after you confirm that."
     ),
     None: "Without spec.dnssec.state, signing is only watched: it neither starts nor stops.",
 }
 REMOVED = "Removing spec.dnssec does not stop signing, and cancels a stop in progress. To stop, set state: Unsigned."
-DS_REMOVED = "If ds-removed has the token of status.dnssec, signing stops 48 hours later. The DS must be gone already."
+DS_REMOVED = "If ds-removed has the token of status.dnssec, signing stops 49 hours later. The DS must be gone already."
 DELETED = "This Zone is signed. A new zone with other keys cannot be delegated until no resolver has its DS or keys."
 NO_STATE = "A {} Zone cannot have spec.dnssec.state, so it has no effect. Remove it."
 UNWATCHED = "The child Zone needs spec.dnssec, even an empty one. Until then, this DS waits."

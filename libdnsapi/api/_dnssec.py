@@ -64,6 +64,7 @@ class SigningCause(StrEnum):
     CDS = "CDS"
     PARENT = "Parent"
     PARENT_DS = "ParentDS"
+    REMAINING_DS = "RemainingDS"
     REGISTRAR = "Registrar"
     CACHED_DS = "CachedDS"
 
@@ -84,11 +85,15 @@ CAUSES: Mapping[SigningCause, CauseRow] = {
     SigningCause.CDS: CauseRow("Waiting until the provider offers a DS. A DNS server does so with a CDS record."),
     SigningCause.PARENT: CauseRow("Waiting until the controller of the parent Zone has read the delegation again."),
     SigningCause.PARENT_DS: CauseRow(
-        "The parent still has a DS. One with rdata.fromZone goes unless the parent is paused. Delete any other."
+        "The parent still has a DS. Delete it, unless its rdata.fromZone names this Zone."
+    ),
+    SigningCause.REMAINING_DS: CauseRow(
+        "The parent's DS has not gone. See the status of its RecordSet, or ask the parent's owner to delete it.",
+        needs_person=True,
     ),
     SigningCause.REGISTRAR: CauseRow(
         "Remove any DS at the registrar or the parent. When it is gone, set the annotation "
-        f"{DS_REMOVED_ANNOTATION}={{}}. Signing stops 48 hours later.",
+        f"{DS_REMOVED_ANNOTATION}={{}}. No other value counts. Signing stops 49 hours later.",
         needs_person=True,
     ),
     SigningCause.CACHED_DS: CauseRow("Resolvers may have the removed DS until {}."),

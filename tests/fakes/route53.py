@@ -24,6 +24,8 @@ from route53_controller.aws.api import (
     ChangeInfo,
     ChangeStatus,
     CreatedHostedZone,
+    Dnssec,
+    DnssecChange,
     HostedZone,
     RecordPage,
     RecordSetChange,
@@ -233,6 +235,17 @@ class FakeRoute53:
         """Return the VPCs that other accounts may associate."""
         self._begin("ListVPCAssociationAuthorizations", zone_id)
         return tuple(self._zone(zone_id).authorized)
+
+    async def get_dnssec(self, zone_id: str) -> Dnssec:
+        """Say that a hosted zone is not signed. Only the emulator signs."""
+        _lose(self._begin("GetDNSSEC", zone_id))
+        self._zone(zone_id)
+        return Dnssec("NOT_SIGNING")
+
+    async def change_dnssec(self, zone_id: str, step: DnssecChange) -> ChangeInfo:
+        """Refuse, as an account without KMS keys does."""
+        self._begin(step.action, zone_id)
+        raise ServiceError(Failure.INVALID_REQUEST, "no such key", "InvalidKMSArn")
 
     async def delete_hosted_zone(self, zone_id: str) -> ChangeInfo:
         """Delete an empty hosted zone."""

@@ -131,7 +131,7 @@ def test_leaving_waits_for_a_paused_parent() -> None:
         s.parent.pause()
         s.blue.ask("Unsigned")
         s.time.wait(HOUR)
-        assert s.state() == "Leaving ParentDS"
+        assert (s.state(), s.objects.warnings("blue")) == ("Leaving RemainingDS", {"SigningStalled"})
 
 
 def test_a_paused_zone_is_neither_signed_nor_unsigned() -> None:
@@ -152,7 +152,7 @@ def test_a_ds_that_a_stranger_puts_back_keeps_the_zone_signed() -> None:
         s.until("Leaving CachedDS")
         s.registrar.paste()
         s.time.wait(HOUR)
-        assert (s.state(), s.said("ds")) == ("Leaving ParentDS", "ProviderConflict")
+        assert (s.state(), s.said("ds")) == ("Leaving RemainingDS", "ProviderConflict")
 
 
 def test_a_child_that_cannot_be_read_while_leaving_gets_no_ds_back() -> None:
@@ -169,14 +169,14 @@ def test_below_a_registry_signing_stops_two_days_after_the_confirmation() -> Non
     with DnssecSimulation(PLAIN, registry=True, interval=4 * HOUR) as s:
         for _ in range(2):  # the second time, the annotation of the first is still there
             s.blue.ask("Signed")
-            s.secure(ttl=2 * DAY - HOUR)
+            s.secure(ttl=2 * DAY)
             s.blue.ask("Unsigned")
             s.time.wait(3 * DAY)
             assert (s.state(), s.objects.warnings("blue")) == ("Leaving Registrar", {"SigningStalled"})
             s.registrar.remove_ds()
             s.time.wait(1)
             s.blue.confirm_removal()
-            s.time.wait(2 * DAY + 60)
+            s.time.wait(2 * DAY + HOUR + 60)
             assert s.state() == "Unsigned"
 
 

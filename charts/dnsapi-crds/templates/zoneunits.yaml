@@ -967,6 +967,10 @@ spec:
                           begin again.
                         maxLength: 1024
                         type: string
+                      hadSpec:
+                        type: boolean
+                        description: 'True: the keys were read for spec.dnssec. It outlasts a rollback of that field
+                          until the parent has a DS.'
                       largestTTL:
                         minimum: 0
                         type: integer

@@ -138,7 +138,7 @@ ORPHAN = changed(NS, status={"conditions": [WAITING], "zone": {"ref": {"namespac
 @pytest.mark.parametrize(
     ("stored", "old", "new", "result"),
     [
-        ([PUBLIC, child(), NS], [], [fixed(WRONG)], (0, UNFIT)),
+        ([PUBLIC, child(), NS], [], [PUBLIC, fixed(WRONG)], (0, UNFIT)),
         ([PUBLIC, child(), NS, DS], [DS], [NS], (0, DS_GOES)),
         ([PUBLIC, child()], [child()], [PUBLIC], (0, DELETED)),
         ([UNSIGNED], [], [changed(UNSIGNED, metadata__annotations={DS_REMOVED_ANNOTATION: "ds-1"})], (0, DS_REMOVED)),

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from core_controller.zoneunit.plan.status.undelegated import current_reports
-from libdnsapi.api._dnssec import SigningState
+from libdnsapi.api._dnssec import SIGNED, SigningState
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns._child_zones import has_wrong_ds
@@ -19,7 +19,8 @@ def signing_advice(zone: Zone, status: ZoneStatus, above: Iterable[Zone]) -> Ite
     is_stalled = zone.spec.dnssec and signing and signing.waits_for and signing.waits_for.needs_person
     if signing is not None and (is_stalled or signing.state == SigningState.FAILING):
         yield Advice(WarningReason.SIGNING_STALLED, signing.message)
-    is_unsigned = signing is None or signing.state == SigningState.UNSIGNED
+    is_asked = zone.spec.dnssec is not None and zone.spec.dnssec.state == SIGNED
+    is_unsigned = not is_asked and (signing is None or signing.state == SigningState.UNSIGNED)
     without_ds = (one for one, each in reports if each.reaches(servers) and not (each.dnssec and each.dnssec.ds))
     if is_unsigned and (parent := next(filter(is_signed, without_ds), None)):
         yield Advice(

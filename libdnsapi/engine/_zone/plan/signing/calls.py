@@ -12,7 +12,15 @@ from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, SigningCall, Sign
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import circumstances_of, is_shared, paused
-from libdnsapi.engine._zone.plan.signing.states import Facts, Step, changed, error_wait, next_step, told
+from libdnsapi.engine._zone.plan.signing.states import (
+    WITHDRAWAL_TIME,
+    Facts,
+    Step,
+    changed,
+    error_wait,
+    next_step,
+    told,
+)
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.signing import Signing, Switch
 from libdnsapi.ledger._restores import is_in_review
@@ -39,7 +47,8 @@ def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *
     elif observation.records is not None:
         new, call = _next(snapshot, observation, stored, wanted=wanted)
         report = report if new is None else _answering(snapshot, new)
-    times = (report.until if report else None, sight.again_at if sight else None)
+    stuck_at = report.leaving_since + WITHDRAWAL_TIME if report and report.leaving_since else None
+    times = (report.until if report else None, stuck_at, sight.again_at if sight else None)
     wake_at = earliest(plan.wake_at, *(time for time in times if time and time > snapshot.now))
     status = replace(plan.status, zone=replace(plan.status.zone, signing=report))
     return replace(plan, status=status, signing=call, wake_at=wake_at)

@@ -23,7 +23,10 @@ from libdnsapi.engine.signing import Signing, Switch
 
 FRESH = timedelta(minutes=5)
 """For this long, the parent's answer proves that it has no DS."""
+WITHDRAWAL_TIME = timedelta(minutes=10)
+"""A DS that stays longer does not follow this zone, or its parent is stuck."""
 ASSUMED_KEY_TTL = 3600
+"""The TTL of the DNSKEY records if the provider does not tell it."""
 _KEY_GONE = "The provider no longer signs with the key of the DS. Sign with that key again, or delete the DS."
 
 
@@ -128,7 +131,9 @@ def _leaving(facts: Facts, report: SigningReport) -> Step:
     if report.leaving_since is None:
         report = changed(report, ds=None, leaving_since=now, until=None, was_ready=report.state == State.READY or None)
     if facts.published:
-        return Step(told(changed(report, until=None, asked_at=None), State.LEAVING, Cause.PARENT_DS))
+        stuck_at = (report.leaving_since or now) + WITHDRAWAL_TIME
+        cause = Cause.PARENT_DS if now < stuck_at else Cause.REMAINING_DS
+        return Step(told(changed(report, until=None, asked_at=None), State.LEAVING, cause))
     if facts.wanted is None:
         return Step(told(changed(report, until=None, asked_at=None), State.LEAVING, Cause.PROVIDER))
     report, wait = _cached_ds(facts, report)
@@ -156,7 +161,7 @@ def _cached_ds(facts: Facts, report: SigningReport) -> tuple[SigningReport, tupl
             return report, (Cause.PARENT, "")
         until = report.until or cached_until(now, report.ds_ttl and report.ds_ttl + (report.key_ttl or 0))
     elif facts.ds_removed == token:
-        until = report.until or now.replace(microsecond=0) + REGISTRY_TTL
+        until = report.until or now.replace(microsecond=0) + REGISTRY_TTL + timedelta(seconds=report.key_ttl or 0)
     else:
         return changed(report, until=None, asked_at=None), (Cause.REGISTRAR, token)
     until = max([until, *(one.until for parent in facts.reports for one in parent.former or ())])

@@ -1,15 +1,24 @@
 """The next state of a zone's signing, for one read."""
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
+from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.names import SHARED_TAG
+from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.dnssec import SigningCall, SigningSight
+from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
+from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine._zone.plan.signing.calls import with_signing
 from libdnsapi.engine._zone.plan.signing.states import Facts, Step, next_step
 from libdnsapi.engine.signing import Signing, Switch
+from tests.apiserver.manifests import changed
 from tests.libdnsapi.dns.test_ds import DS, KEY, OTHER
+from tests.libdnsapi.engine.zoneunit.plan.rush import snapshot_of
 
 NOW, HOUR = datetime(2026, 3, 1, tzinfo=UTC), timedelta(hours=1)
 OFF, ON, SERVER = Signing(Switch.OFF), Signing(Switch.ON, (KEY,), (DS,)), Signing(Switch.MANUAL, (KEY,))
@@ -44,7 +53,7 @@ def step(stored: SigningReport, wanted: bool | None, seen: Signing, parent: DSRe
         (READY, False, ON, CLEARED, "Leaving Registrar"),
         (DUE, False, ON, DSReport(), "Leaving Parent"),
         (DUE, False, ON, CACHED, "Leaving CachedDS"),
-        (DUE, False, ON, WITH_DS, "Leaving ParentDS"),
+        (DUE, False, ON, WITH_DS, "Leaving RemainingDS"),
         (DUE, False, ON, CLEARED, "Leaving Provider switches"),
         (DUE, False, OFF, CLEARED, "Unsigned"),
     ],
@@ -63,4 +72,31 @@ def test_only_the_token_of_the_status_starts_the_wait_for_a_registry() -> None:
     leaving = step(READY, False, ON, None, "true").report
     token = leaving.message.partition("ds-removed=")[2].partition(".")[0]
 
-    assert (leaving.until, step(leaving, False, ON, None, token).report.until) == (None, NOW + 48 * HOUR)
+    assert (leaving.until, step(leaving, False, ON, None, token).report.until) == (None, NOW + 49 * HOUR)
+
+
+@pytest.mark.parametrize(
+    ("private", "tags", "seen", "obstacle"),
+    [
+        (False, {}, OFF, ""),
+        (True, {}, OFF, "private"),
+        (False, {SHARED_TAG: "true"}, OFF, "share"),
+        (False, {}, Signing(Switch.MANUAL), "administrator"),
+    ],
+)
+def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
+    private: bool, tags: dict, seen: Signing, obstacle: str
+) -> None:
+    snapshot = snapshot_of({}, NOW, None)
+    unit = ZoneUnit.model_validate(changed(snapshot.unit.to_json(), spec__zone__dnssec={"state": "Signed"}))
+    snapshot = replace(snapshot, unit=unit, state=UnitState(zone_id="id", private=private))
+    observed = Observation(ZoneSight(tags=tags), {})
+    plan = Plan(StatusPlan(snapshot.state, ZoneOutcome(None), {}, None))
+
+    read = with_signing(snapshot, observed, plan, is_served=True, ends=False).signing
+    observed = replace(observed, signing=read and SigningSight(read, seen))
+    plan = with_signing(snapshot, observed, plan, is_served=True, ends=False)
+
+    assert (read is None, plan.signing is None) == (private, bool(obstacle))
+    assert plan.status.zone.signing.waits_for.cause == ("Unsupported" if obstacle else "Provider")
+    assert obstacle in plan.status.zone.signing.message
