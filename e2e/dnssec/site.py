@@ -143,7 +143,7 @@ class Site:
     def get(self, document: Document) -> Document:
         """Read an object, without what would clutter a failure's message."""
         found = self.kube.get(*address_of(document))
-        del found["metadata"]["managedFields"]
+        found["metadata"].pop("managedFields", None)
         return found
 
     def wait(self, document: Document, holds: Callable[[Document], bool]) -> Document:
