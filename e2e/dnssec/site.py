@@ -155,7 +155,7 @@ class Site:
         """Wait until a Zone's signing has a state, and perhaps waits for something. Return `status.dnssec`."""
         signing: Document = eventually(
             lambda: self.get(zone)["status"]["dnssec"],
-            lambda seen: seen["state"] == state and (not cause or seen["waitsFor"]["cause"] == cause),
+            lambda seen: seen["state"] == state and cause in {"", seen.get("waitsFor", {}).get("cause")},
             pause=1,
             within=2 * WITHIN_SECONDS,
             what=f"{state} {cause}",

@@ -34,7 +34,7 @@ def test_control_both_judges_answer_servfail_when_a_stranger_publishes_a_wrong_d
     assert [one.rcode() for one in site.judges.answers("www", "A")] == [dns.rcode.SERVFAIL] * 2
     site.judges.failures.clear()
     site.compare(site.parent)  # the serial does not reveal a write that comes right after one of ours
-    site.wait(zone, lambda status: "DSMismatch" in str(status["warnings"]))
+    site.wait(zone, lambda status: "DSMismatch" in str(status.get("warnings")))
     assert site.published("DS") == [WRONG]
 
 
