@@ -18,6 +18,7 @@ from core_controller.zoneunit.plan.status.projection import (
 )
 from core_controller.zoneunit.plan.unit import waiting_verdict
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionType, Verdict, changed_conditions, find_condition
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES
@@ -120,10 +121,11 @@ def _is_under_way(before: RecordSetStatus, after: RecordSetStatus) -> bool:
 def _waits_for_a_person(claim: RecordSet, after: RecordSetStatus) -> bool:
     """Return True if a deferred change may need a person, so that a bulk must not delay its status.
 
-    This applies if the stored status says Programmed=True for the same generation, and to a DS that waits for its NS.
+    This applies if the stored status says Programmed=True for the same generation, to a DS that waits for its NS, and
+    to an NS that a DS holds back.
     """
     old, new = (find_condition(found.conditions, ConditionType.PROGRAMMED) for found in (claim.status, after))
     if new is None or new.reason != Reason.PROVIDER_CHANGE_DEFERRED:
         return False
     was_live = old is not None and old.is_true and old.observed_generation == claim.metadata.generation
-    return was_live or is_ds(claim)
+    return was_live or is_ds(claim) or (after.waits_for is not None and after.waits_for.cause == WaitCause.DS_MISMATCH)
