@@ -26,7 +26,7 @@ def signing_advice(zone: Zone, status: ZoneStatus, above: Iterable[Zone]) -> Ite
         yield Advice(
             WarningReason.INSECURE_DELEGATION,
             f"{parent.spec.domain_name} is signed, but has no DS for {domain}, so resolvers cannot validate it. "
-            "Sign this Zone, and add a DS RecordSet with rdata.fromZone to the parent.",
+            "Give this Zone spec.dnssec, and add a DS RecordSet with rdata.fromZone to the parent.",
         )
 
 
