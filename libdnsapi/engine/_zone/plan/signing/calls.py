@@ -5,6 +5,7 @@ from datetime import timedelta
 from hashlib import sha256
 
 from libdnsapi.api._dnssec import SIGNED, SigningCause, SigningState
+from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, SigningReport
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
 from libdnsapi.engine._zone.model.actions import Plan
@@ -22,6 +23,7 @@ from libdnsapi.engine._zone.plan.signing.states import (
     told,
 )
 from libdnsapi.engine.adapter import ZonePolicy
+from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.engine.signing import Signing, Switch
 from libdnsapi.ledger._restores import is_in_review
 
@@ -38,7 +40,9 @@ def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *
         or not (spec or (snapshot.parents and not state.private))
     ):
         return plan
-    wanted = None if spec is None or spec.state is None else spec.state == SIGNED and not ends
+    accepted = plan.status.zone.accepted
+    is_refused = accepted is not None and accepted.status == ConditionStatus.FALSE and not ends
+    wanted = None if spec is None or spec.state is None or is_refused else spec.state == SIGNED and not ends
     stored, call, sight = _stored(snapshot), None, observation.signing
     report = snapshot.zone_status.dnssec and stored
     if not is_served or observation.zone.lost or (observation.reading and observation.reading.failures >= LASTING):
@@ -60,6 +64,8 @@ def must_unsign(snapshot: ZoneSnapshot, observation: Observation) -> bool:
     if spec is None or spec.state is None or snapshot.state.private:
         return False
     if sight is None or sight.call != _read(snapshot, observation, wanted=False):
+        return True
+    if sight.read_error is not None and consequence(sight.read_error).mends is Recovery.SOON:
         return True
     return sight.signing.switch in {Switch.ON, Switch.HALFWAY} if sight.signing else bool(_stored(snapshot).keys)
 

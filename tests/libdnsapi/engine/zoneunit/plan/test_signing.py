@@ -11,10 +11,13 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.dnssec import SigningCall, SigningSight
+from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
-from libdnsapi.engine._zone.plan.signing.calls import with_signing
+from libdnsapi.engine._zone.plan.signing.calls import must_unsign, with_signing
 from libdnsapi.engine._zone.plan.signing.states import Facts, Step, next_step
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.signing import Signing, Switch
 from tests.apiserver.manifests import changed
 from tests.libdnsapi.dns.test_ds import DS, KEY, OTHER
@@ -27,6 +30,12 @@ READY = SigningReport(state="Ready", ds=(DS,), largestTTL=1000)
 DUE = SigningReport(state="Leaving", dsTTL=60, leaving_since=NOW - HOUR, until=NOW, asked_at=NOW, stopping=True)
 WITH_DS, CLEARED = DSReport(ds=(DS,), ttl=60), DSReport(answers=(NOW,))
 CACHED = DSReport(answers=(NOW,), former=(FormerDS(ds=(DS,), until=NOW + HOUR),))
+
+
+def to_be_signed(*, private: bool = False) -> ZoneSnapshot:
+    snapshot = snapshot_of({}, NOW, None)
+    unit = ZoneUnit.model_validate(changed(snapshot.unit.to_json(), spec__zone__dnssec={"state": "Signed"}))
+    return replace(snapshot, unit=unit, state=UnitState(zone_id="id", private=private))
 
 
 def step(stored: SigningReport, wanted: bool | None, seen: Signing, parent: DSReport | None, token: str = "") -> Step:
@@ -87,10 +96,7 @@ def test_only_the_token_of_the_status_starts_the_wait_for_a_registry() -> None:
 def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
     private: bool, tags: dict, seen: Signing, obstacle: str
 ) -> None:
-    snapshot = snapshot_of({}, NOW, None)
-    unit = ZoneUnit.model_validate(changed(snapshot.unit.to_json(), spec__zone__dnssec={"state": "Signed"}))
-    snapshot = replace(snapshot, unit=unit, state=UnitState(zone_id="id", private=private))
-    observed = Observation(ZoneSight(tags=tags), {})
+    snapshot, observed = to_be_signed(private=private), Observation(ZoneSight(tags=tags), {})
     plan = Plan(StatusPlan(snapshot.state, ZoneOutcome(None), {}, None))
 
     read = with_signing(snapshot, observed, plan, is_served=True, ends=False).signing
@@ -100,3 +106,36 @@ def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
     assert (read is None, plan.signing is None) == (private, bool(obstacle))
     assert plan.status.zone.signing.waits_for.cause == ("Unsupported" if obstacle else "Provider")
     assert obstacle in plan.status.zone.signing.message
+
+
+@pytest.mark.parametrize(
+    ("accepted", "ends", "wanted"), [("True", False, True), ("False", False, None), ("False", True, False)]
+)
+def test_a_refused_zone_is_only_watched_until_it_is_deleted(accepted: str, ends: bool, wanted: bool | None) -> None:
+    snapshot, observed = to_be_signed(), Observation(ZoneSight(tags={}), {})
+    plan = Plan(StatusPlan(snapshot.state, ZoneOutcome(ConditionValue(accepted, "", "", 1)), {}, None))
+
+    assert with_signing(snapshot, observed, plan, is_served=True, ends=ends).signing.wanted is wanted
+
+
+@pytest.mark.parametrize(
+    ("seen", "failure", "waits"),
+    [
+        (ON, None, True),
+        (OFF, None, False),
+        (None, None, False),
+        (None, Failure.THROTTLED, True),
+        (None, Failure.UNAVAILABLE, True),
+        (None, Failure.UNKNOWN_OUTCOME, True),
+        (None, Failure.ACCESS_DENIED, False),
+    ],
+)
+def test_a_zone_without_stored_keys_is_not_deleted_while_a_failed_read_may_pass(
+    seen: Signing | None, failure: Failure | None, waits: bool
+) -> None:
+    snapshot, observed = to_be_signed(), Observation(ZoneSight(tags={}), {})
+    plan = Plan(StatusPlan(snapshot.state, ZoneOutcome(None), {}, None))
+    read = with_signing(snapshot, observed, plan, is_served=True, ends=True).signing
+    sight = SigningSight(read, seen, failure and ServiceError(failure, "Failed."))
+
+    assert must_unsign(snapshot, replace(observed, signing=sight)) is waits
