@@ -23,6 +23,7 @@ def test_a_zone_with_ttls_of_days_is_signed_and_unsigned() -> None:
         assert s.state() == "Leaving CachedDS"
         s.time.wait(2 * HOUR)
         assert s.state() == "Unsigned"
+        assert "Leaving" not in str(s.objects.claim("ds")["status"])
 
 
 def test_settling_begins_when_all_name_servers_sign() -> None:

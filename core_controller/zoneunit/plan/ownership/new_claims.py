@@ -68,7 +68,7 @@ def _without_ds(name: NameState, facts: ClaimFacts, signing: DNSSECStatus) -> Ve
     is_coming = child is not None and child.spec.dnssec is not None and child.spec.dnssec.state == SIGNED
     if is_coming or signing.state == SigningState.SETTLING:
         return waiting(WaitCause.CHILD_KEYS, f" It is {signing.state}.")
-    message = f"No DS is published, because Zone {facts.claim.child_key} is {signing.state}."
+    message = f"No DS is published, because Zone {facts.claim.child_key} offers none."
     return Verdict(
         type=ConditionType.PROGRAMMED, status=ConditionStatus.TRUE, reason=Reason.PROGRAMMED, message=message
     )
