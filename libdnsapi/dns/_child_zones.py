@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._child_report import ChildReport
+from libdnsapi.api.dns._child_report import ChildReport, server_names
 from libdnsapi.api.dns._dnssec import DNSSECStatus
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import Reason
@@ -25,7 +25,7 @@ def child_mismatch(child: Zone, domain: str, body: str = "ns") -> str | None:
 
 def name_servers(child: Zone) -> tuple[str, ...]:
     """Return the name servers in a Zone's status, spelt as in a RecordSet and sorted."""
-    return tuple(sorted({server.lower().removesuffix(".") for server in child.status.name_servers or ()}))
+    return tuple(sorted(server_names(child.status.name_servers)))
 
 
 def is_failing(child: Zone) -> bool:

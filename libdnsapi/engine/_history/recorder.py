@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import structlog
 
+from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns._zonehistory import WriteCause
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -193,8 +194,4 @@ def _present(fields: JsonObject) -> JsonObject:
 def _leads_to(record_set: RecordSet, zone: ZoneTargetStatus) -> bool:
     if record_set.key.type == "DS":
         return zone.dnssec is not None and fits(record_set.key.name, record_set.values, zone.dnssec.keys)
-    return _hosts(zone.name_servers or ()) == _hosts(record_set.values)
-
-
-def _hosts(names: Iterable[str]) -> set[str]:
-    return {name.lower().removesuffix(".") for name in names}
+    return server_names(zone.name_servers) == server_names(record_set.values)

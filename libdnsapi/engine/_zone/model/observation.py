@@ -15,6 +15,9 @@ from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine.adapter import Network, ProviderZone, RecordSet
 from libdnsapi.engine.errors import ServiceError
 
+LASTING = 3
+"""After this many failed reads in a row, the status reports them. Fewer are not worth a write."""
+
 DeletedTargets = Mapping[ObjectKey, tuple[str, ...] | None]
 """The deleted targets of some items. None: not known yet."""
 

@@ -1,7 +1,7 @@
 """Keeps the names that earlier releases offered in this module importable."""
 
+from libdnsapi.engine._zone.model.observation import LASTING
 from libdnsapi.engine._zone.plan.zone.assembly import (
-    LASTING,
     assemble,
     is_unread_news,
     with_held,

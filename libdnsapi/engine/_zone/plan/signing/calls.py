@@ -10,7 +10,7 @@ from libdnsapi.api.dns._dnssec import MAX_ENTRIES, SigningReport
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
 from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, SigningCall, SigningSight, cached_until
-from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.observation import LASTING, Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import circumstances_of, is_shared, paused
 from libdnsapi.engine._zone.plan.signing.states import (
@@ -27,9 +27,6 @@ from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.engine.signing import Signing, Switch
 from libdnsapi.ledger._restores import is_in_review
 
-LASTING = 3
-"""After this many failed reads in a row, the state is Unknown."""
-
 
 def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *, is_served: bool, ends: bool) -> Plan:
     """Return the plan with the zone's signing, if that is watched. `ends`: the zone is about to be deleted."""
@@ -40,8 +37,7 @@ def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *
         or not (spec or (snapshot.parents and not state.private))
     ):
         return plan
-    accepted = plan.status.zone.accepted
-    is_refused = accepted is not None and accepted.status == ConditionStatus.FALSE and not ends
+    is_refused = plan.status.zone.accepted.status == ConditionStatus.FALSE and not ends
     wanted = None if spec is None or spec.state is None or is_refused else spec.state == SIGNED and not ends
     stored, call, sight = _stored(snapshot), None, observation.signing
     report = snapshot.zone_status.dnssec and stored

@@ -10,7 +10,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue
-from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
+from libdnsapi.engine._zone.model.observation import LASTING, Observation, RetryAfter
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, zone_condition
 from libdnsapi.engine._zone.plan.zone.aggregate import aggregate
@@ -18,9 +18,6 @@ from libdnsapi.engine._zone.plan.zone.unmanaged import keeps_programmed
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.failures import consequence, failure_message
 from libdnsapi.engine.unlisted import UnlistedZoneError
-
-LASTING = 3
-"""After this many failures in a row, a Zone that stays Programmed reports them. Fewer are not worth a write."""
 
 
 def zone_fact(snapshot: ZoneSnapshot, verdict: Verdict) -> ConditionValue:

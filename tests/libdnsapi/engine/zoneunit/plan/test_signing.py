@@ -28,6 +28,7 @@ OFF, ON, SERVER = Signing(Switch.OFF), Signing(Switch.ON, (KEY,), (DS,)), Signin
 NEW = SigningReport(state="Unsigned", largestTTL=1000)
 READY = SigningReport(state="Ready", ds=(DS,), largestTTL=1000)
 DUE = SigningReport(state="Leaving", dsTTL=60, leaving_since=NOW - HOUR, until=NOW, asked_at=NOW, stopping=True)
+ACCEPTED = ZoneOutcome(ConditionValue("True", "Accepted", "", 1))
 WITH_DS, CLEARED = DSReport(ds=(DS,), ttl=60), DSReport(answers=(NOW,))
 CACHED = DSReport(answers=(NOW,), former=(FormerDS(ds=(DS,), until=NOW + HOUR),))
 
@@ -97,7 +98,7 @@ def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
     private: bool, tags: dict, seen: Signing, obstacle: str
 ) -> None:
     snapshot, observed = to_be_signed(private=private), Observation(ZoneSight(tags=tags), {})
-    plan = Plan(StatusPlan(snapshot.state, ZoneOutcome(None), {}, None))
+    plan = Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
 
     read = with_signing(snapshot, observed, plan, is_served=True, ends=False).signing
     observed = replace(observed, signing=read and SigningSight(read, seen))
@@ -134,7 +135,7 @@ def test_a_zone_without_stored_keys_is_not_deleted_while_a_failed_read_may_pass(
     seen: Signing | None, failure: Failure | None, waits: bool
 ) -> None:
     snapshot, observed = to_be_signed(), Observation(ZoneSight(tags={}), {})
-    plan = Plan(StatusPlan(snapshot.state, ZoneOutcome(None), {}, None))
+    plan = Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
     read = with_signing(snapshot, observed, plan, is_served=True, ends=True).signing
     sight = SigningSight(read, seen, failure and ServiceError(failure, "Failed."))
 
