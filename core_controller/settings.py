@@ -34,6 +34,8 @@ class CoreSettings(RuntimeSettings, SourcesSettings):
     """Addresses of conversion Services (namespace/name: host:port), for use without cluster DNS."""
     zone_grants_owner: str = ""
     """Create ZoneGrants with this ClusterRole as their owner, so that they are deleted with it. Empty: create none."""
+    followers: bool = True
+    """Copy records into Zones with spec.follows. This needs the right to create and delete RecordSets."""
 
     @property
     def enabled(self) -> frozenset[str]:

@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
+from libdnsapi.api._followers import COPY_LABEL, ORIGINAL_ANNOTATION
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, ORPHANED_LABEL, PIPELINE_LABEL
 
 
@@ -56,6 +57,11 @@ ANNOTATIONS: dict[str, Marking] = {
         "With Retain, the record stays at the provider after a deletion ([keep records](../how-to/retain.md)). "
         "With Delete, the default, it is deleted. Immediate also skips the delay of a protected Zone. "
         "Any other value holds a deletion that is not sent yet.",
+    ),
+    ORIGINAL_ANNOTATION: Marking(
+        "RecordSet",
+        "namespace/name",
+        "Core sets it on a follower's copy. Edit the RecordSet that it names, because core undoes edits of the copy.",
     ),
     names.MOVE_TO_ANNOTATION: Marking(
         "RecordSet",
@@ -137,6 +143,7 @@ ANNOTATIONS: dict[str, Marking] = {
     ),
 }
 LABELS: dict[str, Marking] = {
+    COPY_LABEL: Marking("RecordSet", "a name", "Core made it as a copy in this follower. It outlasts `spec.follows`."),
     names.ZONE_UNIT_LABEL: Marking("ZoneUnitSlice", "a name", "The ZoneUnit that the slice belongs to."),
     PIPELINE_LABEL: Marking("RecordSet", "a hash", "The pipeline that made it."),
     ORPHANED_LABEL: Marking("RecordSet", "`true`", "Its pipeline was deleted; no other has inherited it."),

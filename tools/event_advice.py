@@ -109,6 +109,10 @@ WARNINGS: dict[str, Advice] = {
         "Repair the load balancer's controller. If the load balancer is gone, delete the RecordSet or its source "
         "object.",
     ),
+    WarningReason.NOT_COPIED: Advice(
+        "A Zone that follows this RecordSet's Zone lacks the record, or still has its old content.",
+        "Apply the RecordSet from the message, or ask the Zone's owner to read `status.following` of the follower.",
+    ),
     WarningReason.ONLY_STANDBYS: Advice(
         "All members of the group have weight 0, or it has only a Secondary. So these members get all traffic.",
         "Give a member a weight, or add a Primary. If one exists, read its status.",

@@ -14,6 +14,7 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, Namespace, ObjectKey
+from libdnsapi.dns._followers import BY_LEADER, by_leader
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.ledger.edits import LedgerRef
@@ -62,6 +63,7 @@ RECORD_SET_INDEXES: Indexers[RecordSet] = {
 ZONE_INDEXES: Indexers[Zone] = {
     BY_CLASS: lambda zone: (str(zone.class_key),),
     BY_DOMAIN: lambda zone: (zone.spec.domain_name,),
+    BY_LEADER: by_leader,
     BY_PROVIDER: lambda zone: (zone.spec.provider.name,),
     BY_NAMESPACE: lambda zone: (zone.metadata.namespace,),
     DELETED_BELOW: lambda zone: tuple(ancestors(zone.spec.domain_name)) if zone.metadata.deleting else (),

@@ -268,5 +268,6 @@ class WarningReason(StrEnum):
     ALIAS_LEFT_BEHIND = "AliasLeftBehind"
     DANGLING_TARGET = "DanglingTarget"
     KEPT_WITHOUT_ADDRESS = "KeptWithoutAddress"
+    NOT_COPIED = "NotCopied"
     ONLY_STANDBYS = "OnlyStandbys"
     TTL_ADJUSTED = "TTLAdjusted"

@@ -222,6 +222,33 @@ spec:
                     description: 'Turns signing on, or off once no resolver has a DS. Omitted: signing is only watched,
                       and never stopped.'
                 type: object
+              follows:
+                description: If present, this Zone gets a copy of each record that another Zone has published. It
+                  needs protection.
+                properties:
+                  name:
+                    description: 'The leader: a Zone that follows no other.'
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'cannot be changed: remove spec.follows first, then add it again'
+                      rule: self == oldSelf
+                  namespace:
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                    description: If set, it must be this Zone's namespace.
+                  serve:
+                    enum:
+                    - Standby
+                    - Together
+                    type: string
+                    description: 'Together lists both providers'' name servers at both apexes, once the records
+                      are equal. Omitted: Standby.'
+                required:
+                - name
+                type: object
             required:
             - domainName
             - zoneClassRef
@@ -665,6 +692,56 @@ spec:
                     description: When the present waiting time ends.
                 required:
                 - state
+                type: object
+              following:
+                description: Present with spec.follows.
+                properties:
+                  state:
+                    description: 'Filling: first copies are under way. Behind: something differs. Equal. Serving
+                      and Leaving: see serve.'
+                    enum:
+                    - Filling
+                    - Behind
+                    - Equal
+                    - Serving
+                    - Leaving
+                    type: string
+                  since:
+                    description: When this state began.
+                    format: date-time
+                    type: string
+                  equal:
+                    description: How many of the leader's record sets are live in both zones, or are replaced by
+                      a RecordSet of this Zone.
+                    minimum: 0
+                    type: integer
+                    format: int64
+                  differing:
+                    description: How many record sets differ.
+                    minimum: 0
+                    type: integer
+                    format: int64
+                  examples:
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 5
+                    type: array
+                    description: 'Some that differ, each as "name type: cause".'
+                  message:
+                    maxLength: 1024
+                    type: string
+                    description: What the Zone waits for, apart from single records.
+                  nameServers:
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 32
+                    type: array
+                    description: 'From Serving on: the name servers of both providers. Delegate to these.'
+                required:
+                - state
+                - since
                 type: object
             type: object
             default:

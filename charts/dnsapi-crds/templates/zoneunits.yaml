@@ -142,6 +142,17 @@ spec:
                         description: 'Turns signing on, or off once no resolver has a DS. Omitted: signing is only
                           watched, and never stopped.'
                     type: object
+                  followed:
+                    type: boolean
+                    description: 'True: another Zone follows this one, so status.zone.unmanaged is wanted.'
+                  additionalNameServers:
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 32
+                    type: array
+                    description: The name servers of the Zones that serve together with this one. They belong into
+                      the apex NS.
                 required:
                 - ref
                 - domainName
@@ -1016,6 +1027,45 @@ spec:
                         description: The askedAt of the parents for which the keys were read again.
                     required:
                     - state
+                    type: object
+                  unmanaged:
+                    description: With spec.zone.followed, once the whole zone was read.
+                    properties:
+                      count:
+                        description: How many there are, without SOA, the apex NS, a signer's records and ExternalDNS's
+                          markers.
+                        minimum: 0
+                        type: integer
+                        format: int64
+                      examples:
+                        items:
+                          maxLength: 1024
+                          type: string
+                        maxItems: 5
+                        type: array
+                        description: The first ones, each as relative name and type.
+                    required:
+                    - count
+                    type: object
+                  apexServers:
+                    description: Present since spec.zone.additionalNameServers was first set.
+                    properties:
+                      added:
+                        description: Those of spec.zone.additionalNameServers that are live, and former ones that
+                          may still be.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 32
+                        type: array
+                      cachedUntil:
+                        format: date-time
+                        type: string
+                        description: 'After a removal: until when resolvers may still have the removed servers.'
+                      problem:
+                        maxLength: 1024
+                        type: string
+                        description: Why the apex NS cannot be changed.
                     type: object
                 type: object
               recordSets:

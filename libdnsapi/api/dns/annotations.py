@@ -10,6 +10,7 @@ from functools import lru_cache
 
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
+from libdnsapi.api._followers import ORIGINAL_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns.names import (
@@ -36,6 +37,7 @@ from libdnsapi.api.externaldns.names import (
 PREFIXES = (f"{names.GROUP}/", *(f"{row.group}/" for row in BUILT_IN), f"{SOURCES_GROUP}/")
 SHOWN = 64
 """The maximum length of a value that a warning quotes."""
+_SET_BY_CORE = (names.RELEASED_ANNOTATION, ORIGINAL_ANNOTATION)
 _BOOLEAN = ("true", "false")
 _MARKER_REQUESTS = (names.LIST_MARKERS_ANNOTATION, names.REMOVE_MARKERS_ANNOTATION)
 
@@ -74,6 +76,7 @@ KNOWN: Mapping[str, Known] = {
     names.DELETION_POLICY_ANNOTATION: Known(_RECORD_SET, ("Delete", "Retain", "Immediate")),
     names.MOVE_TO_ANNOTATION: Known(_RECORD_SET),
     names.RELEASED_ANNOTATION: Known(_RECORD_SET),
+    ORIGINAL_ANNOTATION: Known(_RECORD_SET),
     names.RESTORE_ANNOTATION: Known(("ZoneUnit",), ("adopt-matching", "review")),
     names.RESTORED_ANNOTATION: Known(("ZoneUnit", "ZoneUnitSlice")),
     OWNER_ANNOTATION: Known(),
@@ -155,7 +158,7 @@ def _choice(known: Known) -> str:
 
 def _suggestion(kind: str, name: str) -> str:
     usable = [known for known, read in KNOWN.items() if not read.kinds or kind in read.kinds]
-    usable = [known for known in usable if known != names.RELEASED_ANNOTATION]  # only core sets it
+    usable = [known for known in usable if known not in _SET_BY_CORE]
     own = [one.partition("/")[2] for one in usable if one.startswith(f"{names.GROUP}/")]
     near = get_close_matches(name[:SHOWN].partition("/")[2].lower(), own, n=1)
     if near:

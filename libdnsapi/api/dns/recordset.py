@@ -2,6 +2,7 @@
 
 from pydantic import ConfigDict, Field
 
+from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api._references import OTHER_ZONE, immutable_reference
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, Text
@@ -146,3 +147,15 @@ class RecordSet(KubernetesObject):
     def shows_item(self) -> bool:
         """True if the status proves that it had a ledger item. Only a DS without values has Programmed without one."""
         return self.status.ds != () and find_condition(self.status.conditions, ConditionType.PROGRAMMED) is not None
+
+    @property
+    def has_copy_key(self) -> bool:
+        """True if it has the key that a follower gives the copy of this record set."""
+        zone, spec = self.zone_key, self.spec
+        return self.key == (zone.namespace, copy_name(zone.name, spec.name, spec.type, spec.set_identifier))
+
+    @property
+    def original_key(self) -> ObjectKey | None:
+        """The key of the leader's RecordSet if this is a follower's copy, else None."""
+        original = self.metadata.annotations.get(ORIGINAL_ANNOTATION)
+        return ObjectKey.parse(original) if original is not None and self.has_copy_key else None

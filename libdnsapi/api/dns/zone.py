@@ -8,6 +8,7 @@ from libdnsapi.api._references import immutable_reference
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._dnssec import DNSSEC, DNSSECStatus
+from libdnsapi.api.dns._following import Following, Follows
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns._waits_for import WaitsFor
@@ -87,6 +88,8 @@ class ZoneSpec(WireModel):
     """If present, even empty, records outlive their RecordSets for a while, so that a deletion can be taken back."""
     dnssec: DNSSEC | None = None
     """If present, even empty, status.dnssec reports the zone's signing. Removing it never stops signing."""
+    follows: Follows | None = None
+    """If present, this Zone gets a copy of each record that another Zone has published. It needs protection."""
 
 
 class ZoneStatus(WireModel):
@@ -120,6 +123,8 @@ class ZoneStatus(WireModel):
     """Present while records of deleted RecordSets are still published because of spec.protection."""
     dnssec: DNSSECStatus | None = None
     """Present with spec.dnssec, and while a parent Zone has a DS for this domain."""
+    following: Following | None = None
+    """Present with spec.follows."""
 
 
 class Zone(KubernetesObject):
@@ -134,3 +139,8 @@ class Zone(KubernetesObject):
     def class_key(self) -> ObjectKey:
         """The key of the ZoneClass."""
         return self.spec.zone_class_ref.key(self.metadata.namespace)
+
+    @property
+    def leader_key(self) -> ObjectKey | None:
+        """The key of the Zone that this one follows, or None."""
+        return None if self.spec.follows is None else ObjectKey(self.metadata.namespace, self.spec.follows.name)

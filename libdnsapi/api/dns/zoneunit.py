@@ -9,6 +9,7 @@ from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._dnssec import DNSSEC, SigningReport
+from libdnsapi.api.dns._following import MAX_SERVERS, ApexServers, ServerName, UnmanagedRecords
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns._protection import Protection
 from libdnsapi.api.dns._waits_for import WaitsFor
@@ -43,6 +44,10 @@ class ZoneTarget(WireModel):
     """The Zone's protection."""
     dnssec: DNSSEC | None = None
     """The Zone's spec.dnssec."""
+    followed: bool | None = None
+    """True: another Zone follows this one, so status.zone.unmanaged is wanted."""
+    additional_name_servers: tuple[ServerName, ...] | None = Field(default=None, max_length=MAX_SERVERS)
+    """The name servers of the Zones that serve together with this one. They belong into the apex NS."""
 
 
 class RestoredItem(WireModel):
@@ -191,6 +196,10 @@ class ZoneTargetStatus(WireModel):
     """The zone of this name at the provider, if the Zone's owner can take it over instead of creating one."""
     dnssec: SigningReport | None = None
     """The zone's signing, if it is watched; core copies a part to the Zone."""
+    unmanaged: UnmanagedRecords | None = None
+    """With spec.zone.followed, once the whole zone was read."""
+    apex_servers: ApexServers | None = None
+    """Present since spec.zone.additionalNameServers was first set."""
 
 
 class RecordSetItemStatus(WireModel):

@@ -11,6 +11,7 @@ from libdnsapi.contract._specs.selectors import selector_problems
 from libdnsapi.contract._specs.versions import Declared
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.targets import Target
+from libdnsapi.dns._followers import follows_problems
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.patterns import pattern_problem
 from libdnsapi.dns.problems import Problem
@@ -30,6 +31,7 @@ def zone_problems(
     """Yield the problems of a Zone. `document` is the same object as it was written."""
     yield from _domain_name_problems(zone.spec.domain_name)
     yield from reference_problems("spec.zoneClassRef", zone.spec.zone_class_ref)
+    yield from follows_problems(zone)
     yield from declared.problems
     yield from _allowed_record_sets_problems(zone.spec.allowed_record_sets or (), deadline)
     yield from payload_problems(declared.version, Target.ZONE, document, deadline)
