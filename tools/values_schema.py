@@ -73,7 +73,7 @@ SETTINGS: dict[str, dict[str, JsonObject]] = {
 """The settings of each component: the key is the flag's name in camelCase."""
 
 OWN: dict[str, dict[str, JsonObject]] = {
-    "core": {"zoneGrants": closed({"enabled": BOOLEAN})},
+    "core": {"zoneGrants": closed({"enabled": BOOLEAN}), "followers": closed({"enabled": BOOLEAN})},
     **{package.row.name: own_schemas(package) for package in PACKAGES},
     "sources": {
         "managed": {"type": "object", "properties": {"enabled": BOOLEAN}, "additionalProperties": False},

@@ -4,10 +4,11 @@ import re
 
 import pytest
 
+from core_controller.settings import CoreSettings
 from e2e.kube import Document
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS, ProviderRow
 from tests.charts.conftest import Render, RenderError
-from tests.charts.values import VALUES, named, of_kind, switched, workload
+from tests.charts.values import VALUES, arguments, named, of_kind, switched, workload
 from tools.kinds import KINDS
 
 Right = tuple[str, str, str]
@@ -27,6 +28,7 @@ GRANTS = {
     ("rbac.authorization.k8s.io", "clusterroles/=dnsapi-core-zonegrants", "get"),
     ("", "namespaces", "get"),
 }
+FOLLOWERS = {(DNS, "recordsets", "create delete"), (DNS, "zonehistories", "list")}
 
 
 def leases(component: str) -> set[Right]:
@@ -48,6 +50,7 @@ EXPECTED: dict[str, set[Right]] = {
         (DNS, "zoneunits/finalizers", "update"),
         (LEASES, "leases/=dnsapi-core", "list"),
         *GRANTS,
+        *FOLLOWERS,
         EVENTS,
     },
     "core in dns-system": leases("core"),
@@ -275,6 +278,20 @@ def test_zone_grants_add_rights_only_where_they_are_enabled(render: Render) -> N
     assert aggregated(on, "view") - aggregated(off, "view") == {(DNS, "zonegrants", READ)}
     assert aggregated(on, "edit") == aggregated(off, "edit")
     assert "zonegrants" not in str([*of_kind(off, "ClusterRole"), *of_kind(off, "Deployment")]).replace("-", "")
+
+
+@pytest.mark.parametrize(
+    ("followers", "copies"),
+    [({}, True), (None, True), ({"enabled": False}, False)],
+    ids=["by default", "without the value", "switched off"],
+)
+def test_core_may_create_record_sets_only_if_it_copies_for_followers(
+    render: Render, followers: Document | None, copies: bool
+) -> None:
+    documents = render({"core": {"followers": followers}})
+
+    assert CoreSettings(_cli_parse_args=arguments(documents, "core")).followers is copies
+    assert EXPECTED["core"] - rights(documents)["core"] == (set() if copies else FOLLOWERS)
 
 
 def test_teams_read_the_grants_of_a_core_in_another_release(render: Render) -> None:

@@ -86,6 +86,7 @@ VALUES: dict[str, dict[str, Any]] = {
             "topologySpreadConstraints": [],
             "podDisruptionBudget": {"enabled": False},
             "zoneGrants": {"enabled": False},
+            "followers": {"enabled": False},
             "settings": {"inlineRecordSets": 50},
         },
         "route53": {

@@ -70,6 +70,11 @@ zoneGrants:
   # keeps a read-only ZoneGrant for each Zone in each namespace that it admits. `kubectl dns` reads them.
   enabled: true
 
+followers:
+  # Copy records into Zones with `spec.follows`. For this, core may create and delete RecordSets and list ZoneHistories
+  # in all namespaces. If you switch it off, existing copies stay as they are.
+  enabled: true
+
 # Settings of the controller. Each is the command line flag with the same name. null: the controller's default.
 settings:
   # Least important level that is logged: debug, info, warning or error.

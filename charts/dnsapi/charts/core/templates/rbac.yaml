@@ -7,7 +7,7 @@
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [list, watch]
-# Claims: core holds a finalizer on them and writes their status, and nothing else in them.
+# Claims: core holds a finalizer on them and writes their status. It edits only the copies in followers.
 - apiGroups: [dns.appthrust.io]
   resources: [zones, recordsets]
   verbs: [get, list, watch, patch]
@@ -55,4 +55,19 @@
 {{- if (.Values.zoneGrants).enabled }}
 ---
 {{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "suffix" "-zonegrants" "rules" (include "core.zoneGrantRules" .)) }}
+{{- end }}
+{{- define "core.followerRules" -}}
+# The copies in a Zone with spec.follows.
+- apiGroups: [dns.appthrust.io]
+  resources: [recordsets]
+  verbs: [create, delete]
+# If a copy's original is missing, the leader's history shows whether it was deleted on request.
+- apiGroups: [dns.appthrust.io]
+  resources: [zonehistories]
+  verbs: [list]
+{{- end }}
+{{- /* `helm upgrade --reuse-values` can leave the value out, so only false switches it off. */}}
+{{- if ne (toString (.Values.followers).enabled) "false" }}
+---
+{{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "suffix" "-followers" "rules" (include "core.followerRules" .)) }}
 {{- end }}
