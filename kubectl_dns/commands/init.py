@@ -56,7 +56,8 @@ def _provider_options(function: F) -> F:
     "--dnssec", is_flag=True, help="Have the provider sign the zone. At a DNS server, only watch its signing."
 )
 @click.option("--kms-key", metavar="ARN", help="The AWS KMS key to sign with. At AWS, --dnssec needs it.")
-@click.option("--name", help="The name of the Zone. Default: its domain.")
+@click.option("--follows", metavar="NAME", help="Copy all records of this Zone, which must be in the same namespace.")
+@click.option("--name", help="The name of the Zone. Default: its domain; with --follows, DOMAIN-PROVIDER.")
 @click.option(
     "-n", "--namespace", type=NAMESPACE, default="dns-platform", show_default=True, help="The Zone's namespace."
 )

@@ -236,7 +236,8 @@ init|--owner|text|Let a team publish these names, such as 'team-a=*.apps,www'. W
 init|--pipeline||Add a pipeline that publishes Ingresses, routes and DNSEndpoints.
 init|--dnssec||Have the provider sign the zone. At a DNS server, only watch its signing.
 init|--kms-key|text|The AWS KMS key to sign with. At AWS, --dnssec needs it.
-init|--name|text|The name of the Zone. Default: its domain.
+init|--follows|text|Copy all records of this Zone, which must be in the same namespace.
+init|--name|text|The name of the Zone. Default: its domain; with --follows, DOMAIN-PROVIDER.
 init|-n|namespace|The Zone's namespace.
 init|--namespace|namespace|The Zone's namespace.
 init|--create-namespace||Also print the Namespace (the default). Leave it out if you have your own manifest for it.

@@ -468,7 +468,10 @@ Options:
                                   server, only watch its signing.
   --kms-key ARN                   The AWS KMS key to sign with. At AWS,
                                   --dnssec needs it.
-  --name TEXT                     The name of the Zone. Default: its domain.
+  --follows NAME                  Copy all records of this Zone, which must be
+                                  in the same namespace.
+  --name TEXT                     The name of the Zone. Default: its domain;
+                                  with --follows, DOMAIN-PROVIDER.
   -n, --namespace NAMESPACE       The Zone's namespace.  [default: dns-
                                   platform]
   --create-namespace / --no-create-namespace

@@ -37,7 +37,10 @@ def _zone_facts(request: ZoneRequest) -> Iterator[str]:
 
 
 def _publishers(request: ZoneRequest) -> Iterator[str]:
-    if not request.owners:
+    if request.follows:
+        yield f"It gets a copy of each record that Zone {request.follows} has published. Teams change nothing."
+        yield "To let a team replace its copies, such as those of aliases, give it the same --owner as in the leader."
+    elif not request.owners:
         yield f"Only the namespace {request.namespace} may publish records. To admit a team, add --owner NAMESPACE."
     for team in request.owners:
         names = ", ".join(fqdn(name, request.domain) for name in team.patterns)
@@ -77,6 +80,8 @@ def _needs(request: ZoneRequest) -> Iterator[Step]:
     options = " ".join(_helm_options(_values(request)))
     words = "Give the chart dnsapi these values, with helm install or with helm upgrade --reset-then-reuse-values."
     yield Step(words + " Helm replaces a list, so add its present entries." * ("{" in options), (options,))
+    if request.follows:
+        yield Step("Save the manifests, and see which records cannot be copied:", ("kubectl dns plan -f FILE",))
     yield Step("Apply the manifests. If kubectl said that the Provider does not exist, apply them again now.")
 
 
@@ -104,7 +109,13 @@ def _next_steps(request: ZoneRequest) -> Iterator[Step]:
     zone, where = f"zones.{GROUP}/{request.name}", f"--namespace {request.namespace}"
     words = "Wait for the Zone. If that fails, `kubectl dns check` says why:"
     yield Step(words, (f"kubectl wait {zone} {where} --for=condition=Programmed --timeout=5m",))
-    if SETUPS[request.provider].zone_ids and not request.zone_id:
+    if request.follows:
+        yield Step("Wait until it is Equal. This also names the records that differ:", (f"kubectl dns zones {where}",))
+        yield Step(
+            "To answer from both providers, set spec.follows.serve to Together, and wait until it is Serving. To "
+            "change providers, or for a second domain, delegate the domain to the Zone's status.nameServers."
+        )
+    elif SETUPS[request.provider].zone_ids and not request.zone_id:
         command = f"kubectl get {zone} {where} --output 'jsonpath={{.status.nameServers}}'"
         yield Step("When the zone has all its records, delegate the domain to these name servers:", (command,))
     if request.dnssec:
@@ -113,7 +124,7 @@ def _next_steps(request: ZoneRequest) -> Iterator[Step]:
             "the registrar or in the parent zone. `kubectl dns check` then compares it with public DNS:"
         )
         yield Step(words, (f"kubectl get {zone} {where} --output 'jsonpath={{.status.dnssec}}'",))
-    if not fqdn_problem("test", request.domain):
+    if not (request.follows or fqdn_problem("test", request.domain)):
         chosen = f" --zone {request.name}" * (request.name != request.domain)
         yield Step(
             "Publish a record:", (f"kubectl dns create test.{request.domain} A 192.0.2.10 {where}{chosen} --wait",)

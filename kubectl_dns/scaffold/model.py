@@ -31,6 +31,7 @@ class ZoneRequest:
     creates_namespace: bool
     dnssec: bool
     kms_key: str | None
+    follows: str | None
 
     @property
     def as_pipeline(self) -> PipelineSpec:

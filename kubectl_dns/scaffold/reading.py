@@ -39,6 +39,7 @@ class InitOptions:
     pipeline: bool
     dnssec: bool
     kms_key: str | None
+    follows: str | None
     config: Mapping[str, str]
 
 
@@ -55,6 +56,7 @@ def read(options: InitOptions) -> ZoneRequest:
         raise _refusal([*problems, f"--provider must be one of {NAMES}"])
     request = _request(options, row, domain, owners)
     problems += [*_provider_problems(options, request), *_signing_problems(request), *_config_problems(request)]
+    problems += _follower_problems(request)
     if problems:
         raise _refusal(problems)
     return request
@@ -74,9 +76,11 @@ def _provider(text: str) -> ProviderRow | None:
 
 
 def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequence[ImportOwner]) -> ZoneRequest:
-    setup, name = SETUPS[row], options.name or fitted_name(domain, LABEL_MAX_LENGTH)
+    default = f"{domain}-{row.name}" if options.follows else domain
+    setup, name = SETUPS[row], options.name or fitted_name(default, LABEL_MAX_LENGTH)
     own = {key: value for key, value in options.config.items() if OPTIONS[key][0] == row}
     secret = options.secret or ("" if setup.runtime_values else fitted_name(f"{name}-credentials", NAME_LENGTH))
+    has_namespace = bool(options.follows) or options.namespace in _EXISTING_NAMESPACES
     return ZoneRequest(
         domain=domain,
         provider=row,
@@ -88,8 +92,9 @@ def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequen
         owners=owners,
         dnssec=options.dnssec,
         kms_key=options.kms_key,
+        follows=options.follows,
         has_pipeline=options.pipeline,
-        creates_namespace=options.create_namespace and options.namespace not in _EXISTING_NAMESPACES,
+        creates_namespace=options.create_namespace and not has_namespace,
     )
 
 
@@ -131,6 +136,17 @@ def _signing_problems(request: ZoneRequest) -> Iterator[str]:
             yield "--dnssec needs --kms-key with the ARN of a key, such as arn:aws:kms:us-east-1:123456789012:key/ID"
     elif request.kms_key is not None:
         yield "--kms-key needs --dnssec" if setup.key_parameters else f"--kms-key is not for the provider {name}"
+
+
+def _follower_problems(request: ZoneRequest) -> Iterator[str]:
+    if request.follows is None:
+        return
+    if not is_object_name(request.follows):
+        yield "--follows must be the name of a Zone, without its namespace; give that with --namespace"
+    if request.follows == request.name:
+        yield "the output would replace the Zone that --follows names; give the follower another --name"
+    if request.has_pipeline:
+        yield "--pipeline is not for a follower, which gets the records of its leader's pipeline"
 
 
 def _config_problems(request: ZoneRequest) -> Iterator[str]:

@@ -296,3 +296,38 @@ def test_signing_that_cannot_work_is_refused(options: str, said: str) -> None:
     done = init(options)
 
     assert (done.status, done.out, said in done.err) == (2, "", True)
+
+
+@pytest.mark.parametrize("domain", ["example.com", LONGEST])
+def test_a_follower_replaces_no_object_of_its_leader(domain: str) -> None:
+    leader = printed(SERVER, domain)
+    name = leader["Zone"]["metadata"]["name"]
+    found = printed(f"{SERVER} --follows {name}", domain)
+
+    assert list(found) == ["Identity", "ZoneClass", "Zone"]
+    assert all(one["metadata"]["name"] != leader[kind]["metadata"]["name"] for kind, one in found.items())
+    assert (found["Zone"]["spec"]["follows"], found["Zone"]["spec"]["protection"]) == ({"name": name}, {})
+
+
+def test_the_steps_for_a_follower_plan_first_and_publish_no_record() -> None:
+    said = init(f"{GOOGLE} --follows example.com").err
+
+    assert said.index("kubectl dns plan") < said.index("Apply the manifests") < said.index("kubectl dns zones")
+    assert "kubectl dns create" not in said
+
+
+@pytest.mark.parametrize(
+    ("options", "words"),
+    [
+        ("--follows dns/main", "without its namespace"),
+        ("--follows ''", "must be the name of a Zone"),
+        ("--follows main --name main", "another --name"),
+        ("--follows example.com-google", "another --name"),
+        ("--follows main --pipeline", "not for a follower"),
+    ],
+)
+def test_a_wrong_follower_is_not_printed(options: str, words: str) -> None:
+    done = init(f"{GOOGLE} {options}")
+
+    assert (bool(done.status), done.out) == (True, "")
+    assert words in done.err
