@@ -3,11 +3,12 @@
 from datetime import timedelta
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.testing.conformance._followers import FollowerCases
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
 from libdnsapi.testing.items import UNIT, a, leaving, txt
 
 
-class TestZones:
+class TestZones(FollowerCases):
     """Tests of drift, pauses, the deletion guard and the deletion of Zones."""
 
     async def test_drift_is_put_right(self, provider: ProviderSetup) -> None:

@@ -16,6 +16,7 @@ from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.observation import ZoneSight
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine.records import Records
 
 
@@ -56,6 +57,8 @@ class ZoneContent:
     """The confirmed takeovers for which the names were read again."""
     questions: frozenset[tuple[str, datetime]] = frozenset()
     """The domains and `askedAt` of the child Zones for which a new read was scheduled."""
+    unowned: Unowned | None = field(default=None, kw_only=True)
+    """In a followed zone: what no item owned at the last decision about records."""
 
     @property
     def is_shared(self) -> bool:
@@ -152,7 +155,7 @@ class ZoneContent:
         """Note which names need another decision or another read."""
         self.attention.note_decided(snapshot.objects, plan.open_names)
         if plan.open_names is not None:
-            self.markers = plan.status.markers
+            self.markers, self.unowned = plan.status.markers, plan.status.unowned
         self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
 
     def zone_created(self) -> None:

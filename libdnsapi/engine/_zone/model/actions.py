@@ -8,6 +8,7 @@ from typing import Literal
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import SigningReport
+from libdnsapi.api.dns._following import UnmanagedRecords
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._zone.model.changes import ChangeGroup
@@ -16,6 +17,7 @@ from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine.adapter import Network, NetworkAction
 
 
@@ -122,6 +124,7 @@ class ZoneOutcome:
     """What the Zone's owner can confirm. None removes it."""
     signing: SigningReport | None = field(default=None, kw_only=True)
     """None removes it."""
+    unmanaged: UnmanagedRecords | None = field(default=None, kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,6 +143,8 @@ class StatusPlan:
     """Pending items that get no status yet (see `sending.pacing`)."""
     markers: MarkerSurvey | None = None
     """The answer to a request about markers, if this plan has one."""
+    unowned: Unowned | None = field(default=None, kw_only=True)
+    """What the next plan continues from, if the zone is followed."""
 
 
 @dataclass(frozen=True, slots=True)

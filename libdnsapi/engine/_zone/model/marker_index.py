@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from libdnsapi.dns._markers import marked_names, owners_in
+from libdnsapi.dns._markers import marked_names, owner_of, owners_in
 from libdnsapi.engine.adapter import RecordSet
 
 
@@ -26,6 +26,11 @@ class MarkerIndex:
             for name in marked_names(place, ordinary):
                 index.setdefault(name, []).append(place)
         return index
+
+
+def has_only_markers(record_set: RecordSet) -> bool:
+    """Return True for a TXT record set whose values are all ExternalDNS's markers."""
+    return _is_marker(record_set) and all(owner_of(value) is not None for value in record_set.values)
 
 
 def _is_marker(record_set: RecordSet) -> bool:

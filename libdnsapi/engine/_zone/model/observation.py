@@ -12,6 +12,7 @@ from libdnsapi.engine._zone.model.attempts import Rejection, Repeat
 from libdnsapi.engine._zone.model.dnssec import SigningSight
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
+from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine.adapter import Network, ProviderZone, RecordSet
 from libdnsapi.engine.errors import ServiceError
 
@@ -122,3 +123,5 @@ class Observation:
     signing: SigningSight | None = field(default=None, kw_only=True)
     questions: frozenset[tuple[str, datetime]] = field(default=frozenset(), kw_only=True)
     """The domains and `askedAt` of the child Zones for which a new read was scheduled."""
+    unowned: Unowned | None = field(default=None, kw_only=True)
+    """In a followed zone: what no item owned at the last decision about records."""

@@ -18,6 +18,7 @@ from libdnsapi.engine._zone.model.observation import ZoneSight
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, while_unaccepted
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.ledger._restores import is_in_review
 
@@ -48,6 +49,7 @@ class ZoneWork:
     """The survey of markers. None if no annotation asks for it, or if there was no decision about records."""
     chains: dict[str, Chain] = field(default_factory=dict, kw_only=True)
     """The delegations to child Zones that concern DNSSEC, by domain."""
+    unowned: Unowned | None = field(default=None, kw_only=True)
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:

@@ -198,6 +198,7 @@ def _in_zone(
         name_servers=zone.name_servers or None,
         data=snapshot.dialect.zone_data(zone),
         children=children,
+        unmanaged=work.unowned.report if work.unowned and not snapshot.foreign else None,
         has_news=snapshot.state.deletion_guard.token != work.state.deletion_guard.token
         or is_unread_news(snapshot, programmed),
     )

@@ -37,6 +37,7 @@ def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime
         **_zone_status(old.zone or ZoneTargetStatus(), plan, now),
         **_markers(unit, plan),
         **_shared(unit, plan),
+        **_for_followers(unit, plan),
     }
     status["recordSets"] = item_statuses(
         unit.spec.record_sets, old.record_sets, plan.items, now, plan.state.pending_record_set_changes
@@ -174,6 +175,12 @@ def _shared(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
     was_shared = unit.status.zone is not None and unit.status.zone.shared
     stays = was_shared and (plan.zone.shared is None or unit.metadata.deleting)
     return {"shared": True} if stays or plan.zone.shared else {}
+
+
+def _for_followers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
+    old = unit.status.zone or ZoneTargetStatus()
+    reports = {"unmanaged": (plan.zone.unmanaged or old.unmanaged) if unit.spec.zone.followed else None}
+    return {name: report.to_json() for name, report in reports.items() if report}
 
 
 def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:

@@ -32,6 +32,7 @@ from libdnsapi.engine._zone.plan.sending.pacing import unreported
 from libdnsapi.engine._zone.plan.sending.replaced import drop_replaced, usable_replaced
 from libdnsapi.engine._zone.plan.warnings.neighbours import note_neighbours
 from libdnsapi.engine._zone.plan.zone.unmanaged import unread
+from libdnsapi.engine._zone.plan.zone.unowned import find_unowned
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
 
@@ -89,6 +90,7 @@ def work_on_records(
     sent.update(each.key for group in plan.groups for each in group.affected)
     note_own_markers(snapshot, items, sent, observation.records, work)
     note_neighbours(snapshot, observation, (*items, *previews), work.items)
+    work.unowned = find_unowned(snapshot, observation, work, names, items)
 
 
 def _open_names(

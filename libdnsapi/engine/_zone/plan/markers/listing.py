@@ -17,8 +17,9 @@ from libdnsapi.api.dns._marker_report import (
     MarkerRequest,
 )
 from libdnsapi.api.printable import printable
-from libdnsapi.dns._markers import MARKED_TYPES, marker_names, owner_of, owners_in
+from libdnsapi.dns._markers import MARKED_TYPES, marker_names, owners_in
 from libdnsapi.engine._zone.model.ledger import at_names
+from libdnsapi.engine._zone.model.marker_index import has_only_markers
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, Records, first_marker, markers_of
@@ -128,9 +129,7 @@ def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Record
 
 def _records(records: Records) -> Iterator[RecordSet]:
     """Yield the record sets that contain anything other than markers, such as an alias."""
-    for each in (each for seen in records.values() for each in seen):
-        if each.key.type != TXT or not each.values or any(owner_of(value) is None for value in each.values):
-            yield each
+    return (each for seen in records.values() for each in seen if not has_only_markers(each))
 
 
 def _other_owners(texts: Sequence[RecordSet], owner: str) -> tuple[str, ...]:

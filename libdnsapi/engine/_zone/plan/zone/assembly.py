@@ -76,7 +76,17 @@ def assemble(
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     total = aggregate(zone, programmed, snapshot.unsteady(news), news, snapshot.unit.metadata.generation, work.in_bulk)
     return Plan(
-        status=StatusPlan(work.state, zone, news, total, work.held, observation.request, work.in_bulk, work.markers),
+        status=StatusPlan(
+            work.state,
+            zone,
+            news,
+            total,
+            work.held,
+            observation.request,
+            work.in_bulk,
+            work.markers,
+            unowned=work.unowned,
+        ),
         actions=tuple(work.actions),
         notices=tuple(work.notices),
         wake_at=earliest(work.wake_at, _parameters_at(snapshot), *_holds(observation), observation.next_read),
