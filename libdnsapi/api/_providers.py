@@ -49,6 +49,10 @@ class ProviderRow:
     """True if its RecordSets have `adoption.keepTTL`, because an edit can leave a name empty for a moment."""
     standby_options: tuple[tuple[str, object], ...] = ()
     """The options with which a member of a routing group gets clients only if no other member can."""
+    has_visibility_in_class: bool = True
+    """False if only its identities say whether zones are private. Otherwise a class without `zoneType` is public."""
+    can_serve_together: bool = True
+    """False if its controller cannot add name servers to the apex NS."""
 
     @property
     def has_instances(self) -> bool:
@@ -119,6 +123,7 @@ BUILT_IN = (
         pipeline_type="google",
         adopts_by_name=True,
         import_format="gcloud",
+        has_visibility_in_class=False,
     ),
     ProviderRow(
         "azure",
@@ -137,6 +142,7 @@ BUILT_IN = (
         adopts_by_name=True,
         instance_pattern=INSTANCE_PATTERN,
         keeps_ttls=True,
+        can_serve_together=False,
     ),
 )
 

@@ -1,14 +1,25 @@
 """Which Zone may follow which. Admission, core and `kubectl dns plan` share these rules."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
+from types import MappingProxyType
 
+from libdnsapi.api._dnssec import SigningState
+from libdnsapi.api._followers import TOGETHER, FollowerState
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.problems import Problem
 
 BY_LEADER = "leader"
 """The index of a cache of Zones by the Zone that they follow."""
+Classes = Mapping[ObjectKey, ZoneVisibility]
+"""The `class_visibility` of ZoneClasses. It counts for Zones that their provider has not reported yet."""
+_NO_CLASSES: Classes = MappingProxyType({})
+_ROWS = {row.group: row for row in BUILT_IN}
+_SERVE = "spec.follows.serve"
 
 
 def by_leader(zone: Zone) -> tuple[str, ...]:
@@ -30,10 +41,79 @@ def follows_problems(zone: Zone) -> Iterator[Problem]:
         yield Problem("spec.protection", "is required with spec.follows; write `protection: {}`")
 
 
-def leader_problems(zone: Zone, leader: Zone) -> Iterator[Problem]:
+def leader_problems(zone: Zone, leader: Zone, classes: Classes = _NO_CLASSES) -> Iterator[Problem]:
     """Yield why a Zone cannot follow this leader."""
     if leader.leader_key is not None and leader.key != zone.key:
         text = f"Zone {leader.key} follows {leader.leader_key}, and a leader must not follow another Zone"
         yield Problem("spec.follows.name", text)
-    if visibility_of(leader) is ZoneVisibility.PRIVATE and visibility_of(zone) is ZoneVisibility.PUBLIC:
+    if _visibility(leader, classes) is ZoneVisibility.PRIVATE and _visibility(zone, classes) is ZoneVisibility.PUBLIC:
         yield Problem("spec.follows.name", f"Zone {leader.key} is private, and this Zone would make its records public")
+
+
+def together_problems(zone: Zone, leader: Zone | None, classes: Classes = _NO_CLASSES) -> Iterator[Problem]:
+    """Yield why a Zone cannot serve together with its leader. They do not stop the copying."""
+    if not asks_together(zone):
+        return
+    if leader is not None and leader.spec.domain_name != zone.spec.domain_name:
+        yield Problem(_SERVE, f"Together needs one domain, but Zone {leader.key} has {leader.spec.domain_name}")
+    for one in filter(None, (zone, leader)):
+        if _visibility(one, classes) is ZoneVisibility.PRIVATE:
+            yield Problem(_SERVE, f"Together needs two public Zones, but Zone {one.key} is private")
+        if (row := _ROWS.get(one.spec.provider.name)) is not None and not row.can_serve_together:
+            yield Problem(_SERVE, f"Together changes the apex NS, which Provider {row.group} of Zone {one.key} cannot")
+        if asks_signing(one) or (one.status.dnssec is not None and one.status.dnssec.state != SigningState.UNSIGNED):
+            yield Problem(_SERVE, f"Together needs unsigned Zones, but Zone {one.key} is or may be signed")
+
+
+def relation_problems(zone: Zone, others: Sequence[Zone], classes: Classes = _NO_CLASSES) -> Iterator[Problem]:
+    """Yield a Zone's problems with its leader and its followers among `others`.
+
+    Refuse an edit only for those that the stored Zone does not have, so that a Zone can be repaired step by step.
+    """
+    leader = next((one for one in others if one.key == zone.leader_key and one.key != zone.key), None)
+    followers = [one for one in others if one.leader_key == zone.key and one.key != zone.key]
+    if leader is not None:
+        yield from leader_problems(zone, leader, classes)
+    if zone.spec.follows is not None and (chained := next((one for one in followers if one is not leader), None)):
+        text = f"Zone {chained.key} follows this Zone, and a leader must not follow another Zone"
+        yield Problem("spec.follows.name", text)
+    yield from together_problems(zone, leader, classes)
+    if asks_signing(zone) and (serving := next(filter(_may_serve, (zone, *followers)), None)):
+        steps = f"set {_SERVE} of Zone {serving.key} to Standby, and wait until Leaving is over"
+        yield Problem("spec.dnssec.state", f"a Zone that serves Together cannot be signed; {steps}")
+
+
+def missing_leader(zone: Zone, others: Sequence[Zone]) -> Iterator[str]:
+    """Yield a warning if a Zone's leader is not among `others`."""
+    if zone.leader_key not in (None, *(one.key for one in others)):
+        yield f"spec.follows.name: Zone {zone.leader_key} does not exist. Nothing is copied until it does."
+
+
+def class_visibility(zone_class: ZoneClass) -> ZoneVisibility:
+    """Return the visibility of a class's zones, as far as the class tells it."""
+    if zone_class.spec.parameters.get("zoneType") == "Private":
+        return ZoneVisibility.PRIVATE
+    row = _ROWS.get(zone_class.spec.provider.name)
+    return ZoneVisibility.PUBLIC if row is not None and row.has_visibility_in_class else ZoneVisibility.UNKNOWN
+
+
+def asks_together(zone: Zone) -> bool:
+    """Return True if a Zone has `serve: Together`."""
+    return zone.spec.follows is not None and zone.spec.follows.serve == TOGETHER
+
+
+def asks_signing(zone: Zone) -> bool:
+    """Return True if a Zone has `dnssec.state: Signed`."""
+    return zone.spec.dnssec is not None and zone.spec.dnssec.state == "Signed"
+
+
+def _may_serve(zone: Zone) -> bool:
+    seen = zone.status.following
+    return asks_together(zone) or (
+        seen is not None and (bool(seen.name_servers) or seen.state is FollowerState.LEAVING)
+    )
+
+
+def _visibility(zone: Zone, classes: Classes) -> ZoneVisibility:
+    reported = visibility_of(zone)
+    return classes.get(zone.class_key, reported) if reported is ZoneVisibility.UNKNOWN else reported

@@ -1,6 +1,7 @@
 """Decides which other Zones matter to a Zone. Public and private Zones have different clients and ignore each other."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from enum import Enum
 
 from libdnsapi.api.conditions import ConditionType, find_condition
@@ -47,10 +48,16 @@ def served(zone: Zone) -> OtherZone | None:
 
 
 def first_seen(viewer: Zone, others: Iterable[Zone | None]) -> OtherZone | None:
-    """Return the first accepted, undeleted Zone that is known to share the visibility (public, private) of `viewer`."""
+    """Return the first accepted, undeleted Zone that is known to share the visibility (public, private) of `viewer`.
+
+    Followers come last, because records belong into their leader.
+    """
     own = visibility_of(viewer)
-    alike = (served(other) for other in others if other is not None and visibility_of(other) is own)
-    return None if own is ZoneVisibility.UNKNOWN else next(filter(None, alike), None)
+    alike = (other for other in others if other is not None and visibility_of(other) is own)
+    found = [seen for other in sorted(alike, key=lambda one: one.spec.follows is not None) if (seen := served(other))]
+    if own is ZoneVisibility.UNKNOWN or not found:
+        return None
+    return replace(found[0], twin_servers=tuple(server for twin in found[1:] for server in twin.name_servers))
 
 
 def may_see(viewer: Zone, other: Zone | None) -> bool:

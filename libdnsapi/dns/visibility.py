@@ -59,6 +59,8 @@ class OtherZone:
     key: ObjectKey
     domain: str
     name_servers: tuple[str, ...] = ()
+    twin_servers: tuple[str, ...] = ()
+    """The name servers of the domain's further Zones. A delegation may name them as well, or instead."""
 
 
 class ZoneView(Protocol):
@@ -186,11 +188,12 @@ def _other_zone(mine: Published, zone: ZoneView) -> OtherZone | None:
 
 
 def _servers_of(name: str, other: OtherZone, zone: ZoneView) -> set[str]:
-    return {*other.name_servers, *(server for one in zone.at(name) for server in one.servers)}
+    return {*other.name_servers, *other.twin_servers, *(server for one in zone.at(name) for server in one.servers)}
 
 
 def _same_servers(mine: Published, other: OtherZone) -> bool:
-    return not {server.rstrip(".").lower() for server in other.name_servers}.isdisjoint(mine.servers)
+    servers = (*other.name_servers, *other.twin_servers)
+    return not {server.rstrip(".").lower() for server in servers}.isdisjoint(mine.servers)
 
 
 def _beside(mine: Published, zone: ZoneView) -> list[Published]:

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from libdnsapi._acme.caches import PolicyCaches
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
@@ -18,7 +18,8 @@ from libdnsapi.api.externaldns.dnsprovider import (
     DNSProvider,
 )
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
-from libdnsapi.dns._other_zones import BY_DOMAIN, by_domain
+from libdnsapi.dns._followers import BY_LEADER, by_leader, class_visibility
+from libdnsapi.dns._other_zones import BY_DOMAIN, ZoneVisibility, by_domain
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Change, Store
@@ -33,6 +34,13 @@ Counted = TypeVar("Counted", ZoneClass, RecordSet)
 D = TypeVar("D")
 
 
+class KnownClass(NamedTuple):
+    """The part of a ZoneClass that rules for other kinds need."""
+
+    provider: tuple[str, str]
+    visibility: ZoneVisibility
+
+
 @dataclass(frozen=True, slots=True)
 class Caches:
     """The caches for snapshots, and counters for the kinds that are not cached."""
@@ -44,6 +52,7 @@ class Caches:
     record_sets: KnownRecordSets = field(default_factory=KnownRecordSets)
     pipelines: dict[ObjectKey, KnownPipeline] = field(default_factory=dict)
     """DNSProviders, and ClusterDNSProviders with an empty namespace."""
+    classes: dict[ObjectKey, KnownClass] = field(default_factory=dict)
     users: dict[str, Tally[tuple[str, str]]] = field(default_factory=dict)
     """For each kind: which objects use which Provider version."""
     synced: tuple[asyncio.Event, ...] = ()
@@ -80,9 +89,10 @@ class Caches:
 def caches(manager: Manager) -> Caches:
     """Add the caches that the rules need to a manager. A kind that is not installed yet counts as empty."""
     providers = manager.informer(PROVIDERS, Provider, optional=True)
-    zones = manager.informer(ZONES, Zone, trim=trims.trim_zone, indexers={BY_DOMAIN: by_domain}, optional=True)
+    indexers = {BY_DOMAIN: by_domain, BY_LEADER: by_leader}
+    zones = manager.informer(ZONES, Zone, trim=trims.trim_zone, indexers=indexers, optional=True)
     units = manager.informer(ZONE_UNITS, ZoneUnit, trim=trims.trim_unit, optional=True)
-    classes = manager.roster(ZONE_CLASSES, ZoneClass, _class_version, trim=trims.trim_class, optional=True)
+    classes = manager.roster(ZONE_CLASSES, ZoneClass, _class, trim=trims.trim_class, optional=True)
     record_sets = manager.roster(RECORD_SETS, RecordSet, known_record_set, trim=trims.trim_record_set, optional=True)
     namespaces = manager.informer(NAMESPACES, Namespace, trim=trims.trim_namespace)
     pipelines = manager.roster(DNS_PROVIDERS, DNSProvider, _pipeline, trim=trims.trim_pipeline, optional=True)
@@ -98,17 +108,18 @@ def caches(manager: Manager) -> Caches:
         synced=tuple(informer.synced for informer in every),
     )
     record_sets.add_listener(lambda news: found.record_sets.move(news.before, news.after))
-    pipelines.add_listener(lambda news: _note_pipeline(found.pipelines, news))
-    cluster.add_listener(lambda news: _note_pipeline(found.pipelines, news))
-    found.users["ZoneClass"] = _counted(classes, lambda version: version)
+    pipelines.add_listener(lambda news: _note(found.pipelines, news))
+    cluster.add_listener(lambda news: _note(found.pipelines, news))
+    classes.add_listener(lambda news: _note(found.classes, news))
+    found.users["ZoneClass"] = _counted(classes, lambda known: known.provider)
     found.users["Zone"] = _users(zones)
     found.users["RecordSet"] = _counted(record_sets, lambda known: known.provider)
     found.users["ZoneUnit"] = _users(units)
     return found
 
 
-def _note_pipeline(known: dict[ObjectKey, KnownPipeline], news: News[KnownPipeline]) -> None:
-    """Store the part of a pipeline that rules for others need. None: the pipeline was deleted."""
+def _note(known: dict[ObjectKey, D], news: News[D]) -> None:
+    """Store the part of an object that rules for others need. None: the object was deleted."""
     if news.after is None:
         known.pop(news.key, None)
     else:
@@ -135,9 +146,9 @@ def _counted(informer: SummaryInformer[Counted, D], version: Callable[[D], tuple
     return tally
 
 
-def _class_version(key: ObjectKey, zone_class: ZoneClass) -> tuple[str, str]:
+def _class(key: ObjectKey, zone_class: ZoneClass) -> KnownClass:
     del key
-    return provider_version(zone_class.spec.provider)
+    return KnownClass(provider_version(zone_class.spec.provider), class_visibility(zone_class))
 
 
 def _pipeline(key: ObjectKey, source: PipelineObject) -> KnownPipeline:

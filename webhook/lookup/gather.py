@@ -13,6 +13,7 @@ from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PRO
 from libdnsapi.api.meta import ObjectKey, PartialObject
 from libdnsapi.contract.cel.engine import Deadline
 from libdnsapi.contract.versions import Contract
+from libdnsapi.dns._followers import BY_LEADER
 from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.visibility import Visibility, visibility
 from libdnsapi.runtime.clock import Clock
@@ -85,8 +86,20 @@ class ClusterLookup:
                 zone = await self._zone(review)
                 labels = self._labels([review.namespace])
                 return replace(await self._contract(review), zone=zone, labels=labels)
+            case "Zone", _ if not review.is_status:
+                return await self._with_relatives(review, await self._contract(review))
             case _:
                 return await self._contract(review)
+
+    async def _with_relatives(self, review: Review, found: Snapshot) -> Snapshot:
+        """Add a Zone's leader and followers. They are read live, because one apply often changes several of them."""
+        leader = text_at(review.object, "spec", "follows", "name")
+        if not leader and not object_at(review.object, "spec", "dnssec"):
+            return found
+        keys = {ObjectKey(review.namespace, leader), *self._caches.zones.by_index(BY_LEADER, str(review.key))}
+        relatives = [await self._live_zone(key) for key in sorted(keys)]
+        classes = {key: known.visibility for key, known in self._caches.classes.items()}
+        return replace(found, relatives=tuple(filter(None, relatives)), classes=classes)
 
     async def _zone(self, review: Review) -> Zone | None:
         """Return a RecordSet's Zone. If the name is too long for the cached Zone, read the live one."""
@@ -129,7 +142,8 @@ class ClusterLookup:
             return Snapshot(zone=self._cached_zone(review), now=self._clock.now())
         if not review.changes("spec"):
             return Snapshot()
-        zone, labels = self._cached_zone(review) or await self._live_zone(review), self._labels([review.namespace])
+        zone = self._cached_zone(review) or await self._live_zone(zone_key(review))
+        labels = self._labels([review.namespace])
         if zone is None:
             return Snapshot(near_zones=near_zones(self._caches.zones, zone_key(review)), labels=labels)
         seen = self._visibility(review, zone)
@@ -151,15 +165,16 @@ class ClusterLookup:
         seen = visibility(mine, CachedZone(zone, known, self._caches.zones, known.order(zone.key)))
         return seen if mine.servers else replace(seen, delegates_past=None)  # core resolves ns.fromZone
 
-    async def _live_zone(self, review: Review) -> Zone | None:
+    async def _live_zone(self, key: ObjectKey) -> Zone | None:
         """Read a Zone from the API server, because it may be too new for the cache."""
-        key = zone_key(review)
         if not (is_namespace_name(key.namespace) and is_object_name(key.name)):
             return None
         try:
             return Zone.model_validate_json(await self._client.get(ZONES, key))
-        except (KubernetesError, ValidationError):
+        except NotFoundError:
             return None
+        except (KubernetesError, ValidationError):
+            return self._caches.zones.fitting(key)
 
     async def _contract(self, review: Review) -> Snapshot:
         """Return the contract of the Provider that the object names.

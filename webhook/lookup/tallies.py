@@ -144,6 +144,7 @@ def known_record_set(key: ObjectKey, record_set: RecordSet) -> KnownRecordSet:
         set_identifier=record_set.spec.set_identifier or "",
         held=has_item and not is_preview(record_set.spec.adoption),
         yields=is_wildcard_copy(record_set.metadata.labels),
+        original=record_set.original_key,
         leaving=record_set.metadata.deleting,
         provider=provider_version(record_set.spec.provider),
         servers=record_set.name_servers,

@@ -4,6 +4,7 @@ Removed fields use no memory and cannot make an object unfit for its model.
 """
 
 from libdnsapi.api._certificates import WILDCARD_COPY_LABEL
+from libdnsapi.api._followers import ORIGINAL_ANNOTATION
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.meta import JsonObject
@@ -12,10 +13,10 @@ from webhook.validators.pipelines import SELECTING
 
 
 def trim_class(document: JsonObject) -> None:
-    """Keep a ZoneClass's required fields, above all its provider."""
+    """Keep a ZoneClass's required fields, above all its provider, and whether its zones are private."""
     document.pop("status", None)
     spec = object_at(document, "spec")
-    spec["parameters"] = {}
+    spec["parameters"] = {name: value for name, value in object_at(spec, "parameters").items() if name == "zoneType"}
 
 
 def trim_zone(document: JsonObject) -> None:
@@ -33,7 +34,10 @@ def trim_record_set(document: JsonObject) -> None:
     if is_preview(object_at(spec, "adoption")):
         object_at(document, "spec")["adoption"] = {"preview": True}
     copy_label = value_at(document, "metadata", "labels", WILDCARD_COPY_LABEL)
+    original = value_at(document, "metadata", "annotations", ORIGINAL_ANNOTATION)
     _drop_extras(document, "annotations", "labels", "ownerReferences")
+    if original:
+        object_at(document, "metadata")["annotations"] = {ORIGINAL_ANNOTATION: original}
     if copy_label:
         object_at(document, "metadata")["labels"] = {WILDCARD_COPY_LABEL: copy_label}
     _keep_status(document, (ConditionType.ACCEPTED,), "nameServers")

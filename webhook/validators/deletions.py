@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api._deletion_delay import IMMEDIATE, REVERT_TIME, delay_for, is_acme_challenge, is_token_set
+from libdnsapi.api._followers import COPY_LABEL, TOGETHER, FollowerState
 from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
@@ -15,6 +16,7 @@ from libdnsapi.api.names import (
     ZONE_FINALIZER,
 )
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.ledger.edits import unit_label
 from webhook.answer import ALLOWED, AdmissionAnswer, in_use
 from webhook.documents import text_at, value_at
 from webhook.review import Review
@@ -72,6 +74,8 @@ def _obstacle(review: Review, snapshot: Snapshot) -> str:
         steps = "remove spec.protection, then the RecordSets"
         if has_waiting:  # these need the confirmation even without protection
             steps = f"delete the RecordSets, then run `kubectl dns confirm {review.key}`"
+        if value_at(review.old, "spec", "follows") is not None:
+            steps = _follower_steps(review)
         return f"in use by {counted(users)}: {named(users)}. To delete it, {steps}"
     if value_at(review.old, "status", "heldDeletions", "count"):
         return f"its deletions are held. To delete the records, run `kubectl dns confirm {review.key}`"
@@ -85,11 +89,27 @@ def _obstacle(review: Review, snapshot: Snapshot) -> str:
     return ""
 
 
+def _follower_steps(review: Review) -> str:
+    """Return how to empty a follower. While it follows, its copies come back and it needs its protection."""
+    is_together = text_at(review.old, "spec", "follows", "serve") == TOGETHER
+    standby = "set spec.follows.serve to Standby, " if is_together else ""
+    is_leaving = text_at(review.old, "status", "following", "state") == FollowerState.LEAVING
+    wait = "wait until Leaving is over, " if is_together or is_leaving else ""
+    copies = f"`kubectl delete recordsets -n {review.namespace} -l {COPY_LABEL}={unit_label(review.name)}`"
+    return (
+        f"{standby}{wait}remove spec.follows, delete the copies with {copies} and any other RecordSets, then run "
+        f"`kubectl dns confirm {review.key}`"
+    )
+
+
 def preview_record_set_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     """Warn if deleting a RecordSet will not delete its record at once, or may delete another."""
     record_set = shape.read(RecordSet, review.old, bulky=review.bulky)
     if isinstance(record_set, tuple):
         return ALLOWED
+    if record_set.original_key is not None and snapshot.zone is not None and snapshot.zone.spec.follows is not None:
+        text = f"This is a copy of RecordSet {record_set.original_key}. It comes back while the leader has that record."
+        return AdmissionAnswer(warnings=(text,))
     warnings = tuple(_predecessor(record_set, snapshot.zone))
     if RECORDSET_FINALIZER in record_set.metadata.finalizers:
         warnings += (*policy_warnings(record_set.metadata.annotations), *_delay(record_set, snapshot))

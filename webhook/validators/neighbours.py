@@ -42,7 +42,7 @@ def surroundings(review: Review, mine: KnownRecordSet, zone: Zone, snapshot: Sna
     for advice in lasting_advice(mine, snapshot.visibility, domain, reader):
         yield advice.message
     staying = (one for one in snapshot.record_sets if one.held and not one.leaving and one.name == mine.name)
-    for rival in address_rivals(mine, staying)[:1]:
+    for rival in address_rivals(mine, (one for one in staying if not one.gives_way_to(mine)))[:1]:
         yield shared_name(fqdn(mine.name, domain), rival)
     if review.operation is Operation.CREATE:
         for advice in passing_advice(mine, snapshot.visibility, domain, reader):
@@ -60,7 +60,7 @@ def left_delegations(review: Review, snapshot: Snapshot) -> Iterator[str]:
                 f"The delegation of {name}{whose} is withdrawn once this Zone has no RecordSets, unless that "
                 f"RecordSet has {DELETION_POLICY_ANNOTATION}: Retain."
             )
-        elif record.child is None:
+        elif record.child is None and record.original is None:
             yield (
                 f"{name} stays delegated to this Zone's name servers{whose}. "
                 "Delete the delegation first: anyone who gets a zone on these servers can answer for the name."

@@ -71,6 +71,9 @@ def preview_record_set(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         return ALLOWED
     if snapshot.zone is None:
         return AdmissionAnswer(warnings=tuple(missing_zone(review, record_set, snapshot)))
+    if record_set.original_key is not None and snapshot.zone.spec.follows is not None:
+        text = f"This is a copy of RecordSet {record_set.original_key}. Edit that one; core undoes edits of a copy."
+        return AdmissionAnswer(warnings=(text,)) if review.old else ALLOWED
     spec = record_set.spec
     known = KnownRecordSet(
         review.key, record_set.zone_key, spec.name, spec.type, set_identifier=spec.set_identifier or ""
@@ -122,6 +125,8 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
         owner = lost.owner
         advice = shared_set_advice(owner.type, owner.key) if owner.type is known.type else ""
         advice = f" This RecordSet must wait: {lost.problem}." if lost.problem else group_advice(known, owner) or advice
+        if owner.original is not None:
+            advice = " That is a copy. Only the namespaces of its original and of the Zone can replace it."
         found.append(f"{owner.type} {owner.name} in Zone {zone.key} {BELONGS_TO}{owner.key}.{advice}")
     return found
 
@@ -129,6 +134,7 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
 def _owners(known: KnownRecordSet, snapshot: Snapshot) -> list[KnownRecordSet]:
     """Return the owners of a name. Other namespaces come first: a team may be about to delete its own RecordSet."""
     found = (one for one in snapshot.record_sets if one.held and not one.yields and one.name == known.name)
+    found = (one for one in found if not one.gives_way_to(known))
     return sorted(found, key=lambda one: one.key.namespace == known.key.namespace)
 
 

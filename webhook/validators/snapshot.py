@@ -13,6 +13,7 @@ from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.versions import Contract
+from libdnsapi.dns._followers import Classes
 from libdnsapi.dns.visibility import Visibility
 from webhook.validators.pipeline_conflicts import Selected
 
@@ -51,6 +52,12 @@ class KnownRecordSet:
     set_identifier: str = field(default="", kw_only=True)
     yields: bool = field(default=False, kw_only=True)
     """True for a wildcard's copy during an ACME challenge. It gives its name to any other RecordSet."""
+    original: ObjectKey | None = field(default=None, kw_only=True)
+    """For a follower's copy: the leader's RecordSet."""
+
+    def gives_way_to(self, other: "KnownRecordSet") -> bool:
+        """Return True for a follower's copy that the other RecordSet's namespace may replace."""
+        return self.original is not None and other.key.namespace in (self.original.namespace, self.zone.namespace)
 
     def to_json(self) -> JsonObject:
         """Return the known part of its ledger item."""
@@ -99,6 +106,8 @@ class Snapshot:
     - `delegations`: for a deleted Zone or ZoneUnit, the delegations to it, each with the Zone that contains it
     - `child`: for a RecordSet, the Zone that `ns.fromZone` names in the same namespace, or None
     - `other_zones`: for a RecordSet, the Zones in `visibility`
+    - `relatives`: for a Zone, its leader and its followers
+    - `classes`: for a Zone, the visibility of each ZoneClass
     - `providers`: the names of all Providers, if the object names a missing one
     - `unit`: for a slice, its ZoneUnit, or None
     - `record_sets`: for a Zone, its RecordSets; for a RecordSet, those with the same owner name in the zone
@@ -122,6 +131,8 @@ class Snapshot:
     delegations: tuple[tuple[Zone, KnownRecordSet], ...] = ()
     child: Zone | None = None
     other_zones: Mapping[ObjectKey, Zone] = field(default_factory=dict)
+    relatives: tuple[Zone, ...] = ()
+    classes: Classes = field(default_factory=dict)
     providers: tuple[str, ...] = ()
     unit: ZoneUnit | None = None
     record_sets: tuple[KnownRecordSet, ...] = ()

@@ -8,6 +8,8 @@ from libdnsapi.api.reasons import ZONE_REASONS
 from libdnsapi.contract._specs.immutable import IMMUTABLE
 from libdnsapi.contract._specs.zones import zone_problems
 from libdnsapi.contract.targets import Target
+from libdnsapi.dns._followers import follows_problems, missing_leader, relation_problems
+from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.zone_advice import zone_advice
 from webhook.answer import AdmissionAnswer
 from webhook.documents import value_at
@@ -28,8 +30,22 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     problems = (
         *immutable_problems(review, *IMMUTABLE["Zone"]),
         *zone_problems(zone, review.object, declared, snapshot.deadline),
+        *relation_problems(zone, snapshot.relatives, snapshot.classes),
     )
-    return AdmissionAnswer(problems, (*declared.warnings, *zone_advice(zone.spec), *_lost_protection(review, zone)))
+    stored = _stored_problems(review, snapshot) if problems else ()
+    advice = (*zone_advice(zone.spec), *_lost_protection(review, zone))
+    missing = () if problems else missing_leader(zone, snapshot.relatives)
+    remaining = (str(one) for one in problems if one in stored)
+    refused = tuple(one for one in problems if one not in stored)
+    return AdmissionAnswer(refused, (*declared.warnings, *advice, *missing, *remaining))
+
+
+def _stored_problems(review: Review, snapshot: Snapshot) -> tuple[Problem, ...]:
+    """Return the problems with following that the stored Zone has already. They must not block its repair."""
+    old = shape.read(Zone, review.old, bulky=review.bulky) if review.old else ()
+    if isinstance(old, tuple):
+        return ()
+    return (*follows_problems(old), *relation_problems(old, snapshot.relatives, snapshot.classes))
 
 
 def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
