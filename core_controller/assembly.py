@@ -1,6 +1,9 @@
 """Puts core's caches and controllers into a manager."""
 
 from core_controller.conversions import PatientConversions
+from core_controller.followers.apply import CopyApplier
+from core_controller.followers.reconciler import FollowerReconciler
+from core_controller.followers.watches import FollowerWatches
 from core_controller.grants.reconciler import GrantReconciler
 from core_controller.grants.watches import WantedGrants
 from core_controller.metrics import CoreMetrics
@@ -41,6 +44,7 @@ STATUS_CONTROLLER = "recordset-status"
 COLLECTOR = "recordset-collector"
 EDIT_COLLECTOR = "recordset-edits"
 GRANT_CONTROLLER = "zonegrant"
+FOLLOWER_CONTROLLER = "follower"
 LEDGERS_A_PAGE = 10
 """How many ledger objects are listed in one page. A page takes a megabyte or more, which is freed only slowly."""
 PARSED_LEDGERS = 8
@@ -82,6 +86,20 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     manager.runnable("renewal", Renewal(caches, gatherer, applier, manager.clock).run, leading=True)
     if settings.zone_grants_owner:
         add_grants(manager, caches, settings.zone_grants_owner)
+    if settings.followers:
+        add_followers(manager, caches, payloads, mappers, metrics, settings.workers)
+
+
+def add_followers(
+    manager: Manager, caches: CoreCaches, payloads: Payloads, mappers: Mappers, metrics: CoreMetrics, workers: int
+) -> None:
+    """Add the controller that writes the copies of followers."""
+    caches.comparisons.is_enabled = True
+    queue = manager.queue(FOLLOWER_CONTROLLER)
+    memories = FollowerWatches(caches, queue.add).memories
+    applier = CopyApplier(manager.client, caches, manager.confirm_leadership)
+    reconciler = FollowerReconciler(caches, payloads, applier, memories, mappers.queue_names, metrics, manager.clock)
+    manager.controller(FOLLOWER_CONTROLLER, reconciler, queue, workers=workers)
 
 
 def add_grants(manager: Manager, caches: CoreCaches, owner: str) -> None:

@@ -56,17 +56,17 @@ class Mappers:
         clock: Clock,
     ) -> None:
         """Store the caches, the dirty names, and the functions that queue a unit or a collector."""
-        self.collector = Collector(self._names, collect, clock)
-        self.edits = EditCollector(self._names, collect_edits, clock)
-        self.delays = DelayWatches(caches, self._names, self._all)
+        self.collector = Collector(self.queue_names, collect, clock)
+        self.edits = EditCollector(self.queue_names, collect_edits, clock)
+        self.delays = DelayWatches(caches, self.queue_names, self._all)
         self._caches = caches
         self._dirty = dirty
         self._enqueue = enqueue
 
     def attach(self) -> None:
         """Listen to every store; call it before the informers run, so that every object is seen."""
-        Neighbours(self._caches, self._names).attach()
-        Delegations(self._caches, self._names).attach()
+        Neighbours(self._caches, self.queue_names).attach()
+        Delegations(self._caches, self.queue_names).attach()
         self._caches.record_sets.add_listener(self.record_set)
         self._caches.zones.add_listener(self.zone)
         self._caches.units.add_listener(self._caches.usages.note_unit)
@@ -91,7 +91,7 @@ class Mappers:
         else:
             for claim in filter(None, (old, new)):
                 self.edits.flush(claim.key.namespace, claim.zone_key)  # a deletion must not overtake an earlier edit
-                self._names(claim.zone_key, (claim.spec.name,))
+                self.queue_names(claim.zone_key, (claim.spec.name,))
         if new is not None and (old is None or old.metadata.uid != new.metadata.uid):
             self._replaced(new)
 
@@ -114,7 +114,7 @@ class Mappers:
                 units |= {found.unit_key} if found is not None else set()
         for unit in units - {claim.zone_key}:
             places = LedgerEntries(self._caches, unit).of_claim(claim.key)
-            self._names(unit, {placed.item.name for placed in places if placed.item is not None})
+            self.queue_names(unit, {placed.item.name for placed in places if placed.item is not None})
 
     def _is_own_write(self, old: RecordSet, new: RecordSet) -> bool:
         return _only_status_differs(old, new) and self._caches.own_statuses.is_ours(new.key, new.status)
@@ -123,9 +123,12 @@ class Mappers:
         """Queue a changed Zone, with all its DNS names if the change affects its RecordSets."""
         old, new = change.old, change.new
         if old is not None and new is not None and _record_sets_see_the_same(old, new):
-            self._names(change.key, ())
+            self.queue_names(change.key, ())
         else:
             self._all(change.key)
+        leaders = {zone.leader_key for zone in (old, new) if zone is not None and zone.leader_key is not None}
+        for other in (*sorted(leaders), *self._caches.followers_of(change.key)):
+            self.queue_names(other, ())
 
     def unit(self, change: Change[ZoneUnit]) -> None:
         """Queue the DNS names whose item or status entry changed in a ZoneUnit."""
@@ -134,6 +137,8 @@ class Mappers:
             self._all(change.key)
         else:
             self._ledger(change.key, LedgerRef(change.key), old, new)
+        for follower in self._caches.followers_of(change.key):
+            self.queue_names(follower, ())
 
     def slice(self, change: Change[ZoneUnitSlice]) -> None:
         """Queue the DNS names that changed in a ZoneUnitSlice, or all its names if its owner references changed."""
@@ -168,23 +173,24 @@ class Mappers:
             return
         name = change.key.name
         for key in self._caches.zones.by_index(BY_NAMESPACE, name):
-            self._names(key, ())
+            self.queue_names(key, ())
         for claim_key in self._caches.record_sets.by_index(BY_NAMESPACE, name):
             claim = self._caches.record_sets.get(claim_key)
             if claim is not None and (claim.zone_key.namespace != name or claim.metadata.deleting):
-                self._names(claim.zone_key, (claim.spec.name,))
+                self.queue_names(claim.zone_key, (claim.spec.name,))
 
     def _ledger(self, unit: ObjectKey, ref: LedgerRef, old: LedgerState, new: LedgerState) -> None:
         """Queue the DNS names that changed in a ledger object. An entry without an item uses its RecordSet's name."""
         items, bare = changed_names(old, new, self._caches.own_items.get(ref))
-        self._names(unit, items | {name for key in bare if (name := self._asked(key)) is not None})
+        self.queue_names(unit, items | {name for key in bare if (name := self._asked(key)) is not None})
 
     def _asked(self, key: ObjectKey) -> str | None:
         """Return the owner name that a claim asks for, None if the claim is gone or fits no model."""
         claim = self._caches.record_sets.fitting(key)
         return None if claim is None else claim.spec.name
 
-    def _names(self, unit: ObjectKey, names: Iterable[str]) -> None:
+    def queue_names(self, unit: ObjectKey, names: Iterable[str]) -> None:
+        """Queue these DNS names of a Zone. Without names, the pass checks only the Zone itself."""
         self._dirty.mark(unit, names)
         self._enqueue(unit)
 

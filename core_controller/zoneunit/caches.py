@@ -4,6 +4,7 @@ from collections import OrderedDict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
+from core_controller.zoneunit.comparisons import Comparisons
 from core_controller.zoneunit.late_finalizers import LateFinalizers
 from core_controller.zoneunit.unwritable import UnwritableClaims
 from core_controller.zoneunit.usage import Rooms
@@ -156,3 +157,8 @@ class CoreCaches:
     own_items: dict[LedgerRef, Mapping[ObjectKey, JsonObject]] = field(default_factory=dict)
     """The final items (`plan.final_items`) that core is writing right now."""
     published: PublishedNames = field(default_factory=PublishedNames)
+    comparisons: Comparisons = field(default_factory=Comparisons)
+
+    def followers_of(self, zone: ObjectKey) -> list[ObjectKey]:
+        """Return the keys of the Zones that follow a Zone."""
+        return self.zones.by_index(BY_LEADER, str(zone))

@@ -5,7 +5,7 @@ changed claim costs two models, not those of the hundred that share its object.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, KeysView
 
 import orjson
 
@@ -45,9 +45,9 @@ class LedgerEntries:
                 if placed is not None:
                     yield placed
 
-    def names(self) -> set[str]:
-        """Return every owner name in the ledger."""
-        return {name for one in self._whole() for name in one.names()}
+    def names(self) -> KeysView[str]:
+        """Return every owner name in the ledger, object by object."""
+        return dict.fromkeys(name for one in self._whole() for name in one.names()).keys()
 
     def _whole(self) -> Iterator["_SplitObject"]:
         refs = [LedgerRef(self._unit)]

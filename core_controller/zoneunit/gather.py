@@ -71,6 +71,10 @@ class CoreGatherer:
         view = VisibleZone(zone, self._caches) if zone is not None else None
         groups = await asyncio.gather(*(self._group(entries, key, name, view, contract) for name in sorted(names)))
         unwritable = self._caches.unwritable
+        leader = zone.leader_key if zone is not None else None
+        if leader is not None:
+            originals = LedgerEntries(self._caches, leader)
+            groups = [_with_originals(group, originals) for group in groups]
         return UnitSnapshot(
             key=key,
             now=now,
@@ -90,6 +94,10 @@ class CoreGatherer:
             other_zones=self._other_zones(groups),
             unwritable=self._unwritable(groups),
             zone_unwritable=(unwritable.reason(ZONES, key, zone.metadata.uid) if zone else None) or "",
+            leader=self._caches.zones.fitting(leader) if leader else None,
+            leader_unit=self._caches.units.fitting(leader) if leader else None,
+            followers=tuple(filter(None, map(self._caches.zones.fitting, self._caches.followers_of(key)))),
+            progress=self._caches.comparisons.progress(zone) if zone and leader else None,
         )
 
     def _unwritable(self, groups: Iterable[NameGroup]) -> dict[ObjectKey, str]:
@@ -148,6 +156,7 @@ class CoreGatherer:
             has_lost_zone=view is not None and view.has_lost_zone(claim),
             has_wrong_ds=view is not None and view.has_wrong_ds(claim),
             comes_back=claim.key.namespace in delayed,
+            not_copied=self._caches.comparisons.warnings(claim, self._caches.followers_of(claim.zone_key)),
         )
         if view is None or facts.child is None or is_ds(claim):
             return facts
@@ -228,6 +237,16 @@ class CoreGatherer:
         except UndecodableError:
             return True
         return False
+
+
+def _with_originals(group: NameGroup, leader: LedgerEntries) -> NameGroup:
+    """Tell the teams' RecordSets in a follower who has their name. A copy still knows that if the leader is lost."""
+    claims = [facts.claim for facts in group.claims]
+    if all(claim.key.namespace == claim.zone_key.namespace for claim in claims):
+        return group
+    published = ((one.item.key, one.item.type) for one in leader.of_name(group.name) if one.item and one.is_marked)
+    originals = (*published, *((key, claim.spec.type) for claim in claims if (key := claim.original_key)))
+    return replace(group, claims=tuple(replace(facts, originals=originals) for facts in group.claims))
 
 
 def _following(facts: ClaimFacts, view: VisibleZone) -> Visibility:

@@ -45,6 +45,11 @@ class PlacedItem:
         return any(key != REJECTED_KEY for key in state or ())
 
     @property
+    def is_refused(self) -> bool:
+        """Whether the provider's result for this version of the item says that it cannot be published."""
+        return self.is_reported and self.reason in _NOT_PUBLISHED
+
+    @property
     def has_digest(self) -> bool:
         """Whether the mark has a digest of the content. Those of early releases and other implementations have none."""
         output = self.status.provider if self.status is not None else None
@@ -70,7 +75,7 @@ class PlacedItem:
     @property
     def may_have_record(self) -> bool:
         """False only if the item has no mark and the provider's latest result says that it could not be published."""
-        return self.is_marked or not self.is_reported or self.reason not in _NOT_PUBLISHED
+        return self.is_marked or not self.is_refused
 
     @property
     def is_reported(self) -> bool:

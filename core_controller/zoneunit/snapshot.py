@@ -7,6 +7,7 @@ from enum import Enum
 
 from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
+from libdnsapi.api._followers import copy_name
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
@@ -107,6 +108,10 @@ class ClaimFacts:
     """The claim is a DS, and the Zone of its name has the warning DSMismatch."""
     comes_back: bool = False
     """True if a record of the RecordSet's namespace waits for deletion at the same DNS name."""
+    originals: tuple[tuple[ObjectKey, RecordType], ...] = ()
+    """For a team's RecordSet in a follower: the leader's RecordSets that have published a record at this name."""
+    not_copied: tuple[str, ...] | None = ()
+    """Why followers lack this RecordSet's record. None until they have been compared."""
 
     @property
     def own_places(self) -> tuple[PlacedItem, ...]:
@@ -209,6 +214,19 @@ class WebhookState:
 
 
 @dataclass(frozen=True, slots=True)
+class CopyProgress:
+    """How a follower's records compare with those in its leader's ledger."""
+
+    equal: int = 0
+    differing: int = 0
+    examples: tuple[str, ...] = ()
+    is_under_way: bool = False
+    """True while some copy has no result."""
+    frozen: str = ""
+    """Why nothing is copied or compared."""
+
+
+@dataclass(frozen=True, slots=True)
 class UnitSnapshot:
     """Everything that one pass may use about one unit."""
 
@@ -249,6 +267,12 @@ class UnitSnapshot:
     current_namespaces: frozenset[str] = frozenset()
     """Namespaces whose RecordSets were just compared with the API server. Only their items can be due."""
     webhook: WebhookState = field(default_factory=WebhookState)
+    leader: Zone | None = None
+    """The Zone that this one follows, if it exists."""
+    leader_unit: ZoneUnit | None = None
+    followers: tuple[Zone, ...] = ()
+    progress: CopyProgress | None = None
+    """None until this generation of a follower has been compared with its leader."""
 
     @property
     def protection(self) -> Protection | None:
@@ -292,6 +316,12 @@ class UnitSnapshot:
     def waiting_in(self, namespace: str) -> int:
         """Return how many records of a namespace wait for their delayed deletion."""
         return sum(usage.delays.namespaces.get(namespace, 0) for usage in self.usages)
+
+    def is_followers_copy(self, item: RecordSetItem) -> bool:
+        """Return True if the Zone follows another, and the item is the copy of a record there."""
+        if self.zone is None or self.zone.spec.follows is None:
+            return False
+        return item.key == (self.key.namespace, copy_name(self.key.name, item.name, item.type, item.set_identifier))
 
     def is_removed(self, found: RecordSet | Zone | ZoneUnit | None) -> bool:
         """Return whether an object is deleted because its CRD is."""

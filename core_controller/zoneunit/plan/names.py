@@ -26,6 +26,7 @@ from core_controller.zoneunit.plan.ownership.moves import find_moves
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership.orphans import note_orphans
+from core_controller.zoneunit.plan.ownership.overrides import annotate_displaced_copies
 from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER, returns_to
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
@@ -118,6 +119,7 @@ STEPS: tuple[Callable[[NameState], None], ...] = (
     _decide_claims_without_item,
     hand_over_pipeline_records,
     _decide_claims_with_item,
+    annotate_displaced_copies,
     # What happens to the records that wait?
     decide_delayed_items,
 )

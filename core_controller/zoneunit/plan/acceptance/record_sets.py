@@ -30,7 +30,9 @@ from libdnsapi.contract.record_sets import (
 )
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
+from libdnsapi.dns._addresses import ADDRESS_TYPES
 from libdnsapi.dns._full_names import explained_refusal, with_meant_name
+from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.policy import zone_refusal
 
@@ -210,6 +212,25 @@ def _child_is_resolved(check: RecordCheck) -> Verdict | None:
     return denied((problem,)) if problem is not None else child_verdict(check.facts)
 
 
+def _may_override(check: RecordCheck) -> Verdict | None:
+    """In a follower, keep each of the leader's names for the namespace that has it there."""
+    originals, namespace, wanted = check.facts.originals, check.claim.key.namespace, check.claim.spec.type
+    if not originals or namespace == check.snapshot.key.namespace or check.facts.own_places:
+        return None
+    if any((key.namespace, type_) == (namespace, wanted) for key, type_ in originals):
+        return None
+    for key, type_ in originals:
+        if key.namespace != namespace and (
+            type_ is wanted or dns_excludes(type_, wanted) or {type_, wanted} <= ADDRESS_TYPES
+        ):
+            return refused(
+                Reason.RECORD_SET_CONFLICT,
+                f"Zone {check.snapshot.key} follows a Zone in which RecordSet {key} has this name. Only that "
+                "namespace and the Zone's own can override it.",
+            )
+    return None
+
+
 RECORD_CHECKS: tuple[Callable[[RecordCheck], Verdict | None], ...] = (
     _reference_is_legal,
     _zone_exists,
@@ -225,4 +246,5 @@ RECORD_CHECKS: tuple[Callable[[RecordCheck], Verdict | None], ...] = (
     _content_is_valid,
     _name_fits,
     _child_is_resolved,
+    _may_override,
 )

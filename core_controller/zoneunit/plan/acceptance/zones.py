@@ -21,6 +21,7 @@ from libdnsapi.contract.conversion import (
 )
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import Contract
+from libdnsapi.dns._followers import follows_problems, leader_problems
 from libdnsapi.dns.names import domain_name_problem, is_subdomain
 from libdnsapi.dns.problems import Problem
 
@@ -64,6 +65,7 @@ def zone_target(snapshot: UnitSnapshot, zone: Zone) -> ZoneTarget:
         adoption=adoption if isinstance(adoption, dict) else None,
         protection=zone.spec.protection,
         dnssec=zone.spec.dnssec,
+        followed=bool(snapshot.followers) or None,
     )
 
 
@@ -194,6 +196,11 @@ def _rules_hold(check: ZoneCheck) -> Verdict | None:
     return denied(version.rule_problems(Target.ZONE, zone.to_json()) if version is not None else ())
 
 
+def _may_follow(check: ZoneCheck) -> Verdict | None:
+    zone, leader = check.zone, check.snapshot.leader
+    return denied([*follows_problems(zone), *(leader_problems(zone, leader) if leader else ())])
+
+
 def denied(problems: Sequence[Problem]) -> Verdict | None:
     """Return a `DeniedByPolicy` verdict that lists the first five problems, or None if there are none."""
     if not problems:
@@ -254,4 +261,5 @@ ZONE_CHECKS: tuple[Callable[[ZoneCheck], Verdict | None], ...] = (
     _ledger_is_of_this_zone,
     _payload_is_converted,
     _rules_hold,
+    _may_follow,
 )

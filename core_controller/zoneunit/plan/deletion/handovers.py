@@ -9,6 +9,7 @@ from collections.abc import Container, Iterable, Sequence
 from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict
 from core_controller.zoneunit.plan.acceptance.record_sets import rules_verdict
+from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.plan.deletion.due import is_due
 from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import age
@@ -105,7 +106,9 @@ def offer_pipeline_records(name: NameState) -> None:
         if place.item is not None and not place.item.is_leaving and (found := pipeline_successors(name, place.item)):
             first, *others = found
             members = (one for one in others if one.claim.spec.set_identifier and _group(one) == _group(first))
-            item = transitions.hand_over(place.item, *first.claim.key)
+            # With a delay, a follower's copy can come back if its successor goes before it is published.
+            old = delayed(name.snapshot, place.item) if name.snapshot.is_followers_copy(place.item) else place.item
+            item = transitions.hand_over(old, *first.claim.key)
             name.handovers[key] = Handover(place, item, (first, *members))
             name.offer(key, first.claim.key.namespace)
 

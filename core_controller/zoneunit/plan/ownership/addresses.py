@@ -18,8 +18,10 @@ def entry_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence
     lost = name_conflict(snapshot, item, owners)
     if lost is not None or snapshot.zone is None or snapshot.zone.spec.protection is None:
         return lost
-    owner = address_owner(ItemOwner(item), (one for one in owners if _counts(one.item, item)))
-    if owner is None:
+    # A follower's copy stands for its original's namespace, which acceptance has checked.
+    rivals = (one for one in owners if _counts(one.item, item) and not snapshot.is_followers_copy(one.item))
+    owner = address_owner(ItemOwner(item), rivals)
+    if owner is None or snapshot.is_followers_copy(item):
         return None
     message = f"{subject(item)} conflicts with {owner.type} of RecordSet {owner.key}: {ONE_NAMESPACE}."
     return LostName(refused(Reason.RECORD_SET_CONFLICT, message + _end(snapshot, owner)), owner.key)
@@ -28,7 +30,7 @@ def entry_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence
 def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterator[Advice]:
     """Yield the warning `SharedName` if another namespace also has address records at a RecordSet's name."""
     mine = next((place.item for place in facts.own_places), None)
-    if mine is None or len(group.items) == 1:
+    if mine is None or len(group.items) == 1 or any(one.claim.original_key for one in group.claims):
         return
     deleted = {one.claim.key for one in group.claims if one.claim.metadata.deleting}
     items = (place.item for place in group.items if place.item is not None and place.item.key not in deleted)

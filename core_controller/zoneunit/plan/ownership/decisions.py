@@ -75,8 +75,12 @@ def is_released(claim: RecordSet) -> bool:
 
 def as_released(facts: ClaimFacts) -> SetFinalizers:
     """Return the action that annotates a claim as released, which means that its record is retained."""
-    meta = facts.claim.metadata
-    return replace(_set(facts, meta.finalizers), annotations=((RELEASED_ANNOTATION, meta.uid),))
+    return annotated(facts, RELEASED_ANNOTATION, facts.claim.metadata.uid)
+
+
+def annotated(facts: ClaimFacts, annotation: str, value: str) -> SetFinalizers:
+    """Return the action that sets an annotation of a claim, and keeps its finalizers."""
+    return replace(_set(facts, facts.claim.metadata.finalizers), annotations=((annotation, value),))
 
 
 def _set(

@@ -51,6 +51,8 @@ class NameState:
     """The delayed items that the Zone's owner keeps. None of them becomes due."""
     awaited: set[ObjectKey] = field(default_factory=set)
     """The delayed items that a claim of another namespace waits for."""
+    displaced: dict[ObjectKey, str] = field(default_factory=dict)
+    """In a follower: the copies that have to go, each with the namespace of the RecordSet that replaces it."""
     decisions: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
     entering: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
     """The part of `decisions` about claims that had no item, whether they are admitted or not."""

@@ -20,6 +20,7 @@ from core_controller.zoneunit.plan.ownership.decisions import (
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.ownership.moves import owners_for, with_permission
 from core_controller.zoneunit.plan.ownership.name_state import NameState
+from core_controller.zoneunit.plan.ownership.overrides import displace_copies
 from core_controller.zoneunit.plan.ownership.returns import returns_to, take_back, waits_in
 from core_controller.zoneunit.plan.ownership.wildcard_copies import copy_verdict
 from core_controller.zoneunit.plan.waits import waiting
@@ -51,7 +52,7 @@ def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
         lost = entry_conflict(snapshot, item, owners_for(name, item.key))
         if lost is None:
             return _admit(name, facts, item)
-        verdict, owner = lost.verdict, lost.owner
+        verdict, owner = (waits, None) if (waits := displace_copies(name, item)) else (lost.verdict, lost.owner)
     if had_item(snapshot, facts):
         return ClaimDecision(facts, verdict, owner=owner, unseen=True)
     if (signing := needs_no_ds(facts)) and verdict == child_verdict(facts):

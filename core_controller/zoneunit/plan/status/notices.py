@@ -13,6 +13,7 @@ from core_controller.zoneunit.plan.deletion.outages import outage_advice
 from core_controller.zoneunit.plan.ownership.addresses import shared_name_advice
 from core_controller.zoneunit.plan.ownership.orphans import orphan_advice
 from core_controller.zoneunit.plan.ownership.restores import restore_advice
+from core_controller.zoneunit.plan.status.following import following, not_copied_advice
 from core_controller.zoneunit.plan.status.projection import zone_result
 from core_controller.zoneunit.plan.status.protection_advice import kept_advice, takeover_advice
 from core_controller.zoneunit.plan.status.signing import signing_advice, wrong_ds
@@ -89,6 +90,7 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
             "waiting_deletions": waiting_deletions(snapshot) if unit is not None else None,
             "handled_reconcile_request": target.handled_reconcile_request if target is not None else None,
             "child_zones": target.child_zones if target is not None else None,
+            "following": following(snapshot, zone),
             "markers": target.markers if target is not None else None,
         }
     )
@@ -157,6 +159,7 @@ def _record_set_advice(
         reader = TenantReader(claim.metadata.namespace, facts.namespace_labels, zone, snapshot.other_zones)
         yield from lasting_advice(facts.neighbour, facts.visibility, zone.spec.domain_name, reader)
         yield from _provider_advice(facts)
+        yield from not_copied_advice(facts)
         if facts.has_wrong_ds:
             yield wrong_ds(name)
         if KEPT_WITHOUT_ADDRESS_ANNOTATION in claim.metadata.annotations:

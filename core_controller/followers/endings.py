@@ -1,0 +1,46 @@
+"""Finds evidence that a leader's record was deleted on request. A missing item is no such evidence. Pure."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+
+from core_controller.followers.snapshot import Ending, owner_of, set_key
+from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
+from libdnsapi.api.dns._history_pages import Document, entries_of, gaps_of
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.names import fqdn
+
+Endings = Mapping[RecordSetKey, Ending]
+
+
+def after_change(known: Endings, old: PlacedItem | None, new: PlacedItem | None) -> Endings:
+    """Return the evidence at a name after one of the leader's items has changed.
+
+    A deletion also completes if the item had no record. The state before tells that, unless core has just started.
+    """
+    last = new or old
+    if last is None or last.item is None or last.item.is_unconfirmed:
+        return known
+    key, owner = set_key(last.item), owner_of(last.item)
+    if new is not None and new.is_marked:
+        return {other: ending for other, ending in known.items() if other != key}
+    if not last.is_clean or (key in known and known[key].outcome is not None):
+        return known
+    if old is None or old.is_clean:
+        return {key: Ending(owner, Outcome.DELETED), **known}
+    return {**known, key: Ending(owner, Outcome.DELETED if old.is_marked else None)}
+
+
+def deleted_in_history(
+    pages: Sequence[Document], domain: str, since: datetime, copies: Sequence[RecordSet]
+) -> Iterator[RecordSet]:
+    """Yield the copies whose record the leader certainly deleted after `since`, and has not written again."""
+    newest = {(one["name"], one["type"], one.get("setIdentifier")): one for one, _ in entries_of(pages)}
+    complete_since = max((since, *(datetime.fromisoformat(gap["until"]) for gap in gaps_of(pages))))
+    for copy in copies:
+        entry = newest.get((fqdn(copy.spec.name, domain), copy.spec.type, copy.spec.set_identifier))
+        if entry is None or entry["cause"] != "Deleted" or entry.get("unconfirmed"):
+            continue
+        if datetime.fromisoformat(entry["time"]) >= max(complete_since, copy.metadata.creation_timestamp or since):
+            yield copy

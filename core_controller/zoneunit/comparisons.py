@@ -1,0 +1,111 @@
+"""What `core_controller.followers` has found about each follower. The passes of both Zones put it into statuses."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from datetime import datetime
+from enum import IntEnum, auto
+from heapq import nsmallest
+from typing import NamedTuple
+
+from core_controller.zoneunit.snapshot import CopyProgress
+from libdnsapi.api._followers import MAX_EXAMPLES
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.meta import ObjectKey
+
+_TURNED_OFF = CopyProgress(frozen="Followers are turned off. Set the chart value core.followers.enabled.")
+
+
+class DifferenceKind(IntEnum):
+    """The kinds of difference, the most urgent first."""
+
+    OUTDATED = auto()
+    """A change cannot be copied, and the old copy still answers."""
+    NOT_COPIED = auto()
+    NO_ORIGINAL = auto()
+    OTHER = auto()
+    UNDER_WAY = auto()
+
+
+class Difference(NamedTuple):
+    """A record set that is not the same in both zones."""
+
+    kind: DifferenceKind
+    record: str
+    """The relative name, the type and any set identifier."""
+    cause: str
+    original: ObjectKey | None = None
+    """The leader's RecordSet that gets the warning."""
+    warning: str = ""
+
+
+@dataclass(slots=True)
+class Comparison:
+    """The result for each owner name of one follower."""
+
+    zone: tuple[str, int] = ("", 0)
+    """The uid and generation of the follower that `progress` is about."""
+    progress: CopyProgress | None = None
+    is_complete: bool = False
+    """True once every name has a result."""
+    _equal: dict[str, int] = field(default_factory=dict)
+    _total: int = 0
+    _differing: dict[str, tuple[datetime, tuple[Difference, ...]]] = field(default_factory=dict)
+    """The names in the order in which they began to differ."""
+
+    def put(self, name: str, equal: int, differences: tuple[Difference, ...], now: datetime) -> None:
+        """Replace the result of a name."""
+        self._total += equal - self._equal.pop(name, 0)
+        if equal:
+            self._equal[name] = equal
+        if differences:
+            self._differing[name] = (self._differing.get(name, (now,))[0], differences)
+        else:
+            self._differing.pop(name, None)
+
+    def at(self, name: str) -> tuple[Difference, ...]:
+        """Return the differences at a name."""
+        return self._differing[name][1] if name in self._differing else ()
+
+    def names(self) -> list[str]:
+        """Return the names that have a result."""
+        return [*self._equal, *self._differing]
+
+    def of_kind(self, *kinds: DifferenceKind) -> Iterator[tuple[str, Difference]]:
+        """Yield the differences of these kinds with their names."""
+        return ((name, each) for name, (_, some) in self._differing.items() for each in some if each.kind in kinds)
+
+    @property
+    def since(self) -> datetime | None:
+        """When the oldest difference began."""
+        return next((since for since, _ in self._differing.values()), None)
+
+    def summary(self) -> CopyProgress:
+        """Count the results."""
+        found = [each for _, each in self.of_kind(*DifferenceKind)]
+        first = nsmallest(MAX_EXAMPLES, found, key=lambda each: (each.kind, each.record))
+        is_under_way = not self.is_complete or any(each.kind is DifferenceKind.UNDER_WAY for each in found)
+        return CopyProgress(self._total, len(found), tuple(f"{one.record}: {one.cause}" for one in first), is_under_way)
+
+
+@dataclass(slots=True)
+class Comparisons:
+    """The comparisons of all followers."""
+
+    is_enabled: bool = False
+    by_follower: dict[ObjectKey, Comparison] = field(default_factory=dict)
+
+    def progress(self, zone: Zone) -> CopyProgress | None:
+        """Return how far a follower is, or None if that is not known yet."""
+        if not self.is_enabled:
+            return _TURNED_OFF
+        found = self.by_follower.get(zone.key)
+        return found.progress if found and found.zone == (zone.metadata.uid, zone.metadata.generation) else None
+
+    def warnings(self, claim: RecordSet, followers: Iterable[ObjectKey]) -> tuple[str, ...] | None:
+        """Return why these followers lack a RecordSet's record, or None if that is not known yet."""
+        found = [self.by_follower.get(key) or Comparison() for key in followers]
+        if self.is_enabled and not all(each.is_complete or each.progress for each in found):
+            return None
+        differences = (one for each in found for one in each.at(claim.spec.name))
+        return tuple(one.warning for one in differences if one.warning and one.original == claim.key)

@@ -1,0 +1,60 @@
+"""Lets a RecordSet that was written for a follower take the place of the copies in its way.
+
+Each such copy gets the annotation `yields-to`. `core_controller.followers` then deletes it, and its record is handed
+over like that of a pipeline: in one change, and without a delay or the guard.
+"""
+
+from dataclasses import replace
+
+from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict
+from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
+from core_controller.zoneunit.plan.ownership.conflicts import name_conflict
+from core_controller.zoneunit.plan.ownership.decisions import annotated
+from core_controller.zoneunit.plan.ownership.name_state import NameState
+from libdnsapi.api.conditions import Verdict
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import undecided
+
+
+def displace_copies(name: NameState, item: RecordSetItem) -> Verdict | None:
+    """If only copies keep an acceptable item from its name, note them and return why it waits. Else return None."""
+    snapshot = name.snapshot
+    copies = [one for one in name.owners if snapshot.is_followers_copy(one.item)]
+    if not copies or snapshot.is_followers_copy(item) or is_preview(item.adoption):
+        return None
+    if entry_conflict(snapshot, item, [one for one in name.owners if one not in copies]):
+        return None
+    in_the_way = [one.item for one in copies if name_conflict(snapshot, item, [one])]
+    if missing := _missing_member(name, item, in_the_way):
+        message = f"The copied routing group is replaced as a whole. Also apply the member {missing} to this Zone."
+        return undecided(Reason.OWNER_STATE_NOT_RESOLVED, message)
+    for copy in in_the_way:
+        name.displaced.setdefault(copy.key, item.key.namespace)
+    return undecided(Reason.RECONCILING, "Waiting to replace the copy of the leader's record.")
+
+
+def annotate_displaced_copies(name: NameState) -> None:
+    """Name the successor's namespace on each copy that has to go."""
+    for key, namespace in name.displaced.items():
+        decision = name.decisions.get(key)
+        if decision is None or decision.finalizers is not None:
+            continue
+        if decision.facts.claim.metadata.annotations.get(YIELDS_TO_ANNOTATION) != namespace:
+            name.decisions[key] = replace(
+                decision, finalizers=annotated(decision.facts, YIELDS_TO_ANNOTATION, namespace)
+            )
+
+
+def _missing_member(name: NameState, item: RecordSetItem, copies: list[RecordSetItem]) -> str | None:
+    """Return a copied member that the item's group lacks. Without it, the others would get its traffic."""
+    if item.set_identifier is None:
+        return None
+    own = (one for one in name.group.claims if one.claim.key.namespace == item.key.namespace)
+    valid = (one.claim.spec for one in own if record_verdict(name.snapshot, name.zone, one) is None)
+    applied = {spec.set_identifier for spec in valid if spec.type is item.type}
+    return min(
+        {one.set_identifier for one in copies if one.type is item.type and one.set_identifier} - applied, default=None
+    )

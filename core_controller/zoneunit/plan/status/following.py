@@ -1,0 +1,56 @@
+"""The `status.following` of a follower, and the warning on a RecordSet that is not copied."""
+
+from collections.abc import Iterator
+
+from core_controller.zoneunit.snapshot import ClaimFacts, CopyProgress, UnitSnapshot
+from libdnsapi.api._followers import MAX_EXAMPLES, FollowerState
+from libdnsapi.api.dns._following import Following
+from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.printable import printable
+from libdnsapi.api.reasons import WarningReason
+from libdnsapi.dns.advice import Advice
+
+_UNREAD = "Waiting for the leader's provider controller to report the records that no RecordSet owns."
+_UNMANAGED = "The leader's zone has records that no RecordSet owns. To copy them, adopt them with `kubectl dns import`."
+
+
+def following(snapshot: UnitSnapshot, zone: Zone) -> Following | None:
+    """Return `status.following`. It stays as it is while core starts."""
+    if zone.spec.follows is None:
+        return None
+    now = snapshot.now.replace(microsecond=0)
+    old = zone.status.following or Following(state=FollowerState.FILLING, since=now)
+    new = old if snapshot.progress is None else _compared(snapshot, snapshot.progress, old)
+    return new if new.state is old.state else new.model_copy(update={"since": now})
+
+
+def _compared(snapshot: UnitSnapshot, progress: CopyProgress, old: Following) -> Following:
+    unfinished = old.state if old.state is FollowerState.FILLING else FollowerState.BEHIND
+    if progress.frozen:
+        message = f"{progress.frozen} Nothing is copied or compared meanwhile."
+        return old.model_copy(update={"state": unfinished, "examples": None, "message": _fitted(message)})
+    leader = snapshot.leader_unit.status.zone if snapshot.leader_unit is not None else None
+    unmanaged = leader.unmanaged if leader is not None else None
+    count, names = (unmanaged.count, unmanaged.examples or ()) if unmanaged is not None else (0, ())
+    examples = (*progress.examples, *(f"{name}: unmanaged" for name in names))[:MAX_EXAMPLES]
+    finished = FollowerState.BEHIND if progress.differing + count else FollowerState.EQUAL
+    return Following(
+        state=unfinished if progress.is_under_way or unmanaged is None else finished,
+        since=old.since,
+        equal=progress.equal,
+        differing=progress.differing + count,
+        examples=tuple(map(_fitted, examples)) or None,
+        message=_UNREAD if unmanaged is None else _UNMANAGED if count else None,
+    )
+
+
+def _fitted(text: str) -> str:
+    return printable(text)[:WARNING_MAX_LENGTH]
+
+
+def not_copied_advice(facts: ClaimFacts) -> Iterator[Advice]:
+    """Yield a warning for each follower that lacks a RecordSet's record. Stored ones stay while core starts."""
+    stored = (each.message for each in facts.claim.status.warnings or () if each.reason == WarningReason.NOT_COPIED)
+    for message in stored if facts.not_copied is None else facts.not_copied:
+        yield Advice(WarningReason.NOT_COPIED, message)
