@@ -35,6 +35,7 @@ class Route53Dialect(ZoneFileDialect):
         guard=Guard.CONTENT,
         atomic=True,
         propagates=True,
+        edits_apex=True,
         batch_load=(wire.MAX_ELEMENTS, wire.MAX_CHARACTERS),
         creates_zones=True,
         tags_zones=True,

@@ -18,7 +18,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.signing import Signing
+from libdnsapi.engine.signing import Signing, Switch
 from libdnsapi.engine.words import Terms as Terms  # noqa: PLC0414 — adapters import the whole interface from here
 
 IdentityT_contra = TypeVar("IdentityT_contra", bound=Identity, contravariant=True)
@@ -84,6 +84,8 @@ class Traits:
 
     The engine then believes an absence only after two lists, and a change only when a list shows it.
     """
+    edits_apex: bool = field(default=False, kw_only=True)
+    """`Service.submit` can replace the result of `Service.apex_servers`, so that two providers can serve a domain."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -519,6 +521,22 @@ class Service(Protocol):
         make only the missing steps.
         """
         raise ServiceError(Failure.INVALID_REQUEST, f"the provider does not sign zones such as {zone_id}")
+
+    async def apex_servers(self, zone: ProviderZone) -> RecordSet:
+        """Return the apex NS, with the provider's own servers. The engine asks only with `Traits.edits_apex`.
+
+        `foreign` says why answers leave out the servers of others. A `submit` that removes none must end that.
+        """
+        found = await self.look_up(zone.id, [zone.domain], zone.record_sets or 0, lambda: True, Priority.USER)
+        for each in found.get(zone.domain, ()):
+            if each.key.type == "NS":
+                return each
+        raise ServiceError(Failure.UNAVAILABLE, "the provider does not list the apex NS")
+
+    async def is_signed(self, zone_id: str) -> bool:
+        """Return True if answers are signed, or are about to be. Such a zone gets no name servers of others."""
+        seen = await self.signing(zone_id)
+        return seen is not None and bool(seen.keys or seen.failure or seen.switch is Switch.ON)
 
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
         """Return how many changes this zone may send now. This call uses no budget.

@@ -146,6 +146,14 @@ class Interceptor(Service):
         """Forward the call to the wrapped service."""
         return await self._pass("set_signing", lambda: self.inner.set_signing(zone_id, key, signed=signed))
 
+    async def apex_servers(self, zone: ProviderZone) -> RecordSet:
+        """Forward the call to the wrapped service."""
+        return await self._pass("apex_servers", lambda: self.inner.apex_servers(zone))
+
+    async def is_signed(self, zone_id: str) -> bool:
+        """Forward the call to the wrapped service."""
+        return await self._pass("is_signed", lambda: self.inner.is_signed(zone_id))
+
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
         """Forward the call to the wrapped service."""
         return self.inner.allowance(zone_id, waiting)

@@ -21,6 +21,8 @@ from libdnsapi.engine.rest.client import ApiRequest, RestClient
 
 ResultT = TypeVar("ResultT")
 PUBLIC_VERSION, PRIVATE_VERSION = "2018-05-01", "2024-06-01"
+SIGNING_VERSION = "2023-07-01-preview"
+"""The first version in which a zone shows its `signingKeys`."""
 
 
 class ApiPage(msgspec.Struct, Generic[ResultT], frozen=True, rename="camel"):
@@ -97,6 +99,7 @@ class AzureApi:
             return read(status, content)
 
         version = PRIVATE_VERSION if self.scope.private else PUBLIC_VERSION
+        version = SIGNING_VERSION if request.action == "GetSigning" else version
         request = replace(request, path=self.scope.path + request.path, query={**request.query, "api-version": version})
         budget = self.budget(request.zone or self.scope.account, operation)
         client = replace(self.client, budget=budget, wider_budgets=(self.budgets.subscription,))

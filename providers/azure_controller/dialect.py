@@ -36,7 +36,7 @@ class AzureDialect(ZoneFileDialect):
     """The dialect of Azure's public and private zones. The service refuses public-only features in private zones."""
 
     words = Terms(provider="Azure", zone="zone", event="Azure", account="resource group", network="virtual network")
-    traits = Traits(guard=Guard.CONTENT, creates_zones=True, stores_tokens=True)
+    traits = Traits(guard=Guard.CONTENT, creates_zones=True, stores_tokens=True, edits_apex=True)
 
     def desired(self, item: RecordSetItem, domain: str) -> RecordSet:
         """Return the record set that an item asks for. Raises UnwritableError with a text for the item's owner."""

@@ -105,13 +105,15 @@ def _word(name: str, text: str) -> str:
     return quote(text) if name == "value" else text
 
 
-def body(record_set: RecordSet, old: ListedSet | None, *, private: bool) -> JsonObject:
+def body(record_set: RecordSet, old: ListedSet | None, *, private: bool, at_apex: bool = False) -> JsonObject:
     """Return the request that writes a record set. It replaces everything, so it repeats the old metadata."""
     type_, ttl = record_set.key.type, record_set.ttl
     properties: dict[str, Any] = {"metadata": old.metadata} if old is not None and old.metadata else {}
     if alias := alias_of(record_set):
         properties["targetResource"] = {"id": alias}
         ttl = (old and old.stored_ttl) or ALIAS_TTL
+    elif at_apex and type_ == "NS":  # Azure's own servers must stay as it spells them, with the final dot
+        properties["NSRecords"] = [{"nsdname": value} for value in record_set.values]
     else:
         records = [dict(zip(FIELDS[type_], _parts(type_, text), strict=True)) for text in record_set.values]
         properties[_property(type_, private=private)] = records[0] if type_ == "CNAME" else records

@@ -78,6 +78,11 @@ class AzureService(RestService):
             await writer.change(change)
         return ""
 
+    async def is_signed(self, zone_id: str) -> bool:
+        """Return True if the zone has keys. dnsapi does not manage them."""
+        request = ApiRequest("GetSigning", "GET", self.azure.path(zone_id), zone=zone_id)
+        return bool((await self.azure.get(request, ApiZone)).properties.signing_keys)
+
     async def create_zone(self, domain: str, token: str) -> CreatedZone:
         """Create a public zone, unless the resource group has one of this name."""
         self._require_public("created")

@@ -6,7 +6,7 @@ from datetime import timedelta
 from functools import partial
 from http import HTTPStatus
 
-from azure_controller.api import AzureApi
+from azure_controller.api import AzureApi, domain_of
 from azure_controller.budgets import Operation
 from azure_controller.reading import KnownZone
 from azure_controller.records import MOST_VALUES, PRIVATE_TYPES, ListedSet, alias_of, body
@@ -62,7 +62,8 @@ class ZoneWriter:
 
     async def _put(self, record_set: RecordSet, old: ListedSet | None, *, displaces: bool) -> None:
         key, displaced = record_set.key, self.known.displaced
-        content = body(record_set, old or displaced.get(key), private=self.api.scope.private)
+        at_apex = key.name == domain_of(self.zone_id)
+        content = body(record_set, old or displaced.get(key), private=self.api.scope.private, at_apex=at_apex)
         condition = {"If-None-Match": "*"} if old is None else {"If-Match": old.etag}
         if self.known.keys is not None:
             self.known.keys.add(key)

@@ -14,6 +14,7 @@ class _Properties(msgspec.Struct, frozen=True, rename="camel"):
     name_servers: tuple[str, ...] | None = None
     number_of_record_sets: int | None = None
     zone_type: str | None = None
+    signing_keys: tuple[object, ...] | None = None
 
 
 class ApiZone(msgspec.Struct, frozen=True):

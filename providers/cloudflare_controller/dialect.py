@@ -46,7 +46,7 @@ class CloudflareDialect(ZoneFileDialect):
     """How Cloudflare writes DNS records."""
 
     words = Terms(provider="Cloudflare", zone="zone", event="Cloudflare")
-    traits = Traits(guard=Guard.PRESENCE, atomic=True, batch_load=(LARGEST_BATCH,), creates_zones=True)
+    traits = Traits(guard=Guard.PRESENCE, atomic=True, batch_load=(LARGEST_BATCH,), creates_zones=True, edits_apex=True)
 
     def desired(self, item: RecordSetItem, domain: str) -> RecordSet:
         """Return the record set that an item asks for; raises UnwritableError, in words for its owner."""

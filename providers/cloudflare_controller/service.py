@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 
 import msgspec
 
+from cloudflare_controller.apex import change_apex, read_apex
 from cloudflare_controller.api import call, pages
 from cloudflare_controller.batches import SMALL_BATCH, PerhapsTooLargeError, send
 from cloudflare_controller.dialect import LARGEST_BATCH
@@ -80,7 +81,7 @@ class CloudflareService(RestService):
     async def _read(self, zone_id: str, priority: Priority, name: str = "") -> tuple[RecordSet, ...]:
         """Return all record sets, or those of a name, without NS records at the apex.
 
-        These name the servers of a second DNS provider. They are never ours, and unlike a delegation they exclude no
+        These name the servers of a second DNS provider. No item owns them, and unlike a delegation they exclude no
         other type.
         """
         found = await self._list(zone_id, priority, name)
@@ -111,6 +112,8 @@ class CloudflareService(RestService):
         the outcome is unknown.
         """
         known = self.known[zone_id]
+        if batch and [each.key for each in batch[0].before] == [RecordKey(known.domain, "NS")]:
+            return await change_apex(self.api, zone_id, batch[0].before[0], batch[0].after[0])
         try:
             return await send(self.api, zone_id, batch, SMALL_BATCH if known.takes_little else LARGEST_BATCH)
         except PerhapsTooLargeError as large:
@@ -120,6 +123,11 @@ class CloudflareService(RestService):
             except ServiceError as error:
                 known.takes_little = error.code != large.code
                 raise
+
+    async def apex_servers(self, zone: ProviderZone) -> RecordSet:
+        """Return the apex NS, which other reads leave out."""
+        self.known[zone.id].domain = zone.domain
+        return await read_apex(self.api, zone, await self._list(zone.id, Priority.USER, zone.domain))
 
     async def create_zone(self, domain: str, token: str) -> CreatedZone:
         """Create a zone. No token is needed, because an account can have only one zone of a name."""

@@ -18,6 +18,7 @@ class GoogleDialect(ZoneFileDialect):
         guard=Guard.CONTENT,
         atomic=True,
         propagates=True,
+        edits_apex=True,
         batch_load=(1000, 100_000),  # Cloud DNS, "Quotas and limits"
         creates_zones=True,
         versions=True,

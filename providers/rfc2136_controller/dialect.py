@@ -32,7 +32,9 @@ class Rfc2136Dialect(ZoneFileDialect):
         missing_zone="Check that it serves the zone, and that its views and allow-query admit the key.",
         lowered_ttl="BIND cuts TTLs to the max-zone-ttl of its dnssec-policy, one day by default. Lower spec.ttl.",
     )
-    traits = Traits(guard=Guard.CONTENT, atomic=True, batch_load=(MAX_MESSAGE,), grants_zones=True, versions=True)
+    traits = Traits(
+        guard=Guard.CONTENT, atomic=True, batch_load=(MAX_MESSAGE,), grants_zones=True, versions=True, edits_apex=True
+    )
 
     def desired(self, item: RecordSetItem, domain: str) -> RecordSet:
         """Return the record set that an item asks for; raises UnwritableError, in words for its owner."""

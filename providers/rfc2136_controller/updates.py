@@ -58,11 +58,22 @@ def message(
     update = probe(domain, batch, key, terms)
     for change in batch:
         name = dns.name.from_text(change.name)
+        if change.name == domain and _types(change.before) == _types(change.after) == {"NS"}:
+            _edit_apex(update, name, change.before[0], change.after[0])
+            continue
         for type_ in ["ANY"] if terms.deletes_name(change) else _deleted_types(change):
             update.delete(name, type_)
         for new in change.after:
             update.add(name, new.ttl, *_content(new))
     return update
+
+
+def _edit_apex(update: dns.update.UpdateMessage, name: dns.name.Name, old: RecordSet, new: RecordSet) -> None:
+    """Add and delete single values. Servers ignore the deletion of the whole apex NS (RFC 2136, 3.4.2.3)."""
+    for value in sorted({*new.values} - {*old.values}):
+        update.add(name, new.ttl, "NS", value)
+    for value in sorted({*old.values} - {*new.values}):
+        update.delete(name, "NS", value)
 
 
 def _deleted_types(change: NameChange) -> list[str]:

@@ -225,3 +225,10 @@ async def test_a_record_set_without_values_keeps_a_zone_from_being_deleted() -> 
     with pytest.raises(ServiceError) as raised:
         await azure.service.delete_zone(azure.zone_id)
     assert raised.value.failure is Failure.ZONE_NOT_EMPTY
+
+
+@pytest.mark.parametrize("signed", [False, True])
+async def test_a_zone_with_keys_counts_as_signed(signed: bool) -> None:
+    azure = without_sockets()
+    azure.zone.is_signed = signed
+    assert await azure.service.is_signed(azure.zone_id) is signed

@@ -8,9 +8,10 @@ import pytest
 from e2e.emulators.cloudflare.errors import CloudflareError
 from e2e.emulators.cloudflare.records import Record
 from e2e.emulators.cloudflare.world import PLANS
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
-from libdnsapi.testing.items import a, cname, item, leaving, txt
+from libdnsapi.testing.items import UNIT, a, cname, item, leaving, txt
 from tests.cloudflare_controller.builders import ACCOUNT, DIALECT, DOMAIN, Cloudflare, without_sockets
 
 OTHER_PROVIDER: Record = {"name": "@", "type": "NS", "content": "ns1.example.net"}
@@ -216,3 +217,15 @@ async def test_a_partial_zone_is_neither_adopted_nor_changed() -> None:
     assert world.zone_condition() == "False ExternalResourceMismatch"
     assert "partial" in world.zone_message()
     assert cf.zone.records == {}
+
+
+@pytest.mark.parametrize(("server", "is_on"), [("ns1.example.net", True), ("ns1.example.org", False)])
+async def test_multi_provider_dns_is_kept_on_unless_it_would_publish_unknown_servers(server: str, is_on: bool) -> None:
+    here = await adopted(OTHER_PROVIDER)
+    await here.world.edit(ZONE_UNITS, UNIT, {"spec": {"zone": {"additionalNameServers": [server]}}})
+    for _ in range(2):
+        here.cf.zone.multi_provider = False
+        await here.world.pass_time(timedelta(minutes=15))
+        report = here.world.unit.status.zone.apex_servers
+        assert (here.cf.zone.multi_provider, report.added == (server,), report.problem is None) == (is_on,) * 3
+        assert here.contents() == [("NS", "ns1.example.net")]

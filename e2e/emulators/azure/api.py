@@ -11,6 +11,8 @@ from e2e.emulators.azure.world import CLIENT, GROUP, SUBSCRIPTION, ApiError, Jso
 
 VERSIONS = {False: "2018-05-01", True: "2024-06-01"}
 """For public and for private zones [sdk]."""
+PREVIEW = "2023-07-01-preview"
+"""Only this version shows the keys of a zone [versions]."""
 _PATH = re.compile(
     r"/subscriptions/([^/]+)/resourceGroups/([^/]+)/providers/Microsoft\.Network/(private)?dnsZones"
     r"(?:/([^/]+)(?:/all|/([a-z]+)/([^/]+))?)?",
@@ -53,7 +55,7 @@ def answer(world: World, request: Request) -> Answer:
 
 def _route(world: World, request: Request) -> Result:
     path = _PATH.fullmatch(request.path)
-    if path is None or request.query.get("api-version") != VERSIONS[bool(path[3])]:
+    if path is None or request.query.get("api-version") not in {VERSIONS[bool(path[3])], PREVIEW}:
         raise ApiError(400, "InvalidResourceType", "The emulator does not have this call.", wrapped=True)
     subscription, group, kind, domain, type_, name = map(unquote, path.groups(""))
     private, type_ = bool(kind), type_.upper()
@@ -132,7 +134,10 @@ def _zone_call(world: World, request: Request, domain: str, *, private: bool) ->
         raise ApiError(404, "ResourceNotFound", f"The Resource '{domain}' was not found.", wrapped=True)
     if zone.reads_until_gone:
         zone.reads_until_gone -= 1
-    return 200, zone.body()
+    body = zone.body()
+    if zone.is_signed and request.query["api-version"] == PREVIEW:
+        body["properties"]["signingKeys"] = [{"flags": 257, "protocol": 3}]
+    return 200, body
 
 
 def _record_call(request: Request, zone: Zone, name: str, type_: str) -> Result:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from ipaddress import IPv4Address, IPv6Address
 
-from e2e.emulators.azure.world import GROUP, SUBSCRIPTION, ApiError, Json, Zone
+from e2e.emulators.azure.world import GROUP, NAME_SERVERS, SUBSCRIPTION, ApiError, Json, Zone
 
 PUBLIC = {
     **{type_: f"{type_}Records" for type_ in ("A", "AAAA", "MX", "NS", "PTR", "SRV", "TXT")},
@@ -32,6 +32,8 @@ def put(zone: Zone, name: str, type_: str, headers: Mapping[str, str], body: Jso
     old = zone.sets.get((name.lower(), type_))
     check_conditions(old, headers)
     properties = _checked(zone, name, type_, body.get("properties") or {})
+    if (name, type_) == ("@", "NS") and {*NAME_SERVERS} - {each["nsdname"] for each in properties["NSRecords"]}:
+        raise _bad("The zone's own name servers cannot be removed or changed.")  # [records]
     others = (each for each in (*PUBLIC, "SOA") if each != type_ and (name.lower(), each) in zone.sets)
     if any("CNAME" in (type_, other) for other in others):  # [records; report: external-dns 5358]
         raise ApiError(409, "Conflict", "A CNAME record and another record cannot have the same name in this zone.")

@@ -38,6 +38,7 @@ class Zone:
     sets: dict[tuple[str, str], Json] = field(default_factory=dict)
     reads_until_gone: int | None = None
     """Set while the zone is being deleted."""
+    is_signed: bool = False
 
     @property
     def id(self) -> str:

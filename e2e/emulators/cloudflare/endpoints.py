@@ -134,6 +134,17 @@ def _change_records(world: World, call: Call) -> Reply:
     return answer, None
 
 
+def _get_settings(world: World, call: Call) -> Reply:
+    """Source: the SDK's `dns.settings.zone`."""
+    return {"multi_provider": _zone(world, call).multi_provider, "ns_ttl": world.apex_ttl or 86_400}, None
+
+
+def _edit_settings(world: World, call: Call) -> Reply:
+    zone = _zone(world, call)
+    zone.multi_provider = call.body.get("multi_provider", zone.multi_provider)
+    return _get_settings(world, call)
+
+
 def _get_dnssec(world: World, call: Call) -> Reply:
     return signing.details(world, _zone(world, call)), None
 
@@ -158,6 +169,8 @@ ROUTES: tuple[tuple[str, str, Endpoint], ...] = (
     ("DELETE", "/zones/(?P<zone>[^/]+)", _delete_zone),
     ("GET", "/zones/(?P<zone>[^/]+)/dns_records", _list_records),
     ("POST", "/zones/(?P<zone>[^/]+)/dns_records/batch", _change_records),
+    ("GET", "/zones/(?P<zone>[^/]+)/dns_settings", _get_settings),
+    ("PATCH", "/zones/(?P<zone>[^/]+)/dns_settings", _edit_settings),
     ("GET", "/zones/(?P<zone>[^/]+)/dnssec", _get_dnssec),
     ("PATCH", "/zones/(?P<zone>[^/]+)/dnssec", _edit_dnssec),
     ("DELETE", "/zones/(?P<zone>[^/]+)/dnssec", _delete_dnssec),

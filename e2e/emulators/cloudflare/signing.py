@@ -61,5 +61,7 @@ def _records(zone: Zone, ttl: int) -> Iterator[tuple[str, str, int, str]]:
     yield zone.name, "SOA", ttl or 3600, f"{NAME_SERVERS[0]} dns.cloudflare.com 1 10000 2400 604800 {ttl or 1800}"
     yield from ((zone.name, "NS", ttl or 86_400, server) for server in NAME_SERVERS)
     for one in zone.records.values():
+        if (one["name"], one["type"]) == (zone.name, "NS") and not zone.multi_provider:  # "Nameserver options"
+            continue
         value = f"{one.get('priority', '')} {one['content']}".strip()
         yield str(one["name"]), str(one["type"]), _AUTOMATIC if one["ttl"] == 1 else int(str(one["ttl"])), value

@@ -38,6 +38,7 @@ class Zone:
     status: str = "pending"
     type: str = "full"
     records: dict[str, Record] = field(default_factory=dict)
+    multi_provider: bool = False
     dnssec: str = ""
     """The status that was asked for, or the fault "error". Empty: the zone is not signed."""
     parent_has_ds: bool = False

@@ -25,6 +25,8 @@ def apply(world: World, zone: Zone, change: Json) -> Json:
     if problems:  # Several come in one answer (kubernetes-sigs/external-dns#2817); their order is assumed.
         status = problems[0][0]
         raise ApiError(status, *(problem for code, problem in problems if code == status))
+    if (zone.body["dnsName"], "NS") not in after:  # hashicorp/terraform-provider-google#836
+        raise ApiError(400, ("invalidZoneApex", "The apex of a zone needs one record set of type 'NS'."))
     zone.record_sets = after
     zone.changes.append({**change, "id": str(len(zone.changes)), "status": "pending"})
     return zone.changes[-1]

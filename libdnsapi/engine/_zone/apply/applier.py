@@ -12,16 +12,17 @@ from libdnsapi.engine._zone.apply.notices import ClaimEvents, ProgressLimit, out
 from libdnsapi.engine._zone.apply.submission import Submission
 from libdnsapi.engine._zone.apply.tags import change_tags
 from libdnsapi.engine._zone.apply.writes import LedgerWriter
-from libdnsapi.engine._zone.apply.zone_calls import change_network, create_zone, delete_zone
+from libdnsapi.engine._zone.apply.zone_calls import change_apex, change_network, create_zone, delete_zone
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import (
-    Action,
+    ChangeApex,
     ChangeNetwork,
     ChangeTags,
     CreateProviderZone,
     DeleteProviderZone,
     Notice,
     Plan,
+    ProviderCall,
     Release,
     StatusPlan,
     SubmitChanges,
@@ -180,11 +181,14 @@ class Applier:
     async def _act(
         self, snapshot: ZoneSnapshot, plan: Plan, state: UnitState, memory: ZoneMemory, service: Service | None
     ) -> tuple[UnitState, list[Notice]]:
-        """Carry out the actions, records before networks. Return the state with the results, and the Events to emit."""
+        """Carry out the actions, records first. Return the state with the results, and the Events to emit."""
         notices: list[Notice] = []
-        for action in sorted(plan.actions, key=lambda action: isinstance(action, ChangeNetwork)):
-            state, more = await self._perform(action, snapshot, state, memory, service)
-            notices.extend(more)
+        for action in sorted(plan.actions, key=lambda action: isinstance(action, ChangeNetwork | ChangeApex)):
+            if isinstance(action, Release):
+                await self._release(snapshot)
+            elif service is not None:
+                state, more = await self._perform(action, snapshot, state, memory, service)
+                notices.extend(more)
         return state, notices
 
     async def _hold(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
@@ -212,12 +216,8 @@ class Applier:
                 await self._writer.release_slice(ledger_object.key)
 
     async def _perform(
-        self, action: Action, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service | None
+        self, action: ProviderCall, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
     ) -> tuple[UnitState, list[Notice]]:
-        if isinstance(action, Release):
-            await self._release(snapshot)
-        if isinstance(action, Release) or service is None:
-            return state, []
         match action:
             case CreateProviderZone():
                 return await create_zone(action, snapshot, state, memory, service, self._random)
@@ -225,6 +225,8 @@ class Applier:
                 return await change_tags(action, snapshot, state, memory, service)
             case ChangeNetwork():
                 return await change_network(action, snapshot, state, memory, service), []
+            case ChangeApex():
+                return await change_apex(action, replace(snapshot, now=self._clock.now()), state, memory, service)
             case SubmitChanges():
                 return await self._submit(action, snapshot, state, memory, service)
             case DeleteProviderZone():

@@ -15,7 +15,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.gather.stores import BY_UNIT, Stores
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
-from libdnsapi.engine._zone.model.actions import DeleteProviderZone, Plan, SubmitChanges
+from libdnsapi.engine._zone.model.actions import ChangeApex, DeleteProviderZone, Plan, SubmitChanges
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
@@ -54,7 +54,17 @@ class LiveChecks:
 
         results = await asyncio.gather(*(look(place, keys) for place, keys in rests_on.items()))
         memory.ledger_cache.note_checked(place for place, stands in zip(rests_on, results, strict=True) if stands)
-        return all(results) and not await self._finds_successors(snapshot, plan)
+        return all(results) and self._apex_stands(snapshot, plan) and not await self._finds_successors(snapshot, plan)
+
+    def _apex_stands(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
+        """Return False if the plan changes the apex NS, and the ZoneUnit now asks for something else."""
+        if not any(isinstance(action, ChangeApex) for action in plan.actions):
+            return True
+        old, new = snapshot.unit, self._stores.units.get(snapshot.unit.key)
+        return new is not None and (new.spec.zone, new.metadata.annotations) == (
+            old.spec.zone,
+            old.metadata.annotations,
+        )
 
     async def _finds_successors(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
         """Return True if a record is about to be deleted only because the caches do not show its successor yet."""
@@ -98,7 +108,7 @@ def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey])
                     for place in item.places:
                         if not affected.digest or place not in checked or _may_be_retained(item):
                             places[place].add(affected.key)
-            case DeleteProviderZone():
+            case DeleteProviderZone() | ChangeApex():
                 places[snapshot.unit.key].update()
             case _:
                 pass

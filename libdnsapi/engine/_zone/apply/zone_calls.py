@@ -1,9 +1,11 @@
-"""The calls that change the zone itself: creation, networks and deletion. Failures are stored in the memory."""
+"""The calls that change the zone itself: creation, networks, apex NS and deletion. The memory stores failures."""
 
 from dataclasses import replace
 
+from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import (
+    ChangeApex,
     ChangeNetwork,
     CreateProviderZone,
     DeleteProviderZone,
@@ -12,7 +14,7 @@ from libdnsapi.engine._zone.model.actions import (
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import ANSWERED, PendingZoneChange, UnitState, named
 from libdnsapi.engine._zone.model.work import zone_notice
-from libdnsapi.engine.adapter import Network, NetworkAction, Service
+from libdnsapi.engine.adapter import NameChange, Network, NetworkAction, Service
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.runtime.backoff import Random
@@ -59,6 +61,26 @@ def _note_association(memory: ZoneMemory, network: Network, *, exists: bool) -> 
     if memory.lookup.zone is not None:
         others = tuple(other for other in memory.lookup.zone.networks if other != network)
         memory.zone_read(replace(memory.lookup.zone, networks=(*others, network) if exists else others))
+
+
+async def change_apex(
+    change: ChangeApex, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+) -> tuple[UnitState, list[Notice]]:
+    """Change the apex NS. After a refusal, its new servers are not ours: somebody may now add them by hand."""
+    earlier = tuple(server for server in state.added_servers if server in snapshot.state.added_servers)
+    unsent, name = state.model_copy(update={"added_servers": earlier}), change.before.key.name
+    beside = tuple(each for each in (memory.content.records or {}).get(name, ()) if each.key != change.before.key)
+    try:
+        if await is_shared_now(change.zone_id, snapshot, memory, service):
+            return unsent, []
+        change_id = await service.submit(change.zone_id, [NameChange(name, (change.before,), (change.after,), beside)])
+    except ServiceError as error:
+        memory.content.apex.write_failed(error, snapshot)
+        return state if consequence(error).maybe_applied else unsent, []
+    servers, words = server_names(change.after.values), snapshot.dialect.words
+    memory.content.apex.accepted(change_id, servers, snapshot)
+    note = f"{named(change_id)} of the apex NS was submitted: {', '.join(sorted(servers))}."
+    return state, [zone_notice(snapshot, words.zone_event("ChangeSubmitted"), note, words.change)]
 
 
 async def create_zone(

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from libdnsapi.engine._zone.memory.apex import ApexMemory
 from libdnsapi.engine._zone.memory.dirty_names import Attention
 from libdnsapi.engine._zone.memory.listing import RecordListing
 from libdnsapi.engine._zone.memory.losses import Losses
@@ -57,6 +58,7 @@ class ZoneContent:
     """The confirmed takeovers for which the names were read again."""
     questions: frozenset[tuple[str, datetime]] = frozenset()
     """The domains and `askedAt` of the child Zones for which a new read was scheduled."""
+    apex: ApexMemory = field(default_factory=ApexMemory, kw_only=True)
     unowned: Unowned | None = field(default=None, kw_only=True)
     """In a followed zone: what no item owned at the last decision about records."""
 

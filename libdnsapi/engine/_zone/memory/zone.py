@@ -238,6 +238,7 @@ class ZoneMemory:
             read_again=self.content.rereads.checked,
             edited_from=self.attempts.edited_from(),
             markers=self.content.markers,
+            apex=self.content.apex.sight(),
             unowned=self.content.unowned,
             marker_index=self.content.marker_index,
             suspects_first=self.attempts.bulk.suspects_first,

@@ -8,7 +8,7 @@ from typing import Literal
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import SigningReport
-from libdnsapi.api.dns._following import UnmanagedRecords
+from libdnsapi.api.dns._following import ApexServers, UnmanagedRecords
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._zone.model.changes import ChangeGroup
@@ -18,7 +18,7 @@ from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.unowned import Unowned
-from libdnsapi.engine.adapter import Network, NetworkAction
+from libdnsapi.engine.adapter import Network, NetworkAction, RecordSet
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +37,15 @@ class ChangeNetwork:
     zone_id: str
     action: NetworkAction
     network: Network
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeApex:
+    """Replace the apex NS. The servers that it adds are already stored."""
+
+    zone_id: str
+    before: RecordSet
+    after: RecordSet
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +95,8 @@ class Release:
     """Remove our finalizers from the ledger: from the slices first, from the ZoneUnit last."""
 
 
-Action = CreateProviderZone | ChangeTags | ChangeNetwork | SubmitChanges | DeleteProviderZone | Release
+ProviderCall = CreateProviderZone | ChangeTags | ChangeNetwork | ChangeApex | SubmitChanges | DeleteProviderZone
+Action = ProviderCall | Release
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,6 +134,7 @@ class ZoneOutcome:
     """What the Zone's owner can confirm. None removes it."""
     signing: SigningReport | None = field(default=None, kw_only=True)
     """None removes it."""
+    apex: ApexServers | None = field(default=None, kw_only=True)
     unmanaged: UnmanagedRecords | None = field(default=None, kw_only=True)
 
 

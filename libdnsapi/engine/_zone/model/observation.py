@@ -73,6 +73,27 @@ class NetworkSight:
 
 
 @dataclass(frozen=True, slots=True)
+class ApexRead:
+    """One read of the apex NS. The signing is read only if servers are `wanted`."""
+
+    records: RecordSet
+    is_signed: bool
+    wanted: frozenset[str]
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class ApexSight:
+    """What is known about the apex NS. `read` is None while a change propagates, or a read is due."""
+
+    read: ApexRead | None = None
+    is_open: bool = False
+    """True while a call without a known result may still take effect."""
+    failure: RetryAfter | None = None
+    again_at: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class Observation:
     """What is known about the provider. `records` has all types by name. It is None before the first complete list.
 
@@ -125,3 +146,4 @@ class Observation:
     """The domains and `askedAt` of the child Zones for which a new read was scheduled."""
     unowned: Unowned | None = field(default=None, kw_only=True)
     """In a followed zone: what no item owned at the last decision about records."""
+    apex: ApexSight = field(default=ApexSight(), kw_only=True)

@@ -291,6 +291,8 @@ class UnitState(WireModel):
     history: HistoryStamp | None = None
     restored_at: datetime | None = None
     """The last restore for which the confirmations of deletions were dropped."""
+    added_servers: tuple[str, ...] = ()
+    """The name servers that we have added to the apex NS, or are about to. Only these are ever removed."""
 
     @classmethod
     def parse(cls, stored: JsonObject | None) -> Self:

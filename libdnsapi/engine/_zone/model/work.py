@@ -6,6 +6,7 @@ from datetime import datetime
 from libdnsapi.api import names as api_names
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, find_condition
+from libdnsapi.api.dns._following import ApexServers
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import ObjectKey
@@ -49,6 +50,7 @@ class ZoneWork:
     """The survey of markers. None if no annotation asks for it, or if there was no decision about records."""
     chains: dict[str, Chain] = field(default_factory=dict, kw_only=True)
     """The delegations to child Zones that concern DNSSEC, by domain."""
+    apex: ApexServers | None = field(default=None, kw_only=True)
     unowned: Unowned | None = field(default=None, kw_only=True)
 
 

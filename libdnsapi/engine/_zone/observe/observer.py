@@ -20,7 +20,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import may_have_delays
 from libdnsapi.engine._zone.observe.needs import change_waits, is_settled, priority_of
 from libdnsapi.engine._zone.observe.polling import is_behind, see_changes
-from libdnsapi.engine._zone.observe.zone import see_networks, see_sharing
+from libdnsapi.engine._zone.observe.zone import see_apex, see_networks, see_sharing
 from libdnsapi.engine._zone.plan.evidence.markers import outdated_markers
 from libdnsapi.engine._zone.plan.zone.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
 from libdnsapi.engine.adapter import Priority, Service
@@ -80,6 +80,7 @@ class Observer:
             await self._read_content(snapshot, memory, service)
             memory.polling.round_ended(snapshot.now, memory.content.doubtful)
             await see_networks(snapshot, memory, service)
+            await see_apex(snapshot, memory, service)
 
     async def _read_content(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         look = Look(lambda: self._is_outdated(snapshot, memory))

@@ -1,10 +1,13 @@
-"""Reads whether a zone is shared, and the networks of a private one."""
+"""Reads whether a zone is shared, its apex NS, and the networks of a private one."""
 
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.engine._zone.memory.networks import NetworkMemory
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.observation import ApexRead
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine._zone.model.work import zone_condition
+from libdnsapi.engine._zone.model.work import paused, zone_condition
+from libdnsapi.engine._zone.plan.cleanup import waits_for_claims
+from libdnsapi.engine._zone.plan.zone.apex import wanted_servers, why_unsupported
 from libdnsapi.engine.adapter import Network, Service, ZonePolicy
 from libdnsapi.engine.errors import Failure, ServiceError
 
@@ -46,3 +49,26 @@ async def see_networks(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Serv
 
 async def _authorized(zone_id: str, known: NetworkMemory, service: Service) -> frozenset[Network]:
     return frozenset(await service.authorizations(zone_id)) if known.authorized is None else known.authorized
+
+
+async def see_apex(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+    """Read the apex NS after each comparison and each change, while it has or needs the servers of others."""
+    wanted = wanted_servers(snapshot, ends=snapshot.unit.metadata.deleting and not waits_for_claims(snapshot))
+    known, zone = memory.content.apex, memory.lookup.zone
+    inputs = (*memory.backoffs.circumstances, wanted, paused(snapshot))
+    is_due = known.take_due(inputs, memory.comparison.compared_at, snapshot.now)
+    if not (is_due and zone and (wanted or snapshot.state.added_servers)) or why_unsupported(snapshot, zone):
+        return
+    try:
+        if known.change_id:
+            is_over = await service.is_over(zone.id, known.change_id)
+            known.accepted("" if is_over else known.change_id, known.expected, snapshot)
+        if not known.change_id:
+            is_signed = bool(wanted) and await service.is_signed(zone.id)
+            records = await service.apex_servers(zone)
+            memory.zone_read(await service.zone(zone.id))  # or a removed server would count as the zone's own
+            known.take(ApexRead(records, is_signed, wanted, snapshot.now), snapshot)
+    except ServiceError as error:
+        if error.failure is Failure.NO_SUCH_CHANGE:
+            known.accepted("", known.expected, snapshot)
+        known.reading.note(error, snapshot.now, snapshot.settings)

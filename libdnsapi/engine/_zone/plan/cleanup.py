@@ -28,6 +28,7 @@ from libdnsapi.engine._zone.model.work import (
 from libdnsapi.engine._zone.plan.signing.calls import must_unsign
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
+from libdnsapi.engine._zone.plan.zone.apex import work_on_apex
 from libdnsapi.engine._zone.plan.zone.assembly import assemble, with_held, zone_fact, zone_failed, zone_unprogrammed
 from libdnsapi.engine._zone.plan.zone.provider_zone import (
     CreateZone,
@@ -91,10 +92,21 @@ def clean_up(snapshot: ZoneSnapshot, observation: Observation, acceptance: Accep
 
 
 def retains_everything(snapshot: ZoneSnapshot) -> bool:
-    """Return True if nothing must change at the provider: the zone stays, and no record set is being deleted."""
+    """Return True if nothing must change at the provider: the zone stays, and nothing is being removed."""
     retains = isinstance(snapshot.parameters, ZonePolicy) and not snapshot.parameters.deletes
     leaving = any(item.leaving and not item.facts.deletion_completed for item in snapshot.items.values())
-    return (retains or snapshot.kind_removed) and bool(snapshot.state.zone_id) and not leaving
+    return (
+        (retains or snapshot.kind_removed)
+        and bool(snapshot.state.zone_id)
+        and not (leaving or _removes_servers(snapshot))
+    )
+
+
+def _removes_servers(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> bool:
+    """Return True if added name servers must go first. Nothing would keep their records equal afterwards."""
+    return bool(snapshot.state.added_servers) and not (
+        snapshot.kind_removed or is_shared(snapshot, sight or ZoneSight())
+    )
 
 
 def needs_provider(snapshot: ZoneSnapshot) -> bool:
@@ -175,6 +187,11 @@ def _clean_zone(
         work_on_records(snapshot, observation, work, serving=False, leaving=leaving, exempt=deletes)
     if work.open_removals or work.actions:
         message = f"The record sets are being deleted before the {snapshot.dialect.words.zone}."
+        return _waiting(snapshot, observation, acceptance, work, message)
+    if _removes_servers(snapshot, observation.zone):
+        work_on_apex(snapshot, observation, work, zone, serving=False, ends=True)
+        problem = f" {work.apex.problem}" if work.apex and work.apex.problem else ""
+        message = f"Deletion waits until the added name servers have left the apex NS.{problem}"
         return _waiting(snapshot, observation, acceptance, work, message)
     if not deletes:
         shared = is_shared(snapshot, observation.zone)

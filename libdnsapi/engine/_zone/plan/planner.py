@@ -25,6 +25,7 @@ from libdnsapi.engine._zone.plan.cleanup import clean_up, deletes_now, deletes_z
 from libdnsapi.engine._zone.plan.signing.calls import with_signing
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent, accept, own_account
+from libdnsapi.engine._zone.plan.zone.apex import own_servers, work_on_apex
 from libdnsapi.engine._zone.plan.zone.assembly import (
     assemble,
     is_unread_news,
@@ -53,7 +54,7 @@ from libdnsapi.engine._zone.plan.zone_records import work_on_records
 from libdnsapi.engine.adapter import NetworkAction, ProviderZone
 from libdnsapi.engine.failures import consequence, failure_message
 
-_NO_NETWORKS = {"networks": (), "authorizations": ()}
+_NOTHING_ADDED = {"networks": (), "authorizations": (), "added_servers": ()}
 
 
 def make_plan(snapshot: ZoneSnapshot, observation: Observation) -> Plan:
@@ -124,7 +125,7 @@ def _towards_zone(
         case ForgetZone():
             _forget(snapshot, work, write)
         case TakeZone(zone=zone, adopted=True):
-            work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private, **_NO_NETWORKS})
+            work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private, **_NOTHING_ADDED})
             work.notices.append(_adopted(snapshot, zone))
         case TakeZone(zone=zone):
             creation = PendingZoneChange(operation="CREATE", submitted_at=snapshot.now)
@@ -145,7 +146,7 @@ def _forget(snapshot: ZoneSnapshot, work: ZoneWork, write: ForgetZone) -> None:
     """
     forgotten = {"zone_id": "", "zone_token": write.reference, "recreated_from": write.token, "tag_keys": ()}
     changes = {"pending_record_set_changes": (), "pending_zone_change": None, "replaced_records": ()}
-    work.state = work.state.model_copy(update={**forgotten, **changes, **_NO_NETWORKS})
+    work.state = work.state.model_copy(update={**forgotten, **changes, **_NOTHING_ADDED})
     if not write.reference:
         work.items.update(unmanaged.disowned(snapshot))
 
@@ -191,11 +192,12 @@ def _in_zone(
     if not serving:
         override_live(snapshot, work, unmanaged.without_service(snapshot, acceptance))
     networks = work_on_networks(snapshot, observation, work, zone) if serving else None
+    work_on_apex(snapshot, observation, work, zone, serving=serving, ends=False)
     programmed = _zone_programmed(snapshot, observation, work, zone, untagged, networks)
     outcome = ZoneOutcome(
         accepted=zone_fact(snapshot, acceptance.accepted),
         programmed=None if programmed is None else with_held(programmed, work.held, protected=is_protected(snapshot)),
-        name_servers=zone.name_servers or None,
+        name_servers=own_servers(snapshot, zone) or None,
         data=snapshot.dialect.zone_data(zone),
         children=children,
         unmanaged=work.unowned.report if work.unowned and not snapshot.foreign else None,

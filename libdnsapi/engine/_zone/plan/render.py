@@ -179,7 +179,8 @@ def _shared(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
 
 def _for_followers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
     old = unit.status.zone or ZoneTargetStatus()
-    reports = {"unmanaged": (plan.zone.unmanaged or old.unmanaged) if unit.spec.zone.followed else None}
+    unmanaged = (plan.zone.unmanaged or old.unmanaged) if unit.spec.zone.followed else None
+    reports = {"unmanaged": unmanaged, "apexServers": plan.zone.apex}
     return {name: report.to_json() for name, report in reports.items() if report}
 
 

@@ -14,6 +14,7 @@ from libdnsapi.engine._zone.model.observation import LASTING, Observation, Retry
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, zone_condition
 from libdnsapi.engine._zone.plan.zone.aggregate import aggregate
+from libdnsapi.engine._zone.plan.zone.apex import apex_report
 from libdnsapi.engine._zone.plan.zone.unmanaged import keeps_programmed
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.failures import consequence, failure_message
@@ -72,7 +73,12 @@ def assemble(
         for key, result in work.items.items()
         if key in snapshot.items and not outcomes.says_nothing_new(snapshot.items[key], result)
     }
-    zone = replace(zone, private=_is_private(snapshot, work), shared=_is_shared(snapshot, observation))
+    zone = replace(
+        zone,
+        private=_is_private(snapshot, work),
+        shared=_is_shared(snapshot, observation),
+        apex=apex_report(snapshot, work),
+    )
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     total = aggregate(zone, programmed, snapshot.unsteady(news), news, snapshot.unit.metadata.generation, work.in_bulk)
     return Plan(
