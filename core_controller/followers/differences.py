@@ -1,0 +1,104 @@
+"""Says how a record set differs between a leader and its follower. Pure."""
+
+from collections.abc import Iterator
+
+from core_controller.followers.names import NamePair
+from core_controller.followers.snapshot import Entry, owner_of, set_key
+from core_controller.zoneunit.comparisons import Difference, DifferenceKind
+from libdnsapi.api._followers import TOGETHER
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.reasons import Reason
+from libdnsapi.contract._copies import NotCopied, Original
+from libdnsapi.dns.records import canonical_values
+
+
+def only_here(name: NamePair) -> Iterator[Difference]:
+    """Yield the records of deleted copies that still answer. Under Together, the follower's own records differ too."""
+    follows, own = name.zones.pair.follower.spec.follows, name.own_entries
+    overrides = [one for original in name.published.values() for one in name.overrides(original.item)] if own else []
+    for one in name.facts.entries.values():
+        if not one.place.is_marked or set_key(one.item) in name.published | name.copies or one in overrides:
+            continue
+        if one not in own:
+            cause = "its deletion waits" if one.ends else "its copy is missing"
+            yield differs(DifferenceKind.OTHER, one.item, cause)
+        elif follows is not None and follows.serve == TOGETHER:
+            yield differs(DifferenceKind.OTHER, one.item, f"only here, from RecordSet {owner_of(one.item)}")
+
+
+def override_difference(
+    name: NamePair, item: RecordSetItem, wanted: RecordSetSpec | NotCopied, overrides: list[Entry]
+) -> Difference | None:
+    """Return how the RecordSets that replace a copy differ from the original, if that matters."""
+    if late := next((one for one in overrides if not one.is_live), None):
+        return differs(DifferenceKind.OTHER, item, f"RecordSet {late.item.key} is not published")
+    must_match = name.zones.pair.has_same_clients and not isinstance(wanted, NotCopied)
+    if must_match and not any(is_same(wanted, one.item) for one in overrides):
+        return differs(DifferenceKind.OTHER, item, f"overridden by RecordSet {overrides[0].item.key}")
+    return None
+
+
+def copy_difference(name: NamePair, item: RecordSetItem, copy: RecordSet) -> Difference | None:
+    """Return why an up-to-date copy is not live. Its message may show a stranger's record, so teams get the reason."""
+    entry, generation = name.facts.entries.get(copy.key), copy.metadata.generation
+    accepted = find_condition(copy.status.conditions, ConditionType.ACCEPTED)
+    if entry is not None and entry.place.generation == generation and not entry.ends:
+        if entry.is_live:
+            return None
+        reason = entry.place.reason if entry.place.is_refused else ""
+    else:
+        reason = (
+            accepted.reason if accepted and accepted.is_false and accepted.observed_generation == generation else ""
+        )
+    if reason in ("", Reason.ZONE_NOT_ACCEPTED):
+        return under_way(item)
+    if reason == Reason.RECORD_SET_CONFLICT and name.copies.keys() - name.published.keys():
+        return differs(DifferenceKind.OTHER, item, "an earlier copy is in its way")
+    failure = NotCopied(f"{reason} in RecordSet {copy.key}", "The Zone's owner can see the cause in its status.")
+    return not_copied(name, item, copy, failure)
+
+
+def not_copied(name: NamePair, item: RecordSetItem, copy: RecordSet | None, why: NotCopied) -> Difference:
+    """Return the difference for a failed copy, with the warning for its original."""
+    is_outdated = name.has_record(copy)
+    kind = DifferenceKind.OUTDATED if is_outdated else DifferenceKind.NOT_COPIED
+    effect = "still has the old content of" if is_outdated else "lacks"
+    warning = f"The follower {name.follower} {effect} this record ({why.cause}). {why.remedy(item.key.namespace)}"
+    return Difference(kind, _record(item), why.cause, item.key, warning)
+
+
+def unpublished(original: Entry, record_set: Original) -> Difference:
+    """Return the difference for a record set that waits for the leader."""
+    cause = f"the leader has not published the last change of RecordSet {owner_of(original.item)}"
+    return differs(DifferenceKind.OTHER, record_set, cause)
+
+
+def no_original(copy: RecordSet) -> Difference:
+    """Return the difference for a copy that stays without its original."""
+    command = f"kubectl delete recordset {copy.key.name} --namespace {copy.key.namespace}"
+    return differs(DifferenceKind.NO_ORIGINAL, copy.spec, f"no original; to remove it, run `{command}`")
+
+
+def under_way(record_set: Original) -> Difference:
+    """Return the difference for a copy that has no result yet."""
+    return differs(DifferenceKind.UNDER_WAY, record_set, "pending")
+
+
+def differs(kind: DifferenceKind, record_set: Original, cause: str) -> Difference:
+    """Return a difference without a warning."""
+    return Difference(kind, _record(record_set), cause)
+
+
+def is_same(wanted: RecordSetSpec | NotCopied, other: Original) -> bool:
+    """Return True if a record set has the wanted content."""
+    return not isinstance(wanted, NotCopied) and _content(wanted) == _content(other)
+
+
+def _content(one: Original) -> tuple[object, ...]:
+    return set_key(one), one.ttl, one.options or None, canonical_values(one.type, one)
+
+
+def _record(record_set: Original) -> str:
+    return " ".join(filter(None, (record_set.name, *set_key(record_set))))

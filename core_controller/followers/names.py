@@ -1,0 +1,64 @@
+"""Sorts the items and RecordSets of one owner name into originals, copies and overrides. Pure."""
+
+from dataclasses import dataclass
+from functools import cached_property
+
+from core_controller.followers import writes
+from core_controller.followers.snapshot import Entry, NameFacts, PairFacts, set_key
+from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.ownership import conflict
+
+
+@dataclass(frozen=True)
+class NamePair:
+    """One owner name at a leader and at its follower."""
+
+    zones: PairFacts
+    facts: NameFacts
+
+    @property
+    def follower(self) -> ObjectKey:
+        """The follower's key."""
+        return self.zones.pair.follower.key
+
+    @cached_property
+    def published(self) -> dict[RecordSetKey, Entry]:
+        """The leader's items that own a record. One that its successor has replaced keeps its mark for a moment."""
+        marked = [one for one in self.facts.originals if one.place.is_marked and self.zones.pair.needs(one.item)]
+        staying = [set_key(one.item) for one in marked if not one.ends]
+        replaced = [
+            one for one in marked if one.item.is_leaving and any(map(set_key(one.item).conflicts_with, staying))
+        ]
+        return {set_key(one.item): one for one in marked if one not in replaced}
+
+    @cached_property
+    def copies(self) -> dict[RecordSetKey, RecordSet]:
+        """The copies. Their keys count, because somebody may have removed the label or the annotation."""
+        return {set_key(claim.spec): claim for claim in self.facts.claims if claim.has_copy_key}
+
+    @cached_property
+    def own_entries(self) -> list[Entry]:
+        """The follower's items that are no copies."""
+        return [one for key, one in self.facts.entries.items() if key != writes.copy_key(self.follower, one.item)]
+
+    def related(self, key: RecordSetKey) -> list[Entry]:
+        """Return the leader's items that have, or may soon get, the clients of a record set."""
+        possible = (
+            one for one in self.facts.originals if one.place.may_have_record and self.zones.pair.needs(one.item)
+        )
+        return [one for one in possible if one.item.type == key.type or key.cname_excludes(set_key(one.item))]
+
+    def overrides(self, original: RecordSetItem) -> list[Entry]:
+        """Return the follower's own items that rightly stand in the place of an original's copy."""
+        allowed = (original.key.namespace, self.follower.namespace)
+        own = (one for one in self.own_entries if one.item.key.namespace in allowed and not one.ends)
+        as_copy = ItemOwner(original.model_copy(update={"record_set_namespace": self.follower.namespace}))
+        return [one for one in own if conflict(as_copy, [ItemOwner(one.item)], self.zones.rules)]
+
+    def has_record(self, copy: RecordSet | None) -> bool:
+        """Return True if a copy exists, and owns a record at the follower."""
+        return copy is not None and copy.key in self.facts.entries and self.facts.entries[copy.key].place.is_marked
