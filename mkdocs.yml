@@ -86,6 +86,7 @@ nav:
       - Certificates: reference/certificates.md
       - Protected Zones: reference/protection.md
       - DNSSEC: reference/dnssec.md
+      - Followers: reference/followers.md
       - Rules of a restore: reference/restore.md
       - Limits: reference/limits.md
       - Dangling records: reference/dangling-records.md
