@@ -186,6 +186,8 @@ KINDS = (
             *CLAIM_COLUMNS,
             HELD,
             PAUSED,
+            Column("Follows", ".spec.follows.name", wide=True, description="The leader of a follower."),
+            Column("Following", ".status.following.state", wide=True, description="How far the follower is."),
         ),
         tenants=True,
     ),

@@ -6,7 +6,7 @@ from typing import Literal
 
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._zonegrant import GrantDeletions, ZoneGrantSpec
-from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, FullRef, ProviderRef
+from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, FullRef, NameRef, ProviderRef
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Zone, ZoneStatus
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey, ObjectMeta
@@ -21,6 +21,7 @@ class ZoneFacts:
     domain: str
     provider: ProviderRef
     visibility: Literal["Public", "Private"] | None
+    follows: NameRef | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +51,8 @@ def offer_of(zone: Zone | None) -> Offer | None:
     accepted = find_condition(zone.status.conditions, ConditionType.ACCEPTED)
     if accepted is None or not accepted.is_true:
         return None
-    facts = ZoneFacts(zone.key, zone.spec.domain_name, zone.spec.provider, _visibility(zone.status))
+    follows = NameRef(name=zone.spec.follows.name) if zone.spec.follows else None
+    facts = ZoneFacts(zone.key, zone.spec.domain_name, zone.spec.provider, _visibility(zone.status), follows)
     return Offer(facts, zone.spec.allowed_record_sets)
 
 
@@ -68,6 +70,7 @@ def grant_of(zone: ZoneFacts, records: list[AllowedRecords], deletions: GrantDel
         domain_name=zone.domain,
         provider=zone.provider,
         visibility=zone.visibility,
+        follows=zone.follows,
         records=tuple(records),
         deletions=deletions,
     )

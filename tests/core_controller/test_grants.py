@@ -3,10 +3,11 @@
 import pytest
 from structlog.testing import capture_logs
 
-from core_controller.grants.plan import grant_name
+from core_controller.grants.plan import grant_name, grant_of, offer_of
 from core_controller.grants.reconciler import CLUSTER_ROLES
 from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
 from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from tests.apiserver.manifests import Document, changed
 from tests.apiserver.program import condition
@@ -98,3 +99,13 @@ async def test_at_the_limit_no_more_grants_are_created_and_the_log_says_so_once(
 
     assert (len(found), found[B]) == (3, ["shop"])
     assert [(one["log_level"], one["limit"]) for one in logs] == [("warning", 3)]
+
+
+async def test_the_grants_of_a_follower_name_its_leader(world: World) -> None:
+    follower = changed(zone(a="api", b="blog"), spec__follows={"name": "first", "serve": "Standby"})
+    world.zone(follower)
+    offer = offer_of(Zone.model_validate(follower))
+
+    assert sorted(world.queued) == [A, B]
+    assert offer is not None
+    assert grant_of(offer.zone, [], None).to_json()["follows"] == {"name": "first"}

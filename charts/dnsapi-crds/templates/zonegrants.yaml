@@ -96,6 +96,18 @@ spec:
                 - Private
                 type: string
                 description: Where the zone answers; absent until the provider has it.
+              follows:
+                description: The Zone's leader, in the Zone's namespace. Publish there, unless you want to replace
+                  a copy.
+                properties:
+                  name:
+                    description: The object's name.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
               records:
                 description: Names and types that RecordSets of this namespace may have; any entry suffices. Empty
                   if no rule applies.

@@ -805,5 +805,15 @@ spec:
       jsonPath: .status.paused.since
       description: 'Since when a pause is in force: nothing is written at the provider.'
       priority: 1
+    - name: Follows
+      type: string
+      jsonPath: .spec.follows.name
+      description: The leader of a follower.
+      priority: 1
+    - name: Following
+      type: string
+      jsonPath: .status.following.state
+      description: How far the follower is.
+      priority: 1
     subresources:
       status: {}

@@ -7,7 +7,7 @@ from pydantic import Field
 
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
-from libdnsapi.api.dns.references import FullRef, ProviderRef, ZoneDomain
+from libdnsapi.api.dns.references import FullRef, NameRef, ProviderRef, ZoneDomain
 from libdnsapi.api.dns.zone import AllowedRecords
 from libdnsapi.api.meta import KubernetesObject, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
@@ -60,6 +60,8 @@ class ZoneGrantSpec(WireModel):
     """The Zone's Provider and version."""
     visibility: Literal["Public", "Private"] | None = None
     """Where the zone answers; absent until the provider has it."""
+    follows: NameRef | None = None
+    """The Zone's leader, in the Zone's namespace. Publish there, unless you want to replace a copy."""
     records: tuple[AllowedRecords, ...] = Field(max_length=10_000)
     """Names and types that RecordSets of this namespace may have; any entry suffices. Empty if no rule applies."""
     deletions: GrantDeletions | None = None
