@@ -58,9 +58,14 @@ export type Zone = Claim & {
     provider: { name: string };
     zoneClassRef: Reference;
     protection?: { deletionDelay?: string };
+    follows?: Reference;
     allowedRecordSets?: { namespaces: { selector: object }; records: Rule[] }[];
   };
-  status?: { visibility?: string; waitingDeletions?: { count: number } };
+  status?: {
+    visibility?: string;
+    waitingDeletions?: { count: number };
+    following?: { state: string; differing?: number; examples?: string[]; message?: string; nameServers?: string[] };
+  };
 };
 
 export interface ZoneGrant extends Resource {

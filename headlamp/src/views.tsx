@@ -35,6 +35,12 @@ function protection({ spec }: Zone): string {
   return spec.protection ? `On (${spec.protection.deletionDelay ?? "default"} delay)` : "Off";
 }
 
+function following(zone: Zone): string | undefined {
+  const seen = zone.status?.following;
+  const progress = seen ? `${seen.state}, ${seen.differing ?? 0} differing. ${seen.message ?? ""}` : "no state yet";
+  return zone.spec.follows && `${referenced(zone.spec.follows, zone)}: ${progress}`;
+}
+
 function waiting({ spec: { deletions } }: ZoneGrant): number {
   return (deletions?.records?.length ?? 0) + (deletions?.omitted ?? 0);
 }
@@ -82,6 +88,9 @@ export const zones: View<Zone> = {
     Provider: zone.spec.provider.name,
     ZoneClass: referenced(zone.spec.zoneClassRef, zone),
     "Name servers": monospaced(zone.status?.nameServers),
+    Follows: following(zone),
+    Differences: monospaced(zone.status?.following?.examples),
+    "Name servers for the registrar": monospaced(zone.status?.following?.nameServers),
     Protection: protection(zone),
     "Waiting deletions": zone.status?.waitingDeletions?.count.toString(),
   }),

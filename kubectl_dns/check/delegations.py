@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor, wait
 
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.explain.dns_queries import delegation
+from kubectl_dns.explain.dns_queries import delegation, with_partners
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.claims import Document
@@ -20,7 +20,7 @@ DELEGATED = {ExplanationResult.OK: True, ExplanationResult.FAIL: False}
 
 def asked(zones: Sequence[Document]) -> list[Step]:
     """Return for each Zone whether it is delegated to its name servers; `unknown` if no resolver answered in time."""
-    return in_parallel(delegated, zones)
+    return in_parallel(lambda zone: with_partners(delegated(zone), zone, zones), zones)
 
 
 def in_parallel(question: Callable[[Document], Step], zones: Sequence[Document]) -> list[Step]:
@@ -58,12 +58,12 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
         yield Finding("delegation", ExplanationResult.INFO, message)
     if not zones:
         return
-    steps = asked(zones)
+    steps = [step for step in asked(zones) if step.result is not ExplanationResult.INFO]
     missing = [step for step in steps if step.result is ExplanationResult.FAIL]
     right = sum(step.result is ExplanationResult.OK for step in steps)
-    message = f"the parent zones delegate to {right} of {len(zones)} {'public ' * (len(public) < len(listed))}Zones"
+    message = f"the parent zones delegate to {right} of {len(steps)} {'public ' * (len(public) < len(listed))}Zones"
     if missing:
         yield Finding("delegation", ExplanationResult.WAIT, f"{message}: {missing[0].message}", "how-to/zones.md")
     else:
-        unknown = "" if right == len(zones) else "; no resolver answered about the others"
+        unknown = "" if right == len(steps) else "; no resolver answered about the others"
         yield Finding("delegation", ExplanationResult.UNKNOWN if unknown else ExplanationResult.OK, message + unknown)

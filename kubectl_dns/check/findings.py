@@ -7,7 +7,7 @@ from kubectl_dns.check import leaders, providers
 from kubectl_dns.check.finding import Finding, some
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
-from kubectl_dns.objects import claims, problems, unclaimed, zone_facts
+from kubectl_dns.objects import claims, followers, problems, unclaimed, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.waiting import beside
 from kubectl_dns.terminal import manual, output
@@ -35,6 +35,7 @@ def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     yield providers.accounts(cluster, installed)
     yield zones(cluster)
     yield from signing(cluster, namespace)
+    yield from following(cluster, namespace)
     yield from protection(cluster, namespace)
     yield records(cluster, namespace)
 
@@ -133,6 +134,15 @@ def signing(cluster: Cluster, namespace: str) -> Iterator[Finding]:
             yield Finding("dnssec", result, message, manual.DNSSEC)
 
 
+def following(cluster: Cluster, namespace: str) -> Iterator[Finding]:
+    """Yield a finding for each follower."""
+    for zone in claims.widest(cluster, "zones", namespace)[0]:
+        if found := followers.progress(zone):
+            waits = found.is_behind or "message" in found.status
+            result = ExplanationResult.WAIT if waits else ExplanationResult.OK
+            yield Finding("follower", result, found.as_line(zone), "reference/kubectl-dns.md#followers" * waits)
+
+
 def protection(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     """Yield a finding if Zones lack protection. That is a choice, so it is no warning."""
     found = [one for one in claims.widest(cluster, "zones", namespace)[0] if not zone_facts.is_protected(one)]
@@ -176,7 +186,11 @@ def _record_sets(cluster: Cluster, namespace: str) -> Finding:
     """Return the finding for all RecordSets. It counts the same problems as `records --problems`."""
     found, whole = claims.widest(cluster, "recordsets", namespace)
     left = [one for one in unclaimed.widest(cluster, namespace)[0] if whole or claims.key_of(one)[0] == namespace]
-    listed = claims.records(found + beside(found, left), {}, claims.zones_of(cluster, found + left))
+    known = claims.zones_of(cluster, found + left)
+    found, left = (
+        [one for one in part if not followers.is_copy(one, known.get(claims.zone_of(one)))] for part in (found, left)
+    )
+    listed = claims.records(found + beside(found, left), {}, known)
     listed = [one for one in listed if one.problem or not one.due_at]  # a delay is normal, and can last for days
     states, needing = Counter(one.summary.state for one in listed), sum(bool(one.problem) for one in listed)
     where = "" if whole else f" of {namespace}"

@@ -10,7 +10,7 @@ from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import NAMESPACE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.moves import permission
 from kubectl_dns.moves.selection import Move, with_siblings
-from kubectl_dns.objects import claims, sharing
+from kubectl_dns.objects import claims, followers, sharing
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.zone_actions import annotate, patch
 from kubectl_dns.objects.zone_facts import allows
@@ -69,6 +69,7 @@ def _moves(cluster: Cluster, old: ZoneKey, new: ZoneKey, *, whole: bool) -> list
     named = Move(old, new, cluster.find("recordsets", old), cluster.find("recordsets", new))
     if named.before is None and named.after is None:
         raise CommandError(f"there is no RecordSet {'/'.join(old)}")
+    followers.refuse_copy(named.before, "Move")
     moves = [one for one in with_siblings(cluster, named) if not one.is_done]
     if not whole and (
         others := [one.old[1] for one in moves if one is not named and one.spec["type"] == named.spec["type"]]

@@ -63,7 +63,8 @@ def command(  # noqa: PLR0913 — one argument an option
 
     PATTERN is a full name, with * for any part of it: '*.shop.example.com'. rset/NAME is one RecordSet.
 
-    Records that wait for their deletion in a protected Zone are listed with their time.
+    Records that wait for their deletion in a protected Zone are listed with their time. A follower's copies are
+    listed only with its --zone.
     """
     namespace = namespace_of(connection, everywhere=all_namespaces)
     is_object = pattern is not None and typed_names.without_kind("recordsets", pattern) != pattern
@@ -75,6 +76,8 @@ def command(  # noqa: PLR0913 — one argument an option
     if found.hint:
         output.say(found.hint)
     _print(found.items, shape, namespace, problems=problems)
+    for key, number in sorted(Counter(one.zone for one in found.copies).items()):
+        output.say(f"Not shown: {output.count(number, 'copy', 'copies')}. To list them, add --zone {'/'.join(key)}.")
     if found.doubt and (points_to or not found.items or found.expects_waiting):
         output.say(found.doubt)
     if found.lacks_kept and points_to:

@@ -9,7 +9,7 @@ from kubectl_dns.inputs.options import ConnectionOptions, all_namespaces, connec
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.listings import zones
 from kubectl_dns.listings.zones import Grant, ListedZone, Rule
-from kubectl_dns.objects import problems
+from kubectl_dns.objects import grants, problems
 from kubectl_dns.terminal import output
 from libdnsapi.api.states import State
 
@@ -41,6 +41,7 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
             output.line("/".join(key))
     else:
         _tables(listed, granted)
+        _say_followers(listed, granted)
     if granted and not listed:
         output.say(f"{namespace} may use {output.count(len(granted), 'Zone')}.")
     else:
@@ -57,6 +58,17 @@ def _tables(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:
         output.line()
     if granted:
         output.table(GRANT_HEAD, (_grant_row(grant, rule) for grant in granted for rule in grant.rules))
+
+
+def _say_followers(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:
+    for zone in listed:
+        for line in zone.following.details if zone.following else ():
+            output.say(f"{'/'.join(zone.key)}: {line}")
+    for grant in granted:
+        if leader := grants.leader_of(grant.spec):
+            output.say(
+                f"{'/'.join(grant.key)} follows {'/'.join(leader)}, and gets the records that you publish there."
+            )
 
 
 def _grant_row(grant: Grant, rule: Rule) -> tuple[str, ...]:

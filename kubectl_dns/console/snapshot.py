@@ -34,6 +34,8 @@ class Snapshot:
     scope: str
     """The namespace and the Zone of the records, for sentences."""
     records: Sequence[ClaimedRecord] | None
+    copies: Sequence[ClaimedRecord]
+    """The followers' copies. They are in `records` only if the console was started for their Zone."""
     problems: Sequence[Problem]
     zones: Sequence[ListedZone] | None
     grants: Sequence[Grant] | None
@@ -44,6 +46,11 @@ class Snapshot:
     version: str
     """Changes with what the lists show."""
 
+    def records_in(self, zone: str) -> list[ClaimedRecord]:
+        """Return the records of the Zone NAMESPACE/NAME, with its copies."""
+        found = (one for one in (*(self.records or ()), *self.copies) if "/".join(one.zone) == zone)
+        return sorted(found, key=lambda one: one.name.split(".")[::-1])
+
 
 def read(session: Session, before: Snapshot | None) -> Snapshot:
     """Read the cluster. Raises CommandError."""
@@ -53,7 +60,7 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
             raise _no_zone(only)
         view = read_view(cluster, home, only and "/".join(only))
         namespace = "" if view.whole and not session.only_home else home
-        found = _unless_forbidden(lambda: records.read(cluster, namespace, [lambda one: only in (None, one.zone)]))
+        found = _unless_forbidden(lambda: records.read(cluster, namespace, zone="/".join(only or ())))
         above = "" if view.around.has_all_zones and (only or not session.only_home) else only[0] if only else home
         listed = _unless_forbidden(lambda: [one for one in zones.read(cluster, above) if only in (None, one.key)])
         granted = [one for one in zones.granted(cluster, home) if only in (None, one.key)]
@@ -61,11 +68,12 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
     if only and not (listed or granted or view.pairs):
         raise _no_zone(only)
     troubled = (pair for pair in view.pairs if pair[1].problem and namespace in ("", pair[1].owner[0]))
-    problems = (problem_of(pair, view) for pair in troubled)
+    problems = (problem_of(pair, view) for pair in troubled if only or not pair[1].is_copy)
     return Snapshot(
         namespace=namespace,
         scope=(namespace or "all namespaces") + (f", in Zone {'/'.join(only)}" if only else ""),
         records=found.items if found else None,
+        copies=found.copies if found else (),
         problems=sorted(problems, key=lambda one: (one.actor, one.record.name.split(".")[::-1])),
         zones=listed,
         grants=granted if has_grants else None,

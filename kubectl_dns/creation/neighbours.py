@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from kubectl_dns.creation import values
 from kubectl_dns.creation.progress import explain_command
 from kubectl_dns.explain.sources import marks
-from kubectl_dns.objects import claims, members, origins
+from kubectl_dns.objects import claims, followers, members, origins
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.dns._rdata import body_field
@@ -39,7 +39,8 @@ def excluding(claim: Document, own: Sequence[Document]) -> list[str]:
 
 def _at_name(claim: Document, own: Sequence[Document]) -> Iterator[Document]:
     place = claims.zone_of(claim), claim["spec"]["name"]
-    return (one for one in own if (claims.zone_of(one), one["spec"].get("name")) == place)
+    written = (one for one in own if not followers.original(one))  # a copy makes room
+    return (one for one in written if (claims.zone_of(one), one["spec"].get("name")) == place)
 
 
 def _instead(spec: Document, other: Document) -> Iterator[str]:

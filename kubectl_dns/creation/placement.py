@@ -86,6 +86,10 @@ def _closest(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:
             raise CommandError(message, *_next_steps(given.namespace, known))
         full = f"NAME is a full name, so it ends with its Zone's domain. {seen}"
         raise CommandError(message, full, *_next_steps(given.namespace, known, "For another domain, check"))
+    if leader := fitting[0].leader:
+        alone = f"For a record in the follower alone, add --zone {'/'.join(fitting[0].zone)}."
+        message = f"{name} is in {fitting[0]}, which copies the records of Zone {'/'.join(leader)}"
+        raise CommandError(message, f"Create the record there. {alone}")
     return _only(name, fitting)
 
 

@@ -7,9 +7,10 @@ from dataclasses import dataclass
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.creation import placement, submission, values
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, followers
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.dns import _rdata
 
@@ -60,7 +61,12 @@ def find(cluster: Cluster, request: Request) -> tuple[Document, ClaimedRecord]:
     fitting = [one for one in at_name if request.type in {"", one.type} and _is_in(one, request.zone)]
     if not fitting:
         raise _missing(cluster, request, at_name, listed)
-    record = _only(request, [one for one in fitting if not one.deleted] or fitting[:1], stored)
+    fitting = [one for one in fitting if not one.is_copy] or fitting[:1]
+    fitting = [one for one in fitting if not one.deleted] or fitting[:1]
+    record = _only(request, typed_names.outside_followers(cluster, fitting), stored)
+    followers.refuse_copy(stored[record.owner], "Edit")
+    for one in (one for one in fitting if one.zone != record.zone):
+        output.say(f"Warning: the follower {'/'.join(one.zone)} keeps the values of rset/{one.owner[1]}.")
     if record.deleted:
         back = f"To get the record back: kubectl dns undo {shlex.quote(record.name)} --namespace {request.namespace}"
         raise _no(f"RecordSet {'/'.join(record.owner)} is being deleted, so an edit has no effect", back)
@@ -112,7 +118,7 @@ def _missing(
 def _elsewhere(cluster: Cluster, request: Request) -> list[str]:
     """Name the RecordSets of other namespaces that have the record, if the user may list them."""
     found = claims.records(claims.readable(cluster, "recordsets", [""]), {})
-    fitting = (one for one in found if (one.name, one.type) == (request.name, request.type))
+    fitting = (one for one in found if (one.name, one.type) == (request.name, request.type) and not one.is_copy)
     owners = [one.owner for one in fitting if one.owner[0] != request.namespace and _is_in(one, request.zone)]
     return [f"RecordSet {space}/{name} has it. If that is yours, add --namespace {space}." for space, name in owners]
 

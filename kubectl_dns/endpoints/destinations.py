@@ -48,10 +48,10 @@ class Destinations:
     def of(self, entry: Asked) -> Destination:
         """Return where an entry goes."""
         if self.pipelines is None:
-            zones = places_of(entry.name, self._places)
+            zones = places_of(entry.name, [one for one in self._places if not one.leader])
             return Destination(zones, "" if zones or not (self._granted or self._sees_all) else self._outside(entry))
         used = {zone for one in self.pipelines for zone in _zones(one)}
-        zones = places_of(entry.name, [one for one in self._places if one.zone in used])
+        zones = places_of(entry.name, [one._replace(leader=None) for one in self._places if one.zone in used])
         specs = [one["spec"] for one in self.pipelines if any(place.zone in _zones(one) for place in zones)]
         if not specs:
             refusal = (

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from kubectl_dns.objects import claims, grants, zone_facts
+from kubectl_dns.objects import claims, followers, grants, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from libdnsapi.api._domains import is_subdomain, relative_name
@@ -20,6 +20,7 @@ class Place(NamedTuple):
     provider: Document
     private: bool = False
     grant: Document | None = None
+    leader: ZoneKey | None = None
 
     def __str__(self) -> str:
         """Return the Zone's name for messages."""
@@ -35,10 +36,13 @@ def places(zones: Sequence[Document], listed: Sequence[Document], granted: Seque
     found, by_zone = dict[ZoneKey, Place](), {grants.zone_of(one): one for one in granted}
     for zone in zones:
         key, spec = claims.key_of(zone), zone["spec"]
-        found[key] = Place(spec["domainName"], key, spec["provider"], zone_facts.is_private(zone), by_zone.get(key))
+        private, leader = zone_facts.is_private(zone), followers.leader_of(zone)
+        found[key] = Place(spec["domainName"], key, spec["provider"], private, by_zone.get(key), leader)
     for key, grant in by_zone.items():
         private = grant.get("visibility") == zone_facts.PRIVATE
-        found.setdefault(key, Place(grant["domainName"], key, grant["provider"], private, grant))
+        found.setdefault(
+            key, Place(grant["domainName"], key, grant["provider"], private, grant, grants.leader_of(grant))
+        )
     domains = claims.domains((), listed)
     for claim in listed:
         if domain := domains.pop(key := claims.zone_of(claim), None):
@@ -47,12 +51,13 @@ def places(zones: Sequence[Document], listed: Sequence[Document], granted: Seque
 
 
 def places_of(name: str, known: Sequence[Place]) -> list[Place]:
-    """Return the closest public and the closest private Zones that a name can be in."""
+    """Return the closest public and the closest private Zones that a name can be in. Followers count only if alone."""
     fitting = sorted(
         (one for one in known if is_subdomain(name, one.domain)), key=lambda one: (one.private, len(one.domain))
     )
     closest = {one.private: one.domain for one in fitting}
-    return [one for one in fitting if one.domain == closest[one.private]]
+    fitting = [one for one in fitting if one.domain == closest[one.private]]
+    return [one for one in fitting if not one.leader] or fitting
 
 
 def nowhere(known: Sequence[Place]) -> str:
@@ -76,9 +81,9 @@ def nobody(name: str, records: Sequence[ClaimedRecord], where: str, private: Seq
 
 def instead(name: str, records: Sequence[ClaimedRecord]) -> str:
     """Return the delegation or wildcard that answers for a name without a RecordSet, or ""."""
-    above = name.partition(".")[2]
+    above, ordered = name.partition(".")[2], sorted(records, key=lambda one: one.is_copy)
     while above:
-        for one in records:
+        for one in ordered:
             if one.type == "NS" and one.name == above:
                 return f"RecordSet {'/'.join(one.owner)} delegates {above} away"
             if one.name == f"*.{above}":

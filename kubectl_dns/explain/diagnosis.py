@@ -144,6 +144,7 @@ def _prepared(group: Group, view: View, subject: Subject) -> list[Explanation]:
         known = around.places(record.owner[0]) if record.summary.state is not State.LIVE else []
         refusal = refusals.of((claim, record), known, around.records, next(iter(authors), None))
         related = [*relations.routing(record, owners), *relations.child(record, zones), *relations.parent(zone, zones)]
+        related += relations.following(record, zones)
         one = Explanation(
             record,
             [*(each.step for each in before), *steps(claim, record, zone), *refusal.steps, *related],
@@ -171,6 +172,7 @@ def _with_dns(
         live, siblings = any(one.stopped is None for one in own), [one.record for one in own[1:]]
         zone = view.zones.get(group.first.zone)
         asked, heard = dns_queries.follow(group.first, zone, servers, live=live, siblings=siblings)
+        asked = [dns_queries.with_partners(one, zone, view.zones.values()) for one in asked] if zone else asked
     shared = [*asked, *relations.covering(group.first, view.zones, view.around.records)]
     for one in own:
         yield replace(one, steps=[*one.steps, *shared], answered=bool(heard) and _is_answered(one.record, heard)), heard

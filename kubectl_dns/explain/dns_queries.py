@@ -1,6 +1,6 @@
 """Asks the name servers of a Zone, then the resolver of this machine."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 import dns.exception
@@ -16,7 +16,7 @@ from dns.rdtypes.txtbase import TXTBase
 
 from kubectl_dns.explain.answers import excuse, is_right
 from kubectl_dns.explain.explanation import ExplanationResult, Step
-from kubectl_dns.objects import zone_facts
+from kubectl_dns.objects import followers, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
 from libdnsapi.dns import _generic, _quoting, _rdata
@@ -120,6 +120,15 @@ def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resol
     if found & wanted:
         return Step("delegation", ExplanationResult.OK, f"{domain} is delegated to the Zone's name servers")
     return Step("delegation", ExplanationResult.FAIL, f"{domain} is delegated to {', '.join(sorted(found))}: {remedy}")
+
+
+def with_partners(found: Step, zone: Document, zones: Iterable[Document]) -> Step:
+    """Excuse a failed delegation that leads to the Zone's leader or follower, as for a standby or during a move."""
+    if found.id == "delegation" and found.stops and (servers := followers.partner_servers(zone, zones)):
+        domain = zone["spec"]["domainName"]
+        if delegation(domain, servers).result is ExplanationResult.OK:
+            return Step(found.id, ExplanationResult.INFO, f"{domain} is delegated to this Zone's leader or follower")
+    return found
 
 
 def public_ds(domain: str) -> tuple[str, ...] | None:

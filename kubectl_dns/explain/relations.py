@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from kubectl_dns.explain.availability import instead
 from kubectl_dns.explain.explanation import ExplanationResult, Step
-from kubectl_dns.objects import claims, members, zone_facts
+from kubectl_dns.objects import claims, followers, members, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.output import count
@@ -50,6 +50,17 @@ def parent(zone: Document | None, zones: Mapping[ZoneKey, Document]) -> Iterator
         yield Step("parent", result, message, WarningReason.NOT_DELEGATED)
 
 
+def following(record: ClaimedRecord, zones: Mapping[ZoneKey, Document]) -> Iterator[Step]:
+    """Yield a copy's original, and the state of each follower that has or gets the record. They never block."""
+    if record.original:
+        yield Step("copy", ExplanationResult.INFO, f"core copies it from RecordSet {record.original}; edit that one")
+    for key, zone in zones.items():
+        if (found := followers.progress(zone)) and record.zone in {key, found.leader}:
+            yield Step(
+                "follower", ExplanationResult.INFO if found.is_behind else ExplanationResult.OK, found.as_line(zone)
+            )
+
+
 def undelegated(name: str, zones: Iterable[Document]) -> Iterator[str]:
     """Yield the warning of each Zone that contains a name and is not delegated."""
     for zone in zones:
@@ -75,6 +86,6 @@ def covering(
 def _answer(record: ClaimedRecord, inside: Sequence[ClaimedRecord]) -> str:
     named = [one for one in inside if one.name == record.name]
     if same := next((one for one in named if one.type == record.type or "CNAME" in {one.type, record.type}), None):
-        return f"there, RecordSet {'/'.join(same.owner)} asks for it"
+        return "it has a copy" if same.is_copy else f"there, RecordSet {'/'.join(same.owner)} asks for it"
     other = "" if named else instead(record.name, inside)
     return other or f"you can see no RecordSet for its {record.type} record there, so clients may get no answer"

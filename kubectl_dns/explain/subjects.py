@@ -64,6 +64,7 @@ def of_source(source: Source, type_: str, pairs: Sequence[Pair]) -> Subject:
     near = [pair for pair in pairs if pair[1].name in names and source.key not in marks.contributors(pair[0])]
     left = Subject("", found, requests).unserved
     found += [pair for pair in near if any(one.name == pair[1].name and one.fits(pair[1].type) for one in left)]
+    found = _once(found)
     if not found and not requests:
         if every:
             raise CommandError(f"{source.key} asks for no {type_} record")
@@ -78,6 +79,7 @@ def of_name(
     wanted, named = full_name(text, namespace, pairs)
     own = named.zone if named else None
     found = [(c, one) for c, one in pairs if _is(one, wanted) and type_ in ("", one.type) and own in (None, one.zone)]
+    found = _once(found)
     home = next((record.owner[0] for claim, record in found if marks.contributors(claim)), namespace)
     is_new = not any(record.has_full_name and not record.unclaimed for _, record in found)
     asking = [each for one in reader.sources(home, everywhere=whole and is_new) for each in requests_of(one)]
@@ -113,6 +115,16 @@ def full_name(name: str, namespace: str, pairs: Sequence[Pair]) -> tuple[str, Cl
 def known_part(name: str) -> str:
     """Return a record's name without the Zone that stands in for an unknown domain."""
     return name.partition(".[")[0]
+
+
+def _once(pairs: Sequence[Pair]) -> list[Pair]:
+    """Leave out the copies of names that another Zone explains."""
+    written = {(one.name, one.zone) for _, one in pairs if not one.is_copy}
+    return [
+        (claim, one)
+        for claim, one in pairs
+        if not (one.is_copy and any(name == one.name and zone != one.zone for name, zone in written))
+    ]
 
 
 def _by_name(pairs: Sequence[Pair]) -> dict[str, list[Pair]]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
-from kubectl_dns.objects import claims, sharing, unclaimed, zone_facts
+from kubectl_dns.objects import claims, followers, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
@@ -82,6 +82,8 @@ def _remark(what: str, record: ClaimedRecord, why: str) -> str:
 
 def _advice(zone: Document, shape: str) -> Iterator[str]:
     """Yield what a restore needs."""
+    if leader := "/".join(followers.leader_of(zone) or ()):
+        yield f"It includes the copies from Zone {leader}. For their originals, run: kubectl dns export {leader}"
     if zone_facts.is_private(zone):
         yield manifests.PRIVATE if shape == "manifests" else files.PRIVATE
     if zone_facts.is_signed(zone):

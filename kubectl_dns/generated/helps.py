@@ -87,7 +87,7 @@ Usage: kubectl dns records [OPTIONS] [PATTERN]
   rset/NAME is one RecordSet.
 
   Records that wait for their deletion in a protected Zone are listed with
-  their time.
+  their time. A follower's copies are listed only with its --zone.
 
 Options:
   --zone [NAMESPACE/]NAME         Only records of this Zone, by name or

@@ -53,6 +53,9 @@ def read(cluster: Cluster, subject: Subject, zone: str, namespace: str, since: d
         for write in history.writes()
         if history.key[0] == subject.namespace or subject.covers(write)
     ]
+    if not zone:
+        histories = {one.key: one for one in found.readable}
+        writes = [(key, one) for key, one in writes if not histories[key].is_copy(one.record_set, one.key)] or writes
     is_hidden, own = bool(found.forbidden or not found.readable), list[Document]()
     if is_hidden:
         own = [*found.own.records, *claims.readable(cluster, "recordsets", [found.home])]

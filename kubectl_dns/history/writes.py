@@ -7,10 +7,11 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from kubectl_dns.objects import claims, members
+from kubectl_dns.objects import claims, followers, members
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._deletion_delay import object_name
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api._durations import AGE, read_seconds
 from libdnsapi.api.dns._history_pages import entries_of, gaps_of
 
@@ -128,6 +129,13 @@ class History:
                 write = Write({**entry, field: _as_it_was(entry[field], writers.get(write.key, {}))}, page)
             writers[write.key] = write.record_set
             yield write
+
+    def is_copy(self, owner: Document, key: RecordKey) -> bool:
+        """Return True if the Zone is a follower, and this reference names its copy of a record set."""
+        if followers.leader_of(self.zone) is None:
+            return False
+        spec = {"name": relative_name(key[0], self.domain), "type": key[1], "setIdentifier": key[2]}
+        return followers.has_copy_key({"metadata": owner, "spec": spec}, self.zone)
 
     def gaps(self, since: datetime | None) -> list[Document]:
         """Return the history's gaps that end after `since`.

@@ -42,7 +42,15 @@ def find_zone(
     wanted = dns_name(key[1])
     if namespace and wanted not in domains.values():
         domains = grants.domains(cluster, [namespace])
+    team = "" if domains.keys() <= set(map(claims.key_of, zones)) else namespace
+    if (leaders := claims.leaders(cluster, zones, team)) and team:
+        domains |= {one: name for one, name in grants.domains(cluster, [team]).items() if one in leaders.values()}
     fitting = [one for one, domain in domains.items() if domain == wanted and within in ("", one[0])]
+    fitting = [one for one in fitting if one not in leaders] or fitting
+    # A domain means a follower only if the leader is known to have another one.
+    if len(fitting) == 1 and fitting[0] in leaders and leaders[fitting[0]] not in domains:
+        message = f"Zone {'/'.join(fitting[0])} has the domain {wanted}, but follows {'/'.join(leaders[fitting[0]])}"
+        raise CommandError(message, "Name the one that you mean.")
     if len(fitting) > 1:
         visibility = {claims.key_of(one): zone_facts.visibility(one) for one in zones}
         lines = (f"  {'/'.join(one)}  {visibility.get(one, '')}".rstrip() for one in fitting)
@@ -53,6 +61,7 @@ def find_zone(
 def record_set(cluster: Cluster, text: str, namespace: str) -> ZoneKey:
     """Return the one RecordSet of a name or full DNS name."""
     key, fitting = record_sets(cluster, text, namespace)
+    fitting = outside_followers(cluster, fitting)
     if len(fitting) > 1:
         lines = (f"  {'/'.join(one.owner)}  {one.title}  in Zone {'/'.join(one.zone)}" for one in fitting)
         message = f"{len(fitting)} RecordSets have the DNS name {fitting[0].name}"
@@ -74,7 +83,17 @@ def record_sets(
     if rest != text or "." not in key[1]:
         return key, []
     records, wanted = listing(key[0]) if listing else records_in(cluster, key[0]), dns_name(key[1])
-    return key, [one for one in records if one.name == wanted]
+    fitting = [one for one in records if one.name == wanted]
+    return key, [one for one in fitting if not one.is_copy] or fitting
+
+
+def outside_followers(cluster: Cluster, fitting: list[ClaimedRecord]) -> list[ClaimedRecord]:
+    """Leave out the RecordSets of followers, unless there are no others. All are in one namespace."""
+    if len(keys := {one.zone for one in fitting}) <= 1:
+        return fitting
+    zones = filter(None, (claims.readable_zone(cluster, key) for key in keys))
+    leaders = claims.leaders(cluster, zones, fitting[0].owner[0])
+    return [one for one in fitting if one.zone not in leaders and not one.is_copy] or fitting
 
 
 def records_in(cluster: Cluster, namespace: str) -> list[ClaimedRecord]:

@@ -7,7 +7,7 @@ from kubectl_dns.client.cluster import conditions
 from kubectl_dns.exports import manifests
 from kubectl_dns.keeping.selection import Hold
 from kubectl_dns.moves.selection import is_made_by_source, without_source
-from kubectl_dns.objects import claims, sharing, zone_facts
+from kubectl_dns.objects import claims, followers, sharing, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.zone_facts import allows
 from kubectl_dns.terminal import output, yaml_output
@@ -23,7 +23,8 @@ def write(hold: Hold) -> None:
     A source's RecordSets are commented out, because applying them would take the name from the source.
     """
     zone = [manifests.of_zone(hold.zone)] if _goes_too(hold.zone) else []
-    yaml_output.write([*zone, *(_adopting(one) for one in hold.listed if not is_made_by_source(one))])
+    listed = (one for one in hold.listed if not _is_left_to_core(one, hold.zone))
+    yaml_output.write([*zone, *(_adopting(one) for one in listed if not is_made_by_source(one))])
     for one in filter(is_made_by_source, hold.record_sets):
         lines = ["---", *yaml_output.text(_adopting(one)).splitlines()]
         sys.stdout.write("\n".join([SOURCE_COMMENT, *(f"# {line}" for line in lines), ""]))
@@ -33,6 +34,11 @@ def write(hold: Hold) -> None:
 def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
     """Yield advice on what the user needs, besides the printed manifests, to manage the kept records again."""
     yield from _remarks_on_protection(hold)
+    if copies := sum(_is_left_to_core(one, hold.zone) for one in hold.listed):
+        yield (
+            f"{output.count(copies, 'copy gets', 'copies get')} no manifest. Restore the originals, and core copies "
+            f"them again: kubectl dns undo --zone {'/'.join(followers.leader_of(hold.zone) or ())} --since WHEN"
+        )
     if not hold.reserves and (made := sum(map(is_made_by_source, hold.record_sets))):
         yield (
             f"Sources made {output.count(made, 'RecordSet')}; these manifests are comments. Set `adoption: Matching` "
@@ -99,6 +105,10 @@ def _remarks_on(claim: Document) -> Iterator[str]:
             f"RecordSet {namespace}/{name} delegates to Zone {'/'.join(child)}. If that zone is deleted at the "
             "provider, remove the kept NS record there, or somebody else can take over the name."
         )
+
+
+def _is_left_to_core(claim: Document, zone: Document) -> bool:
+    return followers.has_copy_key(claim, zone) and not _goes_too(zone)
 
 
 def _goes_too(zone: Document) -> bool:

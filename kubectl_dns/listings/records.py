@@ -10,6 +10,7 @@ from kubectl_dns.objects import claims, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.waiting import beside
+from libdnsapi.api._followers import COPY_LABEL
 
 KEPT_UNSEEN = "Records that were kept without a RecordSet are not listed. The Zone's owner sees them."
 
@@ -29,6 +30,8 @@ class RecordList:
     """True if a Zone or ZoneGrant says that there are waiting records."""
     lacks_kept: bool
     """True if ZoneGrants stand in for the ledgers."""
+    copies: Sequence[ClaimedRecord] = ()
+    """The followers' copies that match too, but were not asked for."""
 
 
 def read(
@@ -52,9 +55,12 @@ def read(
     domains = claims.known_domains(cluster, zones.values(), found) if any(map(_lacks_name, found)) else {}
     records = claims.records(found, domains, zones)
     tests = [*tests, *(filters.owned_by(owner, namespace, records) for owner in owners)]
+    chosen = [one for one in records if all(test(one) for test in tests)]
+    hides = not (zone or COPY_LABEL in selector or (owners and all(one.is_copy for one in chosen)))
     return RecordList(
-        items=[one for one in records if all(test(one) for test in tests)],
-        total=len(found),
+        items=[one for one in chosen if not (hides and one.is_copy)],
+        copies=[one for one in chosen if hides and one.is_copy],
+        total=sum(not (hides and one.is_copy) for one in records),
         hint=hint,
         doubt=left.doubt,
         expects_waiting=bool(left.omitted) or any(map(zone_facts.waiting_deletions, zones.values())),

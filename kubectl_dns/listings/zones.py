@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, grants, problems, zone_facts
+from kubectl_dns.objects import claims, followers, grants, problems, zone_facts
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
@@ -66,10 +66,13 @@ class ListedZone:
     waiting: int
     dnssec: zone_facts.ZoneSigning | None
     """None if its signing is not watched."""
+    following: followers.Progress | None = None
 
     @property
     def needs_attention(self) -> bool:
-        """True if the Zone is not live, has a warning, or holds back changes."""
+        """True if the Zone is not live, has a warning, holds back changes, or is behind its leader."""
+        if self.following and self.following.is_behind:
+            return True
         return self.summary.state is not State.LIVE or any((self.paused, self.held, self.warnings, self.unread))
 
     def as_json(self) -> Document:
@@ -87,6 +90,7 @@ class ListedZone:
             "nameServers": self.name_servers,
             "delegated": self.delegated,
             "dnssec": self.dnssec and self.dnssec.as_json(),
+            "following": self.following and self.following.as_json(),
             "records": {state.lower(): count for state, count in self.counts.items()},
             "notices": self.notices,
         }
@@ -133,6 +137,7 @@ def _listed(zone: Document, counts: Counter[State], delegated: bool | None) -> L
         held=zone_facts.held_deletions(zone),
         waiting=zone_facts.waiting_deletions(zone),
         dnssec=zone_facts.signing(zone),
+        following=followers.progress(zone),
     )
 
 
@@ -160,7 +165,7 @@ def _delay(zone: Document) -> str | None:
 def _notices(zone: Document) -> list[str]:
     """Return the problems of a Zone that need attention, from its status."""
     status = zone.get("status") or {}
-    found = []
+    found = [following.headline] if (following := followers.progress(zone)) else []
     if hold := status.get("heldDeletions"):
         deletions, key = output.count(hold["count"], "deletion"), "/".join(claims.key_of(zone))
         found.append(f"{deletions} held: kubectl dns confirm {key}, or kubectl dns keep {key}")

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.exports.manifests import written_metadata
-from kubectl_dns.objects import claims, members
+from kubectl_dns.objects import claims, followers, members
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.rivals import place
 from kubectl_dns.objects.zone_facts import is_protected
@@ -85,6 +85,7 @@ def with_siblings(cluster: Cluster, named: Move) -> list[Move]:
         return [named]
     (source, _), (target, _) = named.old, named.new
     old, new = ({one["metadata"]["name"]: one for one in cluster.list("recordsets", ns)} for ns in (source, target))
+    old = {name: one for name, one in old.items() if not followers.original(one)}
     owners = (one for name, one in old.items() if claims.has_name(one) and (name in new or not _ends(one, claim)))
     copies = (one for name, one in new.items() if _is_copy(one) and name not in old)
     names = {one["metadata"]["name"] for one in (*owners, *copies) if _is_sibling(one, claim, addresses=addresses)}

@@ -41,6 +41,10 @@ class ClaimedRecord:
     """When the delay of a waiting record ends."""
     of_source: bool = False
     """True if it is deleted and a source made it, so that only the source object brings it back."""
+    is_copy: bool = False
+    """True for a follower's copy."""
+    original: str = ""
+    """Namespace/name of a copy's original. The record of a deleted copy has none."""
 
     @property
     def why_unclaimed(self) -> str:
@@ -102,6 +106,7 @@ class ClaimedRecord:
             "problem": self.problem or None,
             "unclaimed": self.unclaimed or None,
             DUE_AT: self.due_at or None,
+            **({"original": as_reference(self.original.partition("/")[::2])} if self.original else {}),
         }
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from kubectl_dns.objects import grants, members, origins, problems
+from kubectl_dns.objects import followers, grants, members, origins, problems
 from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, ClaimedRecord, as_reference
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._certificates import is_wildcard_copy
@@ -55,6 +55,8 @@ def record(
         unclaimed=claim.get(UNCLAIMED, ""),
         due_at=claim.get(DUE_AT, ""),
         of_source=bool(metadata.get("deletionTimestamp")) and origins.is_of_source(claim),
+        is_copy=followers.is_copy(claim, known.get(zone)),
+        original=followers.original(claim),
     )
 
 
@@ -178,6 +180,14 @@ def zones_of(cluster: "Cluster", listed: Iterable[Document]) -> dict[ZoneKey, Do
     everywhere = readable(cluster, "zones", [""]) if keys else []
     found = everywhere or filter(None, (readable_zone(cluster, key) for key in keys))
     return {key_of(one): one for one in found}
+
+
+def leaders(cluster: "Cluster", zones: Iterable[Document], namespace: str) -> dict[ZoneKey, ZoneKey]:
+    """Return the leader of each follower among these Zones and those of a namespace's ZoneGrants."""
+    granted = grants.granted(cluster, namespace) if namespace else []
+    found = {grants.zone_of(one): grants.leader_of(one) for one in granted}
+    found |= {key_of(one): followers.leader_of(one) for one in zones}
+    return {key: leader for key, leader in found.items() if leader}
 
 
 def readable_zone(cluster: "Cluster", key: ZoneKey) -> Document | None:

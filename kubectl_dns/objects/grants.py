@@ -30,6 +30,11 @@ def zone_of(grant: "Document") -> tuple[str, str]:
     return grant["zoneRef"]["namespace"], grant["zoneRef"]["name"]
 
 
+def leader_of(grant: "Document") -> tuple[str, str] | None:
+    """Return the Zone that a grant's Zone follows, or None."""
+    return (grant["zoneRef"]["namespace"], grant["follows"]["name"]) if "follows" in grant else None
+
+
 def domains(cluster: "Cluster", namespaces: Iterable[str]) -> dict[tuple[str, str], str]:
     """Return the domain of each Zone that gives one of these namespaces a grant."""
     specs = (one["spec"] for namespace in set(namespaces) for one in read(cluster, namespace) or ())

@@ -77,6 +77,8 @@ class PlannedChange:
     """True for the deletion of a RecordSet that has no record."""
     is_replaced: bool = False
     """True for a deletion whose record a successor replaces."""
+    not_copied: tuple[Document, ...] = ()
+    """The record sets that a follower will lack, in the form that scripts read."""
 
     @property
     def place(self) -> Place | None:

@@ -37,6 +37,8 @@ class Claim:
     """True if its deletion policy or the Zone's owner skips the delay."""
     is_held: bool = False
     """True for a deletion that waits for something that no plan changes, such as a confirmation."""
+    original: str = ""
+    """For a follower's copy, namespace/name of its original."""
     leaving = False
 
     @property
@@ -72,6 +74,11 @@ class Claim:
     def to_json(self) -> JsonObject:
         """Return nothing: `PairRules` runs the Provider's rules."""
         return {}
+
+    def overrides(self, other: "Claim") -> bool:
+        """Return True if the other is a copy that must make room for this RecordSet."""
+        is_rightful = self.key.namespace in {other.key.namespace, other.original.partition("/")[0]}
+        return bool(other.original) and is_rightful and not (self.original or self.is_preview)
 
     def shares_group(self, other: "Claim") -> bool:
         """Return True if both are members of one routing group."""
@@ -135,6 +142,9 @@ class Contest:
         known = [other for other in (*self._rivals(one), *self.leaving) if other is not one]
         own = [other for other in known if other.key.namespace == one.key.namespace]
         listed = [other for other in others if other is not one and not self._gives_way(other, one)]
+        if any(one.overrides(other) and other.type == one.type for other in listed):
+            listed = [other for other in listed if not other.original]  # it shares the name as its original does
+        listed = [other for other in listed if not one.overrides(other)]
         found = next((other for other in listed if self.excludes(one, other)), None)
         return found or (address_owner(one, [*listed, *own]) if self.is_protected else None)
 
@@ -145,7 +155,7 @@ class Contest:
     def conflict(self, one: Claim) -> str:
         """Return the cluster's conflict, unless it names a RecordSet that is known not to keep the name."""
         named = {word.rstrip(".") for word in re.findall(r"[\w.-]+/[\w.-]+", one.conflict)}
-        others = (*self.pruned, *self.leaving, *self.previews, *self.gone)
+        others = (*self.pruned, *self.leaving, *self.previews, *self.gone, *filter(one.overrides, self.owners))
         return one.conflict if named.isdisjoint(str(other.key) for other in others) else ""
 
     def is_full(self, one: Claim) -> bool:

@@ -12,6 +12,7 @@ import orjson
 
 from kubectl_dns.client.admission import answers
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer, collection
+from kubectl_dns.objects import followers
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import differences, forms, replies
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
@@ -74,11 +75,12 @@ def _counted(results: Iterable[PlannedChange | None], total: int) -> Iterator[Pl
 
 
 def labelled(cluster: Cluster, selector: str) -> list[Key]:
-    """Return the RecordSets and Zones that have these labels, in all namespaces."""
+    """Return the RecordSets and Zones that have these labels, in all namespaces. Nobody applies copies."""
     return [
         (kind, one["metadata"]["namespace"], one["metadata"]["name"])
         for kind in ("RecordSet", "Zone")
         for one in cluster.list(RESOURCES[kind], selector=selector)
+        if not followers.original(one)
     ]
 
 

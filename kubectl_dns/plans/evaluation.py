@@ -1,6 +1,6 @@
 """Judges manifests and deletions, first one by one and then together. `plan` and `undo` share it."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 
 from kubectl_dns.client.cluster import Cluster
@@ -10,6 +10,7 @@ from kubectl_dns.plans import (
     children,
     delegations,
     dry_run,
+    followers,
     groups,
     manifests,
     other_kinds,
@@ -20,12 +21,12 @@ from kubectl_dns.plans import (
     targets,
     texts,
 )
-from kubectl_dns.plans.changes import PlannedChange
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key, Manifests
 from kubectl_dns.plans.offline import compared, rechecked
 from kubectl_dns.plans.pairs import PairRules
 from kubectl_dns.plans.providers import ProviderContracts
-from kubectl_dns.plans.surroundings import Surroundings
+from kubectl_dns.plans.surroundings import NAME_LABEL, Surroundings
 
 Planned = tuple[Sequence[PlannedChange], list[str], texts.Domains]
 """The changes, the notes about whole Zones, and the domains."""
@@ -34,10 +35,10 @@ Planned = tuple[Sequence[PlannedChange], list[str], texts.Domains]
 def offline(new: Manifests, old: Manifests) -> Planned:
     """Judge manifests without a cluster."""
     providers, around = ProviderContracts(partial(_provider, new)), Surroundings(new, old)
-    allowed = rules.judged(compared(new, old, providers), around)
+    allowed = rules.judged(followers.judged(compared(new, old, providers), {}, around), around)
     domains = _domains(old) | _domains(new)
     found, notes = _together(allowed, PairRules(providers, _zones(new)), domains, around)
-    return [*found, *other_kinds.refusals(new, old)], notes, domains
+    return [*followers.noted(found, {}, providers, around), *other_kinds.refusals(new, old)], notes, domains
 
 
 def _provider(found: Manifests, name: str) -> Document | None:
@@ -55,19 +56,34 @@ def online(
     providers = ProviderContracts(around.provider)
     tried = dry_run.online(cluster, new, gone, webhook=webhook)
     tried = [one.untried() if by_others and one.is_forbidden else one for one in tried]
-    tried = rules.judged(rechecked(tried, new, providers, around, webhook=webhook), around)
+    tried = rechecked(tried, new, providers, around, webhook=webhook)
+    known = {claims.key_of(one): one for one in zones or _nearby_zones(cluster, tried)}
+    tried = rules.judged(followers.judged(tried, known, around), around)
     pairs = PairRules(providers, {claims.key_of(one): one for one in zones} | _zones(new))
     stored = [one.stored for one in tried if one.stored and one.place]
     domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
     unnamed = (one.key[1] for one in tried if one.place and one.place[0] not in domains)
     domains = grants.domains(cluster, unnamed) | domains
     tried, notes = _together(tried, pairs, domains, around)
+    tried = followers.noted(tried, known, providers, around)
     if ask:
         from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
 
         servers = {claims.key_of(one): zone_facts.name_servers(one) for one in zones}
         tried = existing_records.noted(tried, domains, servers, around)
     return tried, notes, domains
+
+
+def _nearby_zones(cluster: Cluster, changes: Sequence[PlannedChange]) -> Iterator[Document]:
+    """Yield what a user who may not list all Zones can know of them. A readable Zone comes after its ZoneGrants."""
+    made = [one for one in changes if one.action is not PlannedAction.NONE and not one.is_refused]
+    for team in sorted({one.key[1] for one in made}):
+        for grant in grants.granted(cluster, team):
+            rule = {"namespaces": {"selector": {"matchLabels": {NAME_LABEL: team}}}, "records": grant["records"]}
+            spec: Document = {name: grant[name] for name in ("domainName", "provider", "follows") if name in grant}
+            spec |= {"zoneClassRef": {"name": "unknown"}, "allowedRecordSets": [rule]}
+            yield {"metadata": grant["zoneRef"], "spec": spec}
+    yield from claims.readable(cluster, "zones", sorted({one.place[0][0] if one.place else one.key[1] for one in made}))
 
 
 def _together(

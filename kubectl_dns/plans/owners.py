@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import claims, ledgers, waiting, zone_facts
+from kubectl_dns.objects import claims, followers, ledgers, waiting, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import holds, replies, rules
@@ -131,6 +131,7 @@ def _enter(name: Contest, change: PlannedChange, position: int, around: Surround
         is_delayed=name.is_protected and holds.is_delayed(change, around),
         can_wait=holds.is_delayed(change, around),
         is_immediate=is_pruned and claims.deletion_policy(stored) == IMMEDIATE,
+        original=followers.original(stored),
         is_held=is_deleted and not is_pruned and not _waits_for_successor(stored),
     )
     if is_owner:

@@ -5,7 +5,7 @@ Only the RecordSets in the files and those that the user may list count.
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, followers, zone_facts
 from kubectl_dns.objects.claims import ALIAS, Document, ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, place_of, values_of
 from kubectl_dns.plans.manifests import Key
@@ -27,7 +27,11 @@ def noted(changes: Sequence[PlannedChange], domains: Domains, around: Surroundin
     going = {one.key: one.before for one in changes if _deletes_record(one) and one.before}
     if not going:
         return list(changes)
-    specs = _after(changes, {key[1] for key in going}, around)
+    specs = specs_after(changes, {key[1] for key in going}, around)
+    copies = {
+        claims.key_of(one) for one in around.all_record_sets({key[1] for key in going}) if followers.original(one)
+    }
+    specs = {key: spec for key, spec in specs.items() if key[1:] not in copies}
     gone, staying = _names(going, domains), _names(specs, domains)
     notes: dict[Key, list[str]] = {}
     for key, zone, target in _targets(specs):
@@ -51,7 +55,7 @@ def _deletes_record(one: PlannedChange) -> bool:
     return one.action is PlannedAction.DELETE and bool(one.place) and not one.is_refused and RETAINED not in one.notes
 
 
-def _after(changes: Sequence[PlannedChange], namespaces: set[str], around: Surroundings) -> dict[Key, Document]:
+def specs_after(changes: Sequence[PlannedChange], namespaces: set[str], around: Surroundings) -> dict[Key, Document]:
     """Return the specs of the records that exist after the plan. A refused change leaves the stored one as it is."""
     specs: dict[Key, Document | None] = {
         ("RecordSet", *claims.key_of(one)): one["spec"]

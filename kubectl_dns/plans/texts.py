@@ -93,6 +93,7 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
         "added": differing and differing.added,
         "removed": differing and differing.removed,
         "notes": change.notes,
+        **({"notCopied": change.not_copied} if change.not_copied else {}),
         "file": change.file or None,
     }
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from kubectl_dns.history.writes import History, Write, key_of, shown_content
-from kubectl_dns.objects import claims, members, origins, zone_facts
+from kubectl_dns.objects import claims, followers, members, origins, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT, as_reference
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans.differences import content_of
@@ -129,6 +129,10 @@ def _reach(goal: _Goal) -> Results:
         yield goal.note(obstacle)
     elif goal.content is None:
         yield from _removal(goal, holder) if holder else [goal.note(Step.STRAY)]
+    elif followers.original(holder) and not goal.history.is_copy(goal.owner, record.key):
+        yield from _creation(goal, goal.content, adopts=False)  # the copy makes room again
+    elif holder and not followers.original(holder) and goal.history.is_copy(goal.owner, record.key):
+        yield from _removal(goal, holder)  # core brings the copy back
     elif holder and not _is_another_teams(goal, holder):
         yield from _edit(goal, holder, goal.content)
     else:

@@ -12,7 +12,7 @@ from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from kubectl_dns.undo import check, teams
 from kubectl_dns.undo.notes import Remark, Step
-from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, plan
+from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, is_about_copy, plan
 
 SHOWN = 20
 """The maximum number of lines below a remark. Steps and the list of undone changes are never cut."""
@@ -30,7 +30,12 @@ def find(
     around = _surroundings(cluster, read.readable, subject, read.home)
     question = Question(subject, now, since, deletions=bool(deleted_from))
     plans = dict(_plans(read, question, around))
+    if name and sum(one.is_relevant for one in plans.values()) > 1:
+        leaders = claims.leaders(cluster, (one.zone for one in read.readable if one.zone), read.home)
+        plans = {key: one for key, one in plans.items() if key not in leaders and one.is_relevant} or plans
     found = _chosen(plans, read.readable, name) if name else _joined(plans)
+    if not (name or zone):
+        found.notes = [one for one in found.notes if not is_about_copy(one)]
     if not found.is_relevant and (read.forbidden or not read.readable):
         raise _nothing_waits(read, name)
     found.notes += list(check.notes(cluster, found, around.gone))

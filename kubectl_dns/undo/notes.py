@@ -131,6 +131,7 @@ class Step(Enum):
     )
     PATCH = "kubectl apply may leave the fields that were added to these. If they remain after the manifests, run:"
     SOURCE = "A source made these, and would overwrite a manifest. Restore the route, Service, Ingress or DNSEndpoint:"
+    COPY = "These are copies, and follow their originals. Undo those in the leader:"
     CHILD = "These follow a child Zone with ns.fromZone. Restore that Zone, or check and enter the old name servers:"
     SIGNING = "These follow the signing of a child Zone. Change that Zone's spec.dnssec, or the RecordSet, by hand:"
     JOINED = "These had several strings in one value. A RecordSet joins them, which changes their meaning for DNS-SD:"

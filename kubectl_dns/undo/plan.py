@@ -6,7 +6,7 @@ from datetime import datetime
 from itertools import groupby
 
 from kubectl_dns.history.writes import History, Subject, key_of, shown_gap
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, followers, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.undo import context, deletions, manifests, selection, spelling, times, unwritten, wishes
 from kubectl_dns.undo.decision import decide, title
@@ -68,8 +68,10 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
         if unseen := around.unseen & {key_of(write.record_set)[0] for write in reversal.record.writes[-1:]}:
             found.notes += [Note(Step.UNSEEN, namespace) for namespace in unseen]
             continue
-        results = list(decide(history, reversal, around.gone))
-        found.notes += context.changes(reversal, question.now) if results else ()
+        results = _without_copies(history, reversal, list(decide(history, reversal, around.gone)))
+        found.notes += (
+            context.changes(reversal, question.now) if results and not any(map(is_about_copy, results)) else ()
+        )
         _collect(found, results, reversal, taken)
         if any(isinstance(one, dict) for one in results):
             found.deletions += deletions.successors(reversal.record, by_name[reversal.record.key[0]])
@@ -91,6 +93,24 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
         found.notes += _unmanaged(history, by_name, reversals, question, around)
         found.notes += () if question.deletions else _unseen_deletions(history, around)
     return found
+
+
+def is_about_copy(result: object) -> bool:
+    """Return True for the note that sends the user from a copy to its original."""
+    return isinstance(result, Note) and result.kind is Step.COPY
+
+
+def _without_copies(
+    history: History, reversal: Reversal, results: list[Note | Deletion | Document]
+) -> list[Note | Deletion | Document]:
+    """Replace the results for a record set by a note if they would write or delete a copy."""
+    written = (one.claim if isinstance(one, Deletion) else one for one in results if not isinstance(one, Note))
+    leader = followers.leader_of(history.zone)
+    if leader is None or not any(followers.has_copy_key(one, history.zone) for one in written):
+        return results
+    original = followers.original(reversal.record.holder)
+    subject = f"rset/{original}" if original else "NAME"
+    return [Note(Step.COPY, f"{title(reversal)}: kubectl dns undo {subject} --zone {'/'.join(leader)}")]
 
 
 def _next_in_line(

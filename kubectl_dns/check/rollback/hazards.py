@@ -25,6 +25,15 @@ class Hazard(Enum):
     SIGNING_KEY = "0.4.0 refuses a class with the parameter dnssec.kmsKeyARN. Remove dnssec; signed zones stay signed."
     DNSSEC = "0.4.0 ignores spec.dnssec, and drops status.dnssec. Signing stays as it is, and nothing guards the DS."
     WILDCARD_ANSWERS = "0.4.0 ignores keep-wildcard-answers, so a Challenge takes its host away from a wildcard again."
+    TOGETHER = (
+        "0.4.0 leaves both providers in the apex NS, so resolvers would get outdated copies. Take the follower out of "
+        "the delegation, set spec.follows.serve to Standby, and wait until Leaving is over."
+    )
+    FOLLOWER_IN_PIPELINE = (
+        "0.4.0 would take a follower for one of this pipeline's Zones, and stop with AmbiguousZone or publish into it. "
+        "Change spec.zones so that it leaves out the follower."
+    )
+    FOLLOWER = "0.4.0 ignores spec.follows, so the copies freeze: they keep answering, but get no edit or deletion."
 
     CERTIFICATES = "0.3.0 has no solver and cleans up no tokens. Switch off certificates."
     RESTORE = "0.3.0 would trust what only the ledger asks for. Run `kubectl dns restore`."
@@ -59,6 +68,7 @@ WARNINGS = frozenset(
     {
         Hazard.WILDCARD_ANSWERS,
         Hazard.DNSSEC,
+        Hazard.FOLLOWER,
         Hazard.PROTECTION,
         Hazard.IMMEDIATE,
         Hazard.MOVE,
@@ -79,6 +89,9 @@ OF_RELEASE = {
         Hazard.WILDCARD_ANSWERS,
         Hazard.FOLLOWING_DS,
         Hazard.SIGNING_KEY,
+        Hazard.TOGETHER,
+        Hazard.FOLLOWER_IN_PIPELINE,
+        Hazard.FOLLOWER,
         Hazard.DNSSEC,
     ),
 }

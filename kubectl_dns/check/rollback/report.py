@@ -50,6 +50,8 @@ def _judged(cluster: Cluster) -> Iterator[tuple[str, rules.Hazards]]:
     yield from ((_title(one), rules.of_zone(one)) for one in zones)
     yield from ((_title(one), rules.of_record_set(one)) for one in record_sets)
     yield from ((_title(one), rules.of_pipeline(one)) for one in pipelines)
+    for follower in (one for one in zones if "follows" in one["spec"]):
+        yield from ((_title(one), {Hazard.FOLLOWER_IN_PIPELINE: rules.would_take(one, follower)}) for one in pipelines)
     for one in rules.without_orphans([*zones, *record_sets], pipelines):
         yield _title(one), {Hazard.INHERITED: rules.is_inherited(one)}
     for one in rules.copies_in_parents(rules.without_orphans(record_sets, pipelines), zones):

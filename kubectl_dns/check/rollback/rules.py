@@ -8,19 +8,21 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from kubectl_dns.check.rollback.hazards import Hazard
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, followers, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger, annotations
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, is_wildcard_copy
 from libdnsapi.api._domains import is_below
+from libdnsapi.api._followers import TOGETHER, FollowerState
 from libdnsapi.api._lifecycle import delay_in, fields_of
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.externaldns import names as sources
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.selectors import LabelSelector
 
 Hazards = Mapping[Hazard, object]
 """A hazard applies if its value is true."""
@@ -46,7 +48,11 @@ def of_class(zone_class: Document) -> Hazards:
 
 def of_zone(zone: Document) -> Hazards:
     """Return the rollback hazards of a Zone."""
+    follows, seen = zone["spec"].get("follows", {}), zone.get("status", {}).get("following", {})
+    still_serves = seen.get("nameServers") or seen.get("state") == FollowerState.LEAVING
     return {
+        Hazard.FOLLOWER: follows,
+        Hazard.TOGETHER: follows.get("serve") == TOGETHER or still_serves,
         Hazard.DELETION: "deletionTimestamp" in zone["metadata"],
         Hazard.PROTECTION: zone_facts.is_protected(zone),
         Hazard.DNSSEC: "dnssec" in zone["spec"],
@@ -97,6 +103,19 @@ def of_pipeline(pipeline: Document) -> Hazards:
         Hazard.POLICY: spec.get("policy", "sync") != "sync",
         Hazard.HANDOVER: spec.get("namespaceHandover"),
     }
+
+
+def would_take(pipeline: Document, follower: Document) -> bool:
+    """Return True if 0.4.0 may add a follower to a pipeline's Zones, or cannot choose between it and its leader."""
+    selection, row = pipeline["spec"].get("zones", {}), PIPELINE_PROVIDERS.get(pipeline["spec"].get("type"))
+    if row is not None and row.group != follower["spec"]["provider"]["name"]:
+        return False
+    home = pipeline["metadata"].get("namespace")
+    named = {(one.get("namespace", home), one["name"]) for one in selection.get("refs", ())}
+    if claims.key_of(follower) in named:
+        return followers.leader_of(follower) in named and not zone_facts.is_private(follower)
+    labels = follower["metadata"].get("labels", {})
+    return "selector" in selection and LabelSelector.model_validate(selection["selector"]).matches(labels)
 
 
 def of_ledger(ledger: Ledger) -> Hazards:

@@ -42,7 +42,8 @@ def names(visit: Visit) -> Page:
     chosen = RecordFilter(type=visit.text("type"), state="" if state == PROBLEMS else state, problems=state == PROBLEMS)
     readings = _readings(search := _URL.sub(r"\1", visit.text("q")), chosen)
     alternatives = [one.tests() for one in readings]
-    within = (one for one in every if namespace in ("", one.owner[0]) and zone in ("", "/".join(one.zone)))
+    within = (one for one in (visit.snapshot.records_in(zone) if zone else every) if namespace in ("", one.owner[0]))
+    every = [*every, *visit.snapshot.copies]
     found = [one for one in within if any(all(test(one) for test in tests) for tests in alternatives)]
     where = {"zone": zone, "namespace": namespace or visit.snapshot.namespace}
     choices = {

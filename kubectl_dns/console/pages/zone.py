@@ -18,7 +18,7 @@ def overview(visit: Visit) -> Page:
     zone = next((one for one in snapshot.zones or () if one.key == key), None)
     grant = next((one for one in snapshot.grants or () if one.key == key), None)
     domain = next((one.domain for one in snapshot.view.known if one.zone == key), zone.domain if zone else "")
-    records = [one for one in snapshot.records or () if one.zone == key]
+    records = snapshot.records_in("/".join(key))
     values = {
         "key": named,
         "zone": zone,

@@ -77,6 +77,17 @@ SINCE_FOURTH: list[tuple[str, list[Document]]] = [
     ("warn wildcard-answers", [changed(PUBLIC, metadata__annotations={KEEP_WILDCARDS_ANNOTATION: "true"})]),
 ]
 SECOND_LEVEL = ("fail level", [pipeline(compatibility={"level": 2})])
+FOLLOWER = changed(zone("second"), spec__follows={"name": "public"}, metadata__labels={"role": "standby"})
+IN_PIPELINE = "fail follower-in-pipeline, warn follower"
+SINCE_FOURTH += [
+    ("warn follower", [FOLLOWER, pipeline(zones={"selector": {"matchLabels": {"role": "main"}}})]),
+    ("warn follower", [FOLLOWER, pipeline(type="cloudflare", zones={"selector": {}})]),
+    ("warn follower", [FOLLOWER, pipeline("dns", zones={"refs": [{"name": "second"}]})]),
+    (IN_PIPELINE, [FOLLOWER, pipeline(zones={"selector": {}})]),
+    (IN_PIPELINE, [FOLLOWER, pipeline("dns", zones={"refs": [{"name": "second"}, {"name": "public"}]})]),
+    ("fail together, warn follower", [changed(FOLLOWER, spec__follows__serve="Together")]),
+    ("fail together", [changed(PUBLIC, status__following={"state": "Leaving"})]),
+]
 CASES: list[tuple[str, list[Document]]] = [
     *SINCE_FOURTH,
     ("fail certificates", [claim("www", metadata__labels={names.ACME_CHALLENGE_LABEL: "true"})]),
@@ -135,12 +146,12 @@ def test_a_rollback_to_0_4_0_has_only_the_newer_hazards(monkeypatch: pytest.Monk
 
     *found, _ = json.loads(check("--rollback-to=0.4.0", "--output=json").out)["findings"]
 
-    expected = [case[0]] if case in (SECOND_LEVEL, *SINCE_FOURTH) else []
+    expected = case[0].split(", ") if case in (SECOND_LEVEL, *SINCE_FOURTH) else []
     assert [f"{one['result']} {one['id']}" for one in found] == expected
 
 
 def test_each_hazard_has_a_case() -> None:
-    named = (said.split()[1] for said, _ in (SECOND_LEVEL, *CASES) if said)
+    named = (said.split()[1].rstrip(",") for said, _ in (SECOND_LEVEL, *CASES) if said)
     assert {Hazard[name.upper().replace("-", "_")] for name in named} == set(Hazard)
 
 

@@ -11,6 +11,7 @@ from kubectl_dns.console.routes import PAGES
 from kubectl_dns.explain import dns_queries
 from libdnsapi.api.printable import printable
 from tests.apiserver.manifests import changed
+from tests.kubectl_dns import followed
 from tests.kubectl_dns.calls import PIECES, called
 from tests.kubectl_dns.console.clients import Client, Start
 from tests.kubectl_dns.histories import RecordedCluster, a, at, page, write
@@ -286,3 +287,13 @@ def test_a_signed_zone_shows_its_state_and_the_ds_to_copy(start: Start, monkeypa
     assert [seen.root.find(".//dd//pre").text] == seen.json()["items"][0]["dnssec"]["ds"]
     assert "DNSSEC Ready" in client.get().table("Zones")[0][-1]
     assert client.get("names").table("Records")[0][3] == "The child Zone offers no DS."
+
+
+def test_copies_appear_only_with_their_follower_and_its_state(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    client = start(RecordedCluster(monkeypatch, followed.LEADER, followed.FOLLOWER, followed.ORIGINAL, followed.COPY))
+    overview = client.get("zone", zone="dns/second").text
+
+    assert "Behind, 412 equal, 2 differing follows dns/public" in client.get().text
+    assert all(words in overview for words in ("1 record set", "@ A: alias", "is paused", "for the registrar"))
+    assert followed.COPY_NAME not in client.get("names").text
+    assert followed.COPY_NAME in client.get("names", zone="dns/second").text
