@@ -145,10 +145,10 @@ class HistoryRecorder:
 
     def _child_zone(self, change: SetChange) -> JsonObject | None:
         sides = [side for side in (change.old, change.new) if side is not None]
-        for key in sorted(self._stores.units.by_index(BY_DOMAIN, change.key.name)):
-            unit = self._stores.units.get(key)
-            if unit is not None and unit.status.zone and any(_leads_to(side, unit.status.zone) for side in sides):
-                return {"namespace": key.namespace, "name": key.name}
+        units = filter(None, map(self._stores.units.get, self._stores.units.by_index(BY_DOMAIN, change.key.name)))
+        for unit in sorted(units, key=lambda unit: (not unit.spec.zone.followed, unit.key)):
+            if unit.status.zone and any(_leads_to(side, unit.status.zone) for side in sides):
+                return {"namespace": unit.key.namespace, "name": unit.key.name}
         return None
 
     def _log(self, change: SetChange, entry: JsonObject, snapshot: ZoneSnapshot) -> None:
@@ -194,4 +194,5 @@ def _present(fields: JsonObject) -> JsonObject:
 def _leads_to(record_set: RecordSet, zone: ZoneTargetStatus) -> bool:
     if record_set.key.type == "DS":
         return zone.dnssec is not None and fits(record_set.key.name, record_set.values, zone.dnssec.keys)
-    return server_names(zone.name_servers) == server_names(record_set.values)
+    own, added = server_names(zone.name_servers), zone.apex_servers.added if zone.apex_servers else ()
+    return server_names(record_set.values) in (own, own.union(added))

@@ -92,7 +92,7 @@ class Gatherer:
             holder=holder,
             rival=self._rival(unit, state, identity, private=isinstance(parameters, ZonePolicy) and parameters.private),
             namesakes=self._namesakes(unit, state),
-            namesake_zones=self._namesake_zones(unit, state) if self._reader.dialect.traits.names_zones else {},
+            namesake_zones=self._namesake_zones(unit, state),
             holder_marks=self._marks(holder) if holder else frozenset(),
             zone_deleting=zone is not None and zone.leaving,
             live_claims=self._live_claims(items) if unit.metadata.deleting else frozenset(),
@@ -152,8 +152,9 @@ class Gatherer:
         return frozenset(self._stores.units.by_index(BY_DOMAIN, unit.spec.zone.domain_name)) - {unit.key}
 
     def _namesake_zones(self, unit: ZoneUnit, state: UnitState) -> dict[str, ObjectKey]:
-        others = map(self._stores.units.get, sorted(self._namesakes(unit, state)))
-        return {unit_state(other).zone_id: other.key for other in others if other is not None}
+        others = filter(None, map(self._stores.units.get, sorted(self._namesakes(unit, state))))
+        has_names = self._reader.dialect.traits.names_zones
+        return {unit_state(other).zone_id: other.key for other in others if has_names or other.spec.zone.followed}
 
     def _rival(self, unit: ZoneUnit, state: UnitState, identity: Identity | None, *, private: bool) -> ObjectKey | None:
         """Return another ZoneUnit with priority to create a zone of this name and type: further along, or older.

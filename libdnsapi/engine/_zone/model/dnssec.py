@@ -38,6 +38,7 @@ class RelatedZone:
     signing: SigningReport | None = None
     children: Mapping[str, ChildReport] = field(default_factory=dict, compare=False)
     """Those of its reports that are about DNSSEC, by domain."""
+    is_followed: bool = False
 
     @property
     def had_dnssec(self) -> bool:
@@ -50,7 +51,8 @@ class RelatedZone:
         zone, status = unit.spec.zone, unit.status.zone or ZoneTargetStatus()
         children = {one.domain_name: one for one in status.child_zones or () if one.dnssec is not None}
         servers = server_names(status.name_servers)
-        return cls(unit.metadata.uid, zone.domain_name, servers, zone.dnssec is not None, status.dnssec, children)
+        has_dnssec, is_followed = zone.dnssec is not None, bool(zone.followed)
+        return cls(unit.metadata.uid, zone.domain_name, servers, has_dnssec, status.dnssec, children, is_followed)
 
 
 @dataclass(frozen=True, slots=True)

@@ -69,7 +69,7 @@ class ZoneSnapshot:
     namesakes: frozenset[ObjectKey] = frozenset()
     """The other units of this domain. Set only if this unit has no zone yet."""
     namesake_zones: Mapping[str, ObjectKey] = field(default_factory=dict, kw_only=True)
-    """With `Traits.names_zones`: the namesakes by the ids of their zones. A name does not show the `holder`."""
+    """The followed namesakes by the ids of their zones. With `Traits.names_zones` all: a name shows no `holder`."""
     holder_marks: frozenset[Mark] = frozenset()
     """The ownership marks of `holder`."""
     zone_deleting: bool = False

@@ -119,4 +119,5 @@ class DanglingRecords:
 
 
 def _zone(snapshot: ZoneSnapshot) -> TargetZone:
-    return TargetZone(snapshot.unit.key, snapshot.unit.spec.zone.domain_name, snapshot.state.private)
+    zone = snapshot.unit.spec.zone
+    return TargetZone(snapshot.unit.key, zone.domain_name, snapshot.state.private, is_followed=bool(zone.followed))

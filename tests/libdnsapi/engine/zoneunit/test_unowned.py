@@ -12,7 +12,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.planner import make_plan
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.testing.world import ZoneWorld
-from tests.libdnsapi.engine.zoneunit.world import UNIT, World, a, cname, leaving
+from tests.libdnsapi.engine.zoneunit.world import UNIT, World, a, cname, leaving, unit_document
 
 MARKER = '"heritage=external-dns,external-dns/owner=old"'
 LEGACY = RecordSet(RecordKey("legacy.example.com", "A"), 300, ("192.0.2.1",))
@@ -90,3 +90,12 @@ async def test_a_restart_writes_nothing_and_an_outage_keeps_the_report() -> None
     await world.pass_time(timedelta(minutes=1))
     assert "Secret is gone" in world.zone_message()
     assert report(world) == (1, "legacy A")
+
+
+async def test_a_follower_in_the_same_account_is_not_offered_the_zone_of_its_leader() -> None:
+    world, follower = await followed_with(), UNIT._replace(name="follower")
+    world.put(ZONE_UNITS, unit_document(key=follower))
+    await world.reconciler.reconcile(follower)
+    status = world.stores.units.get(follower).status.zone
+    assert status.adoptable is None
+    assert f"Zone {UNIT} manages it" in str(status.conditions)

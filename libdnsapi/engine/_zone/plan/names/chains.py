@@ -50,8 +50,18 @@ class _Delegation:
         return Wait(WaitCause.CACHED_DELEGATION, f"until {shown_time(moment)}")
 
     def judged(self, servers: frozenset[str], rule: _Rule) -> Wait | None:
-        """Apply a rule to the Zones on these servers. Zones can share servers, so one that passes is enough."""
-        waits = [self._judged(one, rule) for one in self.zones if not servers.isdisjoint(one.servers)]
+        """Apply a rule to the Zones on these servers. If a leader is one of them, the other servers must pass too."""
+        reached = [one for one in self.zones if not servers.isdisjoint(one.servers)]
+        leaders = [one for one in reached if one.is_followed]
+        rest = servers.difference(*(one.servers for one in leaders))
+        others = [one for one in reached if not rest.isdisjoint(one.servers)]
+        # On the leader's servers, a follower that passes only because its keys are unknown must not excuse it.
+        beside = [one for one in reached if one.had_dnssec and rest.isdisjoint(one.servers) and not one.is_followed]
+        return self._unless_one_passes([*leaders, *beside], rule) or self._unless_one_passes(others, rule)
+
+    def _unless_one_passes(self, zones: Sequence[RelatedZone], rule: _Rule) -> Wait | None:
+        """Zones can share servers, so one that passes is enough."""
+        waits = [self._judged(one, rule) for one in zones]
         return waits[0] if waits and all(waits) else None
 
     def _judged(self, zone: RelatedZone, rule: _Rule) -> Wait | None:

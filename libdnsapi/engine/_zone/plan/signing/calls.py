@@ -133,7 +133,7 @@ def _step(
 ) -> Step:
     """Return what follows from a current read."""
     wanted = sight.call.wanted
-    obstacle = "" if wanted is None else _obstacle(snapshot, observation, seen)
+    obstacle = "" if wanted is None else _obstacle(snapshot, observation, seen, signs=wanted)
     facts = Facts(
         now=snapshot.now,
         domain=snapshot.unit.spec.zone.domain_name,
@@ -153,11 +153,13 @@ def _step(
     return step
 
 
-def _obstacle(snapshot: ZoneSnapshot, observation: Observation, seen: Signing) -> str:
+def _obstacle(snapshot: ZoneSnapshot, observation: Observation, seen: Signing, *, signs: bool) -> str:
     if snapshot.state.private:
         return "the zone is private"
     if is_shared(snapshot, observation.zone):
         return "several clusters share the zone"
+    if signs and (snapshot.state.added_servers or snapshot.unit.spec.zone.additional_name_servers):
+        return "another provider serves the domain too"
     return "only the server's administrator can turn signing on and off" if seen.switch is Switch.MANUAL else ""
 
 

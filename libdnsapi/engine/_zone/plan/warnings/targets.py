@@ -37,6 +37,7 @@ class TargetZone:
     """False if another controller manages the zone."""
     records: Mapping[str, tuple[RecordSet, ...]] | None = None
     lost: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    is_followed: bool = False
 
     def types_at(self, name: str) -> list[str]:
         """Return the record types at a name."""
@@ -50,6 +51,7 @@ def target_state(target: Target, namespace: str, own: TargetZone, above: Sequenc
     """
     others = [zone for zone in above if zone.domain != own.domain or zone.key == own.key]
     zones = [zone for zone in others if zone.private and own.private] or [zone for zone in others if not zone.private]
+    zones.sort(key=lambda zone: (-len(zone.domain), not zone.is_followed))  # a follower's provider does not matter
     is_closed = any(zone.private and zone.key != own.key and zone.key.namespace != namespace for zone in zones[:1])
     if not zones or is_closed or not zones[0].is_served:
         return TargetState.FINE

@@ -318,9 +318,11 @@ def _creation_refused(snapshot: ZoneSnapshot, sight: ZoneSight) -> Refused | Non
         zone = snapshot.dialect.words.zone
         message = f"Zone {snapshot.rival} is about to create a {zone} of the same name in this account."
         return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
+    holder = snapshot.namesake_zones.get(twins[0].id)
+    advice = f"Zone {holder} manages it, so use another account." if holder else "Adopt it with spec.adoption."
     message = (
         f"A {_type(private=snapshot.wants_private)} {snapshot.dialect.words.zone} of the same name exists already: "
-        f"{twins[0].id}. Adopt it with spec.adoption."
+        f"{twins[0].id}. {advice}"
     )
     return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
 

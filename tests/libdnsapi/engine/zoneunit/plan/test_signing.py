@@ -140,3 +140,27 @@ def test_a_zone_without_stored_keys_is_not_deleted_while_a_failed_read_may_pass(
     sight = SigningSight(read, seen, failure and ServiceError(failure, "Failed."))
 
     assert must_unsign(snapshot, replace(observed, signing=sight)) is waits
+
+
+@pytest.mark.parametrize(
+    ("follower", "cause"),
+    [(WITH_DS, "RemainingDS"), (CACHED, "CachedDS"), (DSReport(), "Parent"), (CLEARED, "Provider")],
+)
+def test_signing_stops_only_when_the_follower_of_the_parent_is_clear_too(follower: DSReport, cause: str) -> None:
+    parents = [ChildReport(domain_name="example.net", dnssec=one) for one in (CLEARED, follower)]
+    sight = SigningSight(SigningCall("id", wanted=False, occasion=(), circumstances=()), ON)
+    facts = Facts(NOW, "example.net", ("ns",), sight.call.wanted, ON, sight, parents, "", paused=False)
+
+    report, switches = next_step(facts, DUE)
+
+    assert (report.waits_for.cause, switches) == (cause, follower is CLEARED)
+
+
+def test_signing_does_not_begin_while_the_apex_lists_another_provider() -> None:
+    snapshot = replace(to_be_signed(), state=UnitState(zone_id="id", added_servers=("ns.example.org",)))
+    observed, plan = Observation(ZoneSight(tags={}), {}), Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
+
+    sight = SigningSight(with_signing(snapshot, observed, plan, is_served=True, ends=False).signing, OFF)
+    plan = with_signing(snapshot, replace(observed, signing=sight), plan, is_served=True, ends=False)
+
+    assert (plan.signing, "another provider" in plan.status.zone.signing.message) == (None, True)

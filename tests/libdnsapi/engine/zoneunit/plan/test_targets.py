@@ -29,6 +29,11 @@ CASES = {
     "it moved to a child": (LOST, [CHILD, LOST], TargetState.FINE),
     "a child at another provider": (LOST, [replace(CHILD, records=None, is_served=False), LOST], TargetState.FINE),
     "an unread child": (LOST, [replace(CHILD, records=None), LOST], TargetState.UNREAD),
+    "a follower at another provider": (
+        PUBLIC,
+        [replace(HAS, records=None, is_served=False), replace(LOST, is_followed=True)],
+        TargetState.DELETED,
+    ),
     "never seen": (PUBLIC, [replace(LOST, lost={})], TargetState.ABSENT),
     "no zone of ours": (PUBLIC, [], TargetState.FINE),
 }
