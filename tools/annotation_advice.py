@@ -92,7 +92,8 @@ ANNOTATIONS: dict[str, Marking] = {
     names.IGNORE_DELEGATIONS_ANNOTATION: Marking(
         "Zone",
         "`true`, in any case",
-        "The Zone's deletion does not wait for delegations with `ns.fromZone`. Others can take over a remaining one.",
+        "The Zone's deletion does not wait for delegations with `ns.fromZone`. Others can take over a remaining one. "
+        "On a follower or its leader, it also ends Leaving at once, and removes the servers of missing followers.",
     ),
     names.DS_REMOVED_ANNOTATION: Marking(
         "Zone",

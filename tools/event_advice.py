@@ -74,7 +74,8 @@ WARNINGS: dict[str, Advice] = {
         "Create the RecordSet in that Zone, too. Keep this one until resolvers reach that Zone.",
     ),
     WarningReason.DELEGATION_OUTDATED: Advice(
-        "A delegation has none of the name servers of the Zone for this domain, or that zone is gone.",
+        "A delegation has none of the name servers of the Zone for this domain, or that zone is gone. "
+        "On a Zone: its apex NS lists a missing follower.",
         "Name that Zone in `ns.fromZone`, or write its `status.nameServers` into the delegation, or delete it.",
     ),
     WarningReason.DS_MISMATCH: Advice(
@@ -86,7 +87,8 @@ WARNINGS: dict[str, Advice] = {
         "Sign this Zone, and add a DS RecordSet with `rdata.fromZone` to the parent.",
     ),
     WarningReason.SIGNING_STALLED: Advice(
-        "Signing fails, or what `spec.dnssec` asks for waits for a person.", "Follow the message in `status.dnssec`."
+        "Signing fails, or what `spec.dnssec` asks for waits for a person.",
+        "Follow the warning, or the message in `status.dnssec`.",
     ),
     WarningReason.NOT_DELEGATED: Advice(
         "The Zone above a public Zone does not delegate to its name servers. Source objects get this Event too.",

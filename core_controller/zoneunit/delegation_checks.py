@@ -53,4 +53,5 @@ class DelegationChecks:
 
 
 def _state(zone: Zone) -> tuple[object, ...]:
-    return zone.metadata.uid, zone.metadata.deleting, zone.status.name_servers, zone.status.dnssec, is_failing(zone)
+    asked = zone.metadata.uid, zone.metadata.deleting, zone.spec.follows, zone.spec.dnssec
+    return *asked, zone.status.name_servers, zone.status.dnssec, is_failing(zone)

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from core_controller.payloads import Payloads
 from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
-from core_controller.zoneunit.delegations import parent_claims, parent_zones
+from core_controller.zoneunit.delegations import parent_claims, parent_zones, same_domain, twins_of
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import VisibleZone
 from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
@@ -71,6 +71,8 @@ class CoreGatherer:
         view = VisibleZone(zone, self._caches) if zone is not None else None
         groups = await asyncio.gather(*(self._group(entries, key, name, view, contract) for name in sorted(names)))
         unwritable = self._caches.unwritable
+        twins = twins_of(self._caches, zone, unit)
+        leaves = key.name in twins.zones and twins.is_leaving(twins.zones[key.name])
         leader = zone.leader_key if zone is not None else None
         if leader is not None:
             originals = LedgerEntries(self._caches, leader)
@@ -88,7 +90,9 @@ class CoreGatherer:
             groups=tuple(groups),
             holders=self._holders(key, entries) if ending else (),
             orphans=self._orphans(key, entries) if unit is not None and unit.metadata.deleting else (),
-            parents=tuple(parent_claims(self._caches, zone)) if zone is not None and zone.metadata.deleting else (),
+            parents=tuple(parent_claims(self._caches, zone)) if zone and (zone.metadata.deleting or leaves) else (),
+            same_domain=same_domain(self._caches, zone) if zone else (),
+            twins=twins,
             zones_above=tuple(above for above, _ in parent_zones(self._caches, zone)) if zone is not None else (),
             limits=self._limits,
             other_zones=self._other_zones(groups),
@@ -168,7 +172,8 @@ class CoreGatherer:
             return None
         domain, zone = fqdn(claim.spec.name, parent.spec.domain_name), self._caches.zones.fitting(key)
         is_deleted = zone is not None and zone.metadata.deleting and zone.spec.domain_name == domain
-        return ChildZone(domain, zone, ends=zone is not None and is_deleted and self._is_emptied(zone))
+        twins = twins_of(self._caches, zone, self._caches.units.fitting(key))
+        return ChildZone(domain, zone, ends=zone is not None and is_deleted and self._is_emptied(zone), twins=twins)
 
     def _is_emptied(self, zone: Zone) -> bool:
         """Return whether a Zone has a ledger without claims and waiting records, and no other cluster uses it."""

@@ -144,6 +144,9 @@ class CoreReconciler:
             timers.put(group.name, next_look(snapshot, group))
         if (until := watch_webhook_until(snapshot)) is not None:
             self._probe.watch(snapshot.key, until)
+        following = snapshot.zone.status.following if snapshot.zone is not None else None
+        if following is not None and following.until is not None and following.until > snapshot.now:
+            self._queue.add_after(snapshot.key, following.until - snapshot.now)
         if (first := timers.first()) is not None:
             self._timers[snapshot.key] = timers
             self._queue.add_after(snapshot.key, max(first - self._clock.now(), SHORTEST_TIMER))

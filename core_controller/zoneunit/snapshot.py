@@ -6,6 +6,7 @@ from datetime import datetime
 from enum import Enum
 
 from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.twins import Twin, Twins
 from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
 from libdnsapi.api._followers import copy_name
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
@@ -72,11 +73,12 @@ class ChildZone:
     """The named Zone, whatever its domain; None if the caches do not have it."""
     ends: bool = False
     """The Zone has this domain, is being deleted, and no RecordSet keeps its ledger any more."""
+    twins: Twins = field(default_factory=Twins)
 
 
 @dataclass(frozen=True, slots=True)
 class ParentClaim:
-    """A claim with `fromZone` at the domain of a deleted Zone."""
+    """A claim with `fromZone` at the domain of a deleted or leaving Zone, or a follower's copy there."""
 
     key: ObjectKey
     claim: RecordSet | None
@@ -84,6 +86,8 @@ class ParentClaim:
     zone: Zone
     """The parent Zone."""
     placed: tuple[PlacedItem, ...]
+    has_original: bool = False
+    """For a copy: the leader's record stays."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -248,7 +252,7 @@ class UnitSnapshot:
     orphans: tuple[PlacedItem, ...] = ()
     """While the unit is being deleted: items without a claim."""
     parents: tuple[ParentClaim, ...] = ()
-    """While the Zone is being deleted: claims of other Zones that may delegate to it."""
+    """While the Zone is being deleted or is Leaving: claims of other Zones that may delegate to it."""
     limits: LedgerLimits = field(default_factory=LedgerLimits)
     refusals: Refusals = field(default_factory=Refusals)
     """The writes that the API server refused in the first plan from this snapshot."""
@@ -273,6 +277,22 @@ class UnitSnapshot:
     followers: tuple[Zone, ...] = ()
     progress: CopyProgress | None = None
     """None until this generation of a follower has been compared with its leader."""
+    same_domain: tuple[Zone, ...] = ()
+    """The other Zones of this domain, in any namespace."""
+    twins: Twins = field(default_factory=Twins)
+
+    @property
+    def twin(self) -> Twin | None:
+        """The Zone among its twins."""
+        return self.twins.zones.get(self.key.name)
+
+    @property
+    def is_equal(self) -> bool:
+        """Whether a follower is known to have all records of its leader's zone."""
+        found, leader = self.progress, self.leader_unit.status.zone if self.leader_unit is not None else None
+        if found is None or leader is None or leader.unmanaged is None:
+            return False
+        return not (found.frozen or found.is_under_way or found.differing or leader.unmanaged.count)
 
     @property
     def protection(self) -> Protection | None:

@@ -22,7 +22,7 @@ def trim_class(document: JsonObject) -> None:
 def trim_zone(document: JsonObject) -> None:
     """Keep a Zone's spec without the adoption, its conditions, name servers, visibility and unfinished deletions."""
     object_at(document, "spec").pop("adoption", None)
-    fields = ("nameServers", "visibility", "waitingDeletions", "heldDeletions")
+    fields = ("nameServers", "visibility", "waitingDeletions", "heldDeletions", "following")
     _keep_status(document, (ConditionType.ACCEPTED, ConditionType.PROGRAMMED), *fields)
 
 

@@ -7,6 +7,7 @@ from libdnsapi.api._deletion_delay import IMMEDIATE, REVERT_TIME, delay_for, is_
 from libdnsapi.api._followers import COPY_LABEL, TOGETHER, FollowerState
 from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns._history_pages import history_label
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import (
@@ -16,7 +17,6 @@ from libdnsapi.api.names import (
     ZONE_FINALIZER,
 )
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.ledger.edits import unit_label
 from webhook.answer import ALLOWED, AdmissionAnswer, in_use
 from webhook.documents import text_at, value_at
 from webhook.review import Review
@@ -95,7 +95,7 @@ def _follower_steps(review: Review) -> str:
     standby = "set spec.follows.serve to Standby, " if is_together else ""
     is_leaving = text_at(review.old, "status", "following", "state") == FollowerState.LEAVING
     wait = "wait until Leaving is over, " if is_together or is_leaving else ""
-    copies = f"`kubectl delete recordsets -n {review.namespace} -l {COPY_LABEL}={unit_label(review.name)}`"
+    copies = f"`kubectl delete recordsets -n {review.namespace} -l {COPY_LABEL}={history_label(review.name)}`"
     return (
         f"{standby}{wait}remove spec.follows, delete the copies with {copies} and any other RecordSets, then run "
         f"`kubectl dns confirm {review.key}`"

@@ -67,6 +67,8 @@ def validate_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         return answer
     if value_at(review.old, "spec", "zone", "protection") is not None:
         return forbidden(f"Zone {review.key} is protected, so core deletes its ZoneUnit last; see the Zone's status")
+    if value_at(review.old, "spec", "zone", "servingZones"):
+        return forbidden(f"core deletes ZoneUnit {review.key} after its followers have left")
     if any(record.child == review.key or record.original is not None for _, record in snapshot.delegations):
         return forbidden(f"core deletes ZoneUnit {review.key} after the delegation to its Zone is withdrawn")
     return answer

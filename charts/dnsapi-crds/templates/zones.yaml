@@ -694,7 +694,7 @@ spec:
                 - state
                 type: object
               following:
-                description: Present with spec.follows.
+                description: Present with spec.follows, and until Leaving is over.
                 properties:
                   state:
                     description: 'Filling: first copies are under way. Behind: something differs. Equal. Serving
@@ -739,6 +739,10 @@ spec:
                     maxItems: 32
                     type: array
                     description: 'From Serving on: the name servers of both providers. Delegate to these.'
+                  until:
+                    format: date-time
+                    type: string
+                    description: When Leaving ends. Absent until the servers are removed everywhere.
                 required:
                 - state
                 - since

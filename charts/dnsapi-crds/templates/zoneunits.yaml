@@ -153,6 +153,14 @@ spec:
                     type: array
                     description: The name servers of the Zones that serve together with this one. They belong into
                       the apex NS.
+                  servingZones:
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 32
+                    type: array
+                    description: 'For core: the names of the Zones that serve together, the leader first. A follower
+                      stays until it has left.'
                 required:
                 - ref
                 - domainName

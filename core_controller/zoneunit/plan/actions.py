@@ -103,7 +103,7 @@ class UnitPlan:
     awaiting: tuple[str, ...] = ()
     """Owner names to process again at the unit's next watch event of any kind."""
     children: tuple[Zone, ...] = ()
-    """Child Zones whose delegation this pass changes. They are first compared with the live objects."""
+    """Zones whose delegation or apex NS this pass changes. They are first compared with the live objects."""
     undelegated: Zone | None = None
     """The Zone whose ledger this pass deletes. The API server is first checked for a remaining delegation."""
     namespaces: tuple[str, ...] = ()

@@ -1,10 +1,12 @@
 """One pass over a unit: the Zone, the owner names, the ledger, and the statuses that follow from them."""
 
+from collections.abc import Iterator
 from datetime import timedelta
 
 from core_controller.zoneunit.plan.acceptance.child_zones import values_in
 from core_controller.zoneunit.plan.acceptance.deletion_policy import assumed_namespaces
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
+from core_controller.zoneunit.plan.acceptance.together import with_servers
 from core_controller.zoneunit.plan.acceptance.zones import accept_zone, keeps
 from core_controller.zoneunit.plan.actions import Action, DeleteLedger, SetFinalizers, UnitPlan
 from core_controller.zoneunit.plan.final_items import final_items
@@ -49,13 +51,13 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
     if is_restoring(snapshot):
         return _restore_first(snapshot, core, actions)
     deletes = any(isinstance(action, DeleteLedger) and not action.ref.is_slice for action in actions)
-    children = tuple(child for _, decision in decided if (child := _followed_child(decision)) is not None)
+    children = tuple(child for _, decision in decided for child in _followed_children(decision))
     awaiting = _awaiting(snapshot, decided)
     return UnitPlan(
         actions,
         _requeue(core, decided),
         awaiting,
-        children,
+        (*children, *_changed_twins(snapshot)),
         snapshot.zone if deletes else None,
         namespaces=assumed_namespaces(snapshot.groups),
         left_waiting=_left_waiting(decided),
@@ -80,13 +82,20 @@ def _restore_first(snapshot: UnitSnapshot, core: Verdict | None, actions: tuple[
     return UnitPlan((*edits, *others), awaiting=tuple(group.name for group in snapshot.groups) if marks else ())
 
 
-def _followed_child(decision: ClaimDecision) -> Zone | None:
-    """Return a RecordSet's child Zone if this pass changes or withdraws the delegation to it."""
+def _changed_twins(snapshot: UnitSnapshot) -> Iterator[Zone]:
+    """Yield the Zone and its twins if this pass changes which of them serve together."""
+    if snapshot.unit is not None and with_servers(snapshot, snapshot.unit.spec.zone) != snapshot.unit.spec.zone:
+        yield from (one.zone for one in snapshot.twins.zones.values())
+
+
+def _followed_children(decision: ClaimDecision) -> Iterator[Zone]:
+    """Yield a RecordSet's child Zone and its twins if this pass changes or withdraws the delegation to it."""
     facts, item = decision.facts, decision.place.item if decision.place is not None else None
-    if facts.child is None or item is None:
-        return None
+    if facts.child is None or facts.child.zone is None or item is None:
+        return
     stored = [(values_in(place.item), place.item.is_leaving) for place in facts.placed if place.item is not None]
-    return None if (values_in(item), item.is_leaving) in stored else facts.child.zone
+    if (values_in(item), item.is_leaving) not in stored:
+        yield from [one.zone for one in facts.child.twins.zones.values()] or [facts.child.zone]
 
 
 def _core_verdict(snapshot: UnitSnapshot) -> Verdict | None:

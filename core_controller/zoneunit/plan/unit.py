@@ -5,6 +5,7 @@ The order of a deletion: the claims with an item and the waiting records go firs
 the ZoneUnit and at last the Zone. A missing object never proves anything.
 """
 
+from core_controller.zoneunit.plan.acceptance.together import WAY_OUT, with_servers
 from core_controller.zoneunit.plan.acceptance.zones import keeps, zone_target
 from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedger, SetFinalizers
 from core_controller.zoneunit.plan.deletion.withdrawals import awaited, waiting_message
@@ -56,7 +57,8 @@ def _head_edit(snapshot: UnitSnapshot, core: Verdict | None) -> EditLedger | Non
     """Return what must change in the ZoneUnit apart from its items, or None.
 
     The zone's desired state follows the Zone only while core accepts it. Copied annotations always follow, so that a
-    Zone in trouble can be paused. A ZoneUnit that is being deleted follows only the Zone that is deleted with it.
+    Zone in trouble can be paused. So do the added name servers, so that a follower can leave it. A ZoneUnit that is
+    being deleted follows only the Zone that is deleted with it.
     """
     unit, zone = snapshot.unit, snapshot.zone
     if unit is None:
@@ -70,7 +72,7 @@ def _head_edit(snapshot: UnitSnapshot, core: Verdict | None) -> EditLedger | Non
 
 def _head(snapshot: UnitSnapshot, unit: ZoneUnit, zone: Zone, core: Verdict | None) -> UnitHead | None:
     follows = core is not None and core.is_true and (zone.metadata.deleting or not unit.metadata.deleting)
-    target = zone_target(snapshot, zone) if follows else unit.spec.zone
+    target = zone_target(snapshot, zone) if follows else with_servers(snapshot, unit.spec.zone)
     ours = unit.metadata.annotations
     changes = tuple((name, _copied(zone, name)) for name in COPIED_ANNOTATIONS if ours.get(name) != _copied(zone, name))
     if target == unit.spec.zone and not changes:
@@ -123,10 +125,21 @@ def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
         return pending(_remaining(snapshot))
     if zone.metadata.deleting:
         parent = awaited(zone, unit, snapshot.parents) if unit is not None else None
-        return pending(waiting_message(zone, unit, parent)) if parent is not None else None
+        return pending(waiting_message(zone, unit, parent)) if parent is not None else _leaving(snapshot)
     if unit is None or not unit.metadata.deleting:
         return None
     return _deleted_ledger(snapshot)
+
+
+def _leaving(snapshot: UnitSnapshot) -> Verdict | None:
+    """Return why a deleted Zone stays while a ledger says that it serves together, or None."""
+    own = snapshot.twin
+    if own is None or own.unit is None or not snapshot.zone_deleting:
+        return None
+    if not any(own.name in one.members for one in snapshot.twins.zones.values()):
+        return None
+    followers = ", ".join(own.members[1:]) if own.name == own.leader else own.name
+    return pending(f"The Zone waits until Leaving is over; see status.following of {followers or own.name}. {WAY_OUT}")
 
 
 def _deleted_ledger(snapshot: UnitSnapshot) -> Verdict:
@@ -167,7 +180,7 @@ def deletion_actions(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     if zone is not None and not keeps(unit, zone):
         released = _unit_release(snapshot) if unit.metadata.deleting else ()
         return (*emptied, *zone_release(zone, unplaced=False), *released)
-    if zone is not None and awaited(zone, unit, snapshot.parents) is not None:
+    if zone is not None and zone.metadata.deleting and (awaited(zone, unit, snapshot.parents) or _leaving(snapshot)):
         return emptied
     if unit.metadata.deleting:
         return (*emptied, *_unit_release(snapshot))

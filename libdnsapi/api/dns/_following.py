@@ -45,6 +45,8 @@ class Following(WireModel):
     """What the Zone waits for, apart from single records."""
     name_servers: tuple[ServerName, ...] | None = Field(default=None, max_length=MAX_SERVERS)
     """From Serving on: the name servers of both providers. Delegate to these."""
+    until: datetime | None = None
+    """When Leaving ends. Absent until the servers are removed everywhere."""
 
 
 class UnmanagedRecords(WireModel):

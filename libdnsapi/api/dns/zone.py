@@ -124,7 +124,7 @@ class ZoneStatus(WireModel):
     dnssec: DNSSECStatus | None = None
     """Present with spec.dnssec, and while a parent Zone has a DS for this domain."""
     following: Following | None = None
-    """Present with spec.follows."""
+    """Present with spec.follows, and until Leaving is over."""
 
 
 class Zone(KubernetesObject):

@@ -48,6 +48,8 @@ class ZoneTarget(WireModel):
     """True: another Zone follows this one, so status.zone.unmanaged is wanted."""
     additional_name_servers: tuple[ServerName, ...] | None = Field(default=None, max_length=MAX_SERVERS)
     """The name servers of the Zones that serve together with this one. They belong into the apex NS."""
+    serving_zones: tuple[ServerName, ...] | None = Field(default=None, max_length=MAX_SERVERS)
+    """For core: the names of the Zones that serve together, the leader first. A follower stays until it has left."""
 
 
 class RestoredItem(WireModel):

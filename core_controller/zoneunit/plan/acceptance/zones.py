@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from core_controller.zoneunit.plan.acceptance.together import allowed_signing, with_servers
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns.references import FullRef, LocalRef
@@ -57,16 +58,17 @@ def zone_target(snapshot: UnitSnapshot, zone: Zone) -> ZoneTarget:
     payload = snapshot.zone_conversion.payload if isinstance(snapshot.zone_conversion, Converted) else {}
     adoption = payload.get("adoption")
     class_key = zone.class_key
-    return ZoneTarget(
+    target = ZoneTarget(
         ref=FullRef(namespace=zone.metadata.namespace, name=zone.metadata.name),
         observed_generation=zone.metadata.generation,
         domain_name=zone.spec.domain_name,
         zone_class_ref=FullRef(namespace=class_key.namespace, name=class_key.name),
         adoption=adoption if isinstance(adoption, dict) else None,
         protection=zone.spec.protection,
-        dnssec=zone.spec.dnssec,
+        dnssec=allowed_signing(snapshot, zone),
         followed=bool(snapshot.followers) or None,
     )
+    return with_servers(snapshot, target)
 
 
 def _reference_is_legal(check: ZoneCheck) -> Verdict | None:

@@ -121,6 +121,9 @@ def _delegates(parent: ParentClaim, child: Zone) -> bool:
     is_leaving = place is not None and place.item is not None and place.item.is_leaving
     if not is_leaving and outcome_in(parent.zone.key, parent.zone, claim) is Outcome.RETAINED:
         return False
+    if claim.original_key is not None:
+        item = None if place is None or place.is_clean or parent.has_original else place.item
+        return item is not None and has_values_of(item, child)
     if place is None or place.item is None:
         return claim.child_key == child.key and RECORDSET_FINALIZER in claim.metadata.finalizers
     return points_at(claim, place.item, child) and not (is_leaving and place.is_clean)

@@ -17,7 +17,7 @@ from core_controller.zoneunit.plan.status.following import following, not_copied
 from core_controller.zoneunit.plan.status.projection import zone_result
 from core_controller.zoneunit.plan.status.protection_advice import kept_advice, takeover_advice
 from core_controller.zoneunit.plan.status.signing import signing_advice, wrong_ds
-from core_controller.zoneunit.plan.status.undelegated import undelegated_advice
+from core_controller.zoneunit.plan.status.undelegated import delegation_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._held_deletions import deleted_before
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
@@ -97,7 +97,7 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
     about_ledger = (
         (*restore_advice(snapshot), *orphan_advice(snapshot), *kept_advice(snapshot)) if unit is not None else ()
     )
-    about_zone = (*_zone_advice(zone, found), *undelegated_advice(zone, found, snapshot.zones_above))
+    about_zone = (*_zone_advice(zone, found), *delegation_advice(snapshot, zone, found))
     advice = chain(outage_advice(snapshot), about_ledger, signing_advice(zone, found, snapshot.zones_above), about_zone)
     return found.model_copy(update={"warnings": _as_warnings(advice)})
 

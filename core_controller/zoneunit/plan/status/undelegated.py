@@ -2,10 +2,14 @@
 
 from collections.abc import Iterable, Iterator
 
+from core_controller.zoneunit.plan.acceptance.together import allowed_signing
+from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
+from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.dns._child_zones import is_gone, name_servers
 from libdnsapi.dns._other_zones import has_condition
 from libdnsapi.dns.advice import Advice
 
@@ -17,14 +21,39 @@ def current_reports(parent: Zone | None) -> tuple[ChildReport, ...]:
     return parent.status.child_zones or ()
 
 
-def undelegated_advice(zone: Zone, status: ZoneStatus, above: Iterable[Zone]) -> Iterator[Advice]:
+def delegation_advice(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
+    """Yield the warnings about the name servers that resolvers get for a Zone. A leader gets those of its domain."""
+    if not any(one.key == zone.leader_key for one in snapshot.same_domain):
+        yield from undelegated_advice(zone, status, snapshot.zones_above, snapshot.same_domain)
+    for name in snapshot.twin.members[1:] if snapshot.twin is not None else ():
+        if name not in snapshot.twins.zones:
+            yield Advice(
+                WarningReason.DELEGATION_OUTDATED,
+                f"The follower {name} is missing, and its name servers stay in the apex NS. Restore it, or remove them "
+                f'with the annotation {IGNORE_DELEGATIONS_ANNOTATION}: "true". Remove the annotation afterwards.',
+            )
+    if allowed_signing(snapshot, zone) != zone.spec.dnssec:
+        text = (
+            "Signing does not begin with serve: Together. Set the follower to Standby, and wait until Leaving is over."
+        )
+        yield Advice(WarningReason.SIGNING_STALLED, text)
+
+
+def undelegated_advice(
+    zone: Zone, status: ZoneStatus, above: Iterable[Zone], twins: tuple[Zone, ...] = ()
+) -> Iterator[Advice]:
     """Yield the warning `NotDelegated` if the parent zone does not delegate to this Zone's name servers.
 
-    `above` begins with the nearest Zone. The message has only what public DNS shows.
+    `above` begins with the nearest Zone. The message has only what public DNS shows. The delegation may also name
+    `twins`, the domain's other Zones, or only this Zone's followers.
     """
     domain, servers = zone.spec.domain_name, status.name_servers
     reports = [(one, report) for one in above for report in current_reports(one) if report.domain_name == domain]
-    if not servers or zone.metadata.deleting or not reports or any(report.leads_to(servers) for _, report in reports):
+    if not servers or zone.metadata.deleting or not reports:
+        return
+    known = {*servers, *(server for one in twins if not is_gone(one) for server in name_servers(one))}
+    equal = {*servers, *(server for one in twins if one.leader_key == zone.key for server in name_servers(one))}
+    if any(report.leads_to(known) and report.reaches(equal) for _, report in reports):
         return
     parent, report = reports[0]
     if not report.is_indirect:

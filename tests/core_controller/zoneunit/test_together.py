@@ -1,0 +1,271 @@
+"""Zones that serve together: their apexes, their delegation, and the way out. The tests play the copier."""
+
+from datetime import timedelta
+
+import pytest
+
+from core_controller.zoneunit.comparisons import Comparison
+from core_controller.zoneunit.snapshot import CopyProgress
+from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
+from libdnsapi.api.dns._following import Following
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, IGNORE_DELEGATIONS_ANNOTATION
+from tests.core_controller.zoneunit.families import (
+    CHILD,
+    FIRST,
+    SECOND,
+    assign,
+    child,
+    delegation,
+    has_hosted_zone,
+    parent,
+    prepared,
+    servers,
+)
+from tests.core_controller.zoneunit.objects import ZONE, Body, record_set, renamed, zone
+from tests.core_controller.zoneunit.world import World
+
+FOLLOWER, OTHER = ObjectKey("team", "second"), ObjectKey("team", "third")
+THIRD = ("a.third.example.net",)
+BOTH = tuple(sorted(FIRST + SECOND))
+APEX_TTL = timedelta(hours=1)
+STANDBY: JsonObject = {"spec": {"follows": {"serve": "Standby"}}}
+FORCED: JsonObject = {"metadata": {"annotations": {IGNORE_DELEGATIONS_ANNOTATION: "true"}}}
+
+
+class Providers(World):
+    """A world whose provider edits the apex NS, and whose timers wait."""
+
+    progress = CopyProgress()
+
+    def restart(self) -> None:
+        super().restart()
+        self.caches.comparisons.is_enabled = True
+        self.queue.add_after = lambda key, delay: self.later.update({key: delay})
+
+    async def provide(self) -> bool:
+        for key in set(self.api.keys(ZONE_UNITS)) - self.provider.ignored:
+            said = self.provider.zones.setdefault(key, {})
+            apex, wanted = said.get("apexServers", {}), self.added(key)
+            until = {"cachedUntil": f"{self.clock.now() + APEX_TTL:%Y-%m-%dT%H:%M:%SZ}"}
+            is_removed = set(apex.get("added", ())) - set(wanted)
+            said |= {
+                "unmanaged": {"count": 0},
+                "apexServers": apex | {"added": [*wanted]} | (until if is_removed else {}),
+            }
+        for one in map(self.zone, self.api.keys(ZONES)):
+            found = Comparison((one.metadata.uid, one.metadata.generation), self.progress)
+            if one.spec.follows and self.caches.comparisons.by_follower.get(one.key) != found:
+                self.caches.comparisons.by_follower[one.key] = found
+                self.queue.add(one.key)
+        return await super().provide() or bool(self.queue.keys)
+
+    def added(self, key: ObjectKey) -> tuple[str, ...]:
+        return self.unit(key).spec.zone.additional_name_servers or ()
+
+    @property
+    def following(self) -> Following:
+        return self.zone(FOLLOWER).status.following
+
+    @property
+    def published(self) -> tuple[object, ...]:
+        """What the leader and the follower add to their apexes, and the delegation."""
+        return self.added(CHILD), self.added(FOLLOWER), servers(self)
+
+    def warnings(self, key: ObjectKey) -> list[str]:
+        return [one.reason for one in self.zone(key).status.warnings or ()]
+
+    async def change(self, key: ObjectKey, patch: JsonObject | None) -> None:
+        """Edit a Zone, or delete it."""
+        await (self.delete(ZONES, key) if patch is None else self.edit(ZONES, key, patch))
+        await self.settle()
+
+
+def follower(key: ObjectKey = FOLLOWER, serve: str = "Together", domain: str = "team.example.com") -> Body:
+    return zone(key, domainName=domain, protection={}, follows={"name": CHILD.name, "serve": serve})
+
+
+async def settled(*more: Body) -> Providers:
+    world = Providers()
+    prepared(world).put(parent(), child(), *more)
+    assign(world, SECOND, FOLLOWER)
+    assign(world, THIRD, OTHER)
+    await world.settle()
+    return world
+
+
+async def test_servers_are_added_when_equal_delegated_when_reported_and_kept_when_behind() -> None:
+    world = await settled(delegation())
+    world.put(follower())
+    for differing, dead, state, published in (
+        (1, set(), "Behind", ((), (), FIRST)),
+        (0, {CHILD}, "Equal", (SECOND, FIRST, FIRST)),
+        (0, set(), "Serving", (SECOND, FIRST, BOTH)),
+        (1, set(), "Behind", (SECOND, FIRST, BOTH)),
+    ):
+        world.progress, world.provider.ignored = CopyProgress(differing=differing), dead
+        await world.settle()
+        assert (world.following.state, world.published) == (state, published)
+        assert world.following.name_servers == (BOTH if BOTH in published else None)
+
+
+async def test_a_restart_writes_nothing() -> None:
+    world = await settled(follower(), delegation(to=FOLLOWER))
+    before = sum(world.api.writes().values())
+    world.restart()
+    await world.settle()
+    assert (sum(world.api.writes().values()), servers(world)) == (before, BOTH)
+
+
+@pytest.mark.parametrize("dead", [{CHILD}, {FOLLOWER}, {CHILD, FOLLOWER}])
+async def test_lost_statuses_remove_no_server(dead: set[ObjectKey]) -> None:
+    world = await settled(follower(), delegation())
+    for kind in (ZONES, ZONE_UNITS):
+        for key in (CHILD, FOLLOWER):
+            await world.api.replace(kind, key, world.api.read(kind, key) | {"status": {}}, subresource="status")
+    world.progress, world.provider.ignored = CopyProgress(is_under_way=True), dead
+    world.restart()
+    await world.settle()
+    assert world.published == (SECOND, FIRST, BOTH)
+
+
+async def test_a_stale_standby_removes_no_server() -> None:
+    world = await settled(follower(), delegation())
+    await world.edit(ZONES, FOLLOWER, STANDBY)
+    await world.sync()
+    await world.edit(ZONES, FOLLOWER, {"spec": {"follows": {"serve": "Together"}}})
+    await world.reconcile()
+    assert world.published == (SECOND, FIRST, BOTH)
+
+
+async def test_the_servers_of_a_missing_follower_stay_until_the_owner_removes_them() -> None:
+    world = await settled(follower(), delegation())
+    await world.edit(ZONES, FOLLOWER, {"metadata": {"finalizers": None}})
+    await world.change(FOLLOWER, None)
+    assert (world.published, world.warnings(CHILD)) == ((SECOND, FIRST, BOTH), ["DelegationOutdated"])
+    await world.change(CHILD, FORCED)
+    assert (world.added(CHILD), servers(world), world.warnings(CHILD)) == ((), FIRST, [])
+
+
+@pytest.mark.parametrize(("patch", "ttl", "end"), [(STANDBY, 300, "Equal"), ({"spec": {"follows": None}}, 7200, None)])
+async def test_leaving_lasts_for_the_longer_ttl_of_apex_and_delegation(
+    patch: JsonObject, ttl: int, end: str | None
+) -> None:
+    world = await settled(follower(), delegation(ttl=ttl))
+    await world.change(FOLLOWER, patch)
+    world.restart()
+    await world.wait(max(APEX_TTL, timedelta(seconds=ttl)) - timedelta(minutes=1))
+    assert (world.following.state, world.following.name_servers, world.published) == ("Leaving", None, ((), (), FIRST))
+    await world.wait(world.later[FOLLOWER])
+    assert (world.following and world.following.state) == end
+    assert world.unit(CHILD).spec.zone.serving_zones is None
+
+
+@pytest.mark.parametrize("deleted", [FOLLOWER, CHILD])
+async def test_a_deletion_waits_until_leaving_is_over(deleted: ObjectKey) -> None:
+    world = await settled(follower(), delegation())
+    await world.change(deleted, None)
+    assert (world.following.state, world.unit(deleted).metadata.deleting) == ("Leaving", False)
+    await world.wait(APEX_TTL)
+    assert world.api.read(ZONES, deleted) is None
+    assert servers(world) == (FIRST if deleted == FOLLOWER else None)
+
+
+@pytest.mark.parametrize("dead", [CHILD, ZONE])
+async def test_an_annotation_ends_the_wait_for_a_dead_provider(dead: ObjectKey) -> None:
+    world = await settled(follower(), delegation())
+    world.provider.ignored = {dead}
+    await world.change(FOLLOWER, None)
+    await world.wait(2 * APEX_TTL)
+    assert IGNORE_DELEGATIONS_ANNOTATION in world.following.message
+    await world.change(FOLLOWER, FORCED)
+    assert (world.api.read(ZONES, FOLLOWER), world.added(CHILD), world.warnings(CHILD)) == (None, (), [])
+
+
+async def test_each_of_several_followers_lists_the_others_and_leaves_alone() -> None:
+    world = await settled(follower(), follower(OTHER), delegation())
+    assert (world.added(OTHER), set(servers(world))) == (BOTH, {*BOTH, *THIRD})
+    assert world.following.name_servers == servers(world)
+    await world.change(OTHER, None)
+    await world.wait(APEX_TTL)
+    assert (world.following.name_servers, world.published) == (BOTH, (SECOND, FIRST, BOTH))
+    assert world.api.read(ZONES, OTHER) is None
+
+
+async def test_new_name_servers_of_a_follower_replace_its_old_ones() -> None:
+    world = await settled(follower(), delegation())
+    assign(world, THIRD, FOLLOWER)
+    await world.settle()
+    assert world.published == (THIRD, FIRST, tuple(sorted(FIRST + THIRD)))
+
+
+@pytest.mark.parametrize(
+    ("domain", "report", "words"),
+    [
+        ("example.org", {}, "one domain"),
+        ("team.example.com", {"visibility": "Private"}, "is private"),
+        ("team.example.com", {"dnssec": {"state": "Ready"}}, "signed"),
+    ],
+)
+async def test_core_does_not_begin_what_admission_would_refuse(domain: str, report: JsonObject, words: str) -> None:
+    world = await settled(delegation())
+    world.provider.zones[FOLLOWER] |= report
+    world.put(follower(domain=domain))
+    await world.settle()
+    assert (world.following.state, world.published) == ("Equal", ((), (), FIRST))
+    assert words in world.following.message
+
+
+@pytest.mark.parametrize("key", [CHILD, FOLLOWER])
+async def test_signing_begins_only_after_leaving(key: ObjectKey) -> None:
+    world = await settled(follower())
+    await world.change(key, {"spec": {"dnssec": {"state": "Signed"}}})
+    assert (world.added(CHILD), world.warnings(key)) == (SECOND, ["SigningStalled"])
+    await world.change(FOLLOWER, STANDBY)
+    assert world.unit(key).spec.zone.dnssec.state is None
+    await world.wait(APEX_TTL)
+    assert world.unit(key).spec.zone.dnssec.state == "Signed"
+
+
+@pytest.mark.parametrize(
+    ("follows", "delegated", "warned"),
+    [
+        (False, BOTH, []),
+        (False, FIRST, [FOLLOWER]),
+        (False, BOTH + THIRD, [CHILD, FOLLOWER]),
+        (True, FIRST, []),
+        (True, SECOND, []),
+        (True, THIRD, [CHILD]),
+    ],
+)
+async def test_a_delegation_may_name_both_zones(
+    follows: bool, delegated: tuple[str, ...], warned: list[ObjectKey]
+) -> None:
+    world = await settled()
+    report = {"domainName": "team.example.com", "delegatedAt": "team.example.com", "nameServers": [*delegated]}
+    world.provider.zones[ZONE]["childZones"] = [report]
+    world.put(follower(serve="Standby") if follows else child(FOLLOWER))
+    await world.settle()
+    assert [key for key in (CHILD, FOLLOWER) if "NotDelegated" in world.warnings(key)] == warned
+
+
+@pytest.mark.parametrize("is_withdrawn", [True, False])
+async def test_a_deleted_child_waits_for_the_copy_of_a_withdrawn_delegation(is_withdrawn: bool) -> None:
+    spare, fixed = ObjectKey(ZONE.namespace, "spare"), {"nameServers": [*FIRST]}
+    key = ObjectKey(ZONE.namespace, copy_name(spare.name, "team", "NS"))
+    copy = renamed(record_set("team", type="NS", a=None, ns=fixed, zoneRef={"name": spare.name}), key.name)
+    copy[1]["metadata"]["annotations"] = {
+        ORIGINAL_ANNOTATION: "team/delegation",
+        DELETION_POLICY_ANNOTATION: "Immediate",
+    }
+    original = delegation() if is_withdrawn else delegation(ns=fixed)
+    world = await settled(zone(spare, protection={}, follows={"name": ZONE.name}), original, copy)
+    await world.change(CHILD, None)
+    assert has_hosted_zone(world) is is_withdrawn
+    await world.delete(RECORD_SETS, key)
+    await world.settle()
+    await world.wait(timedelta(minutes=1))
+    assert not has_hosted_zone(world)
