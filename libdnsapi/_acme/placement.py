@@ -115,14 +115,14 @@ def record_for(namespace: str, dns_name: str, solver: ChallengeSolver) -> Challe
 def place_record(
     record: ChallengeRecord, zones: Sequence[Zone], labels: Mapping[str, str], named: Zone | None = None
 ) -> PlacedRecord | Unsolvable:
-    """Choose among the Zones whose domain contains the record.
+    """Choose among the Zones whose domain contains the record. A follower counts only if the issuer names it.
 
     `labels` are those of the record's namespace. `named` is the Zone of `zoneRef`, whatever its domain.
     """
-    meant = [zone for zone in zones if record.zone_key in {None, zone.key}]
+    meant = [zone for zone in zones if (zone.key == record.zone_key if record.zone else zone.leader_key is None)]
     places = [PlacedRecord(record, zone) for zone in meant if not zone_problem(zone)]
     if not places and record.zone is None:
-        return Unsolvable(f"No public Zone that is Programmed contains {record.fqdn}. {_outside_hint(record)}")
+        return _without_zone(record, has_follower=not all(map(zone_problem, zones)))
     if not places:
         fitting = place_record(replace(record, zone=None), zones, labels)
         return _wrong_zone_ref(record, meant[0] if meant else named, fitting, contains=bool(meant))
@@ -147,6 +147,14 @@ def zone_problem(zone: Zone) -> str:
         ZoneVisibility.UNKNOWN: "is not Programmed",
     }
     return "is being deleted" if zone.metadata.deleting else problems.get(visibility_of(zone), "")
+
+
+def _without_zone(record: ChallengeRecord, *, has_follower: bool) -> Unsolvable:
+    if has_follower:
+        return Unsolvable(
+            f"The Zone for {record.fqdn} follows another. To use it, name it in config.zoneRef of the issuer's solver."
+        )
+    return Unsolvable(f"No public Zone that is Programmed contains {record.fqdn}. {_outside_hint(record)}")
 
 
 def _outside_hint(record: ChallengeRecord) -> str:

@@ -107,9 +107,12 @@ def _wanted_name(challenge: Challenge | None) -> tuple[str, ...]:
 
 
 def _published_name(found: RecordSet | None) -> tuple[str, ...]:
-    if found is None or role_of(found) != TOKENS or FQDN_ANNOTATION not in found.metadata.annotations:
+    if found is None or role_of(found) != TOKENS:
         return ()
-    return (f"{found.metadata.namespace}/{found.metadata.annotations[FQDN_ANNOTATION]}",)
+    if FQDN_ANNOTATION in found.metadata.annotations:
+        return (f"{found.metadata.namespace}/{found.metadata.annotations[FQDN_ANNOTATION]}",)
+    # Core leaves a token's copy behind when its Zone stops following. It would block the next Challenge.
+    return (str(found.key),) if found.has_copy_key else ()
 
 
 def _deciding(zone: Zone | None) -> object:

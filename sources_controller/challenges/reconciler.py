@@ -18,7 +18,7 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 from sources_controller.challenges.plan import CreateTokens, DeleteTokens, TokenAction, UpdateTokens, plan_tokens
-from sources_controller.challenges.wildcards.reconciler import WildcardReconciler
+from sources_controller.challenges.wildcards.reconciler import OPEN, RETRY, WildcardReconciler
 
 BY_NAME = "name"
 """The index of open Challenges and of their RecordSets. Its values are `namespace/fqdn`, like the queue's keys."""
@@ -42,6 +42,8 @@ class ChallengeReconciler:
         store = self.challenges.store
         challenges = [*filter(None, map(store.get, store.by_index(BY_NAME, str(key))))]
         existing = [*filter(None, map(self.record_sets.get, self.record_sets.by_index(BY_NAME, str(key))))]
+        if any(one.has_copy_key and self._is_presented(one) for one in existing):
+            return Result(RETRY)
         wait = None
         for action in plan_tokens([(one, self.policies.place(record_of(one))) for one in challenges], existing):
             loss = self.wildcards.admit(action.place, action.owners) if isinstance(action, CreateTokens) else ""
@@ -57,6 +59,12 @@ class ChallengeReconciler:
             if loss:
                 self._warn(challenges, WarningReason.ENDS_WILDCARD, loss)
         return Result(wait)
+
+    def _is_presented(self, former_copy: RecordSet) -> bool:
+        """Return True if a certificate authority may be looking for one of these tokens."""
+        store, tokens = self.challenges.store, former_copy.spec.txt.values if former_copy.spec.txt else ()
+        running = filter(None, map(store.fitting, store.by_index(OPEN, OPEN)))
+        return any(one.status.presented and one.spec.key in tokens for one in running)
 
     def _warn(self, challenges: Iterable[Challenge], reason: str, note: str) -> None:
         for challenge in challenges:

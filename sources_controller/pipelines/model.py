@@ -69,9 +69,11 @@ class TargetZone:
     visibility: Visibility | None = Visibility.PUBLIC
     """Public or private. None while it is unknown."""
     name_servers: tuple[str, ...] = ()
+    """Its own, and those of its leader and followers for the same domain. A delegation may lead to any of them."""
     children: tuple[ChildReport, ...] = field(default=(), hash=False)
     deletion_delay: timedelta = timedelta()
     is_protected: bool = False
+    leader: ObjectKey | None = None
 
     def passes(self, pin: str | None) -> bool:
         """Return True if an object has no pin, or is pinned to this Zone's hosted zone."""
@@ -91,6 +93,12 @@ class TargetZone:
     def adopts_by_name(self) -> bool:
         """Whether `adoption: Matching` works at the Zone's provider."""
         return any(row.adopts_by_name and row.group == self.provider.name for row in BUILT_IN)
+
+
+def is_one_choice(zones: Collection[TargetZone]) -> bool:
+    """Return True for one Zone of a domain, and for a leader and its followers. These all get a name."""
+    is_known = all(one.visibility is not None for one in zones)
+    return len(zones) == 1 or (is_known and len({one.leader or one.key for one in zones}) == 1)
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,6 +140,8 @@ class Pipeline:
     """The pipeline's Zones that publish nothing, because another of its Zones manages the same provider zone."""
     replaced: tuple[tuple[ObjectKey, str], ...] = ()
     """The pipeline's former Zones whose provider zone was recreated, each with the new zone id."""
+    skipped_followers: tuple[ObjectKey, ...] = ()
+    """The Zones that the pipeline would use if they followed no other."""
     _positions: dict[str, list[int]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
@@ -211,7 +221,7 @@ class Pipeline:
 
     def leads_into(self, zone: TargetZone, name: str) -> bool:
         """Return True if a name is in this Zone, and not in a deeper Zone of the pipeline with the same visibility."""
-        return (zone,) in self.longest_zones(name).values()
+        return any(zone in some and is_one_choice(some) for some in self.longest_zones(name).values())
 
     def zones_of(self, name: str) -> tuple[TargetZone, ...]:
         """Return the Zones that may get a name."""
@@ -297,13 +307,17 @@ def pipeline_of(
     defaults = spec.defaults or PipelineDefaults()
     problem = next(map(str, pipeline_filter_problems(spec, source.metadata.namespace)), None)
     ids = ZoneIDFilter(spec.zone_id_filter or ())
-    taken = (zone for zone in _sorted(zones) if _takes(source, zone, namespaces, home))
-    targets = (_target(source, zone) for zone in taken if ids.admits(zone.spec.adoption, _provider_data(zone)))
-    visibilities = wanted_visibilities(spec)
+    every, visibilities = _sorted(zones), wanted_visibilities(spec)
+    servers = _shared_servers(every)
+    taken = (zone for zone in every if _takes(source, zone, namespaces, home))
+    targets = (_target(source, zone, servers) for zone in taken if ids.admits(zone.spec.adoption, _provider_data(zone)))
+    fitting = [zone for zone in targets if zone.visibility in (*visibilities, None)]
+    skipped = {zone.key for zone in fitting if zone.leader is not None} - _named(source)
     return Pipeline(
         key=source.key,
         owner_id=spec.owner_id(source.key),
-        zones=tuple(zone for zone in targets if zone.visibility in (*visibilities, None)),
+        zones=tuple(zone for zone in fitting if zone.key not in skipped),
+        skipped_followers=tuple(sorted(skipped)),
         include=tuple(map(_suffix, (filters.include if filters is not None else None) or ())),
         exclude=tuple(map(_suffix, (filters.exclude if filters is not None else None) or ())),
         policy=spec.policy or "sync",
@@ -340,9 +354,13 @@ def _takes(source: PipelineObject, zone: Zone, namespaces: Mapping[str, Labels],
     return _selects(source, source.spec.zones, zone) and _may_use(source, zone, namespaces)
 
 
+def _named(source: PipelineObject) -> set[ObjectKey]:
+    refs = source.spec.zones.refs if source.spec.zones is not None else None
+    return {ref.key(source.metadata.namespace) for ref in refs or ()}
+
+
 def _selects(source: PipelineObject, selection: ZoneSelection, zone: Zone) -> bool:
-    named = {ref.key(source.metadata.namespace) for ref in selection.refs or ()}
-    if zone.key in named:
+    if zone.key in _named(source):
         return True
     labels = zone.metadata.labels
     earlier = (labels | {PIPELINE_LABEL: label} for label in former_pipelines(zone))
@@ -367,10 +385,22 @@ def _provider_data(zone: Zone) -> JsonObject | None:
     return zone.status.provider.data if zone.status.provider is not None else None
 
 
-def _target(source: PipelineObject, zone: Zone) -> TargetZone:
+def _shared_servers(zones: Collection[Zone]) -> dict[ObjectKey, list[str]]:
+    """Return for each public leader and follower the name servers of those among them that have its domain."""
+    leaders = {zone.leader_key for zone in zones if zone.leader_key is not None}
+    groups: dict[tuple[ObjectKey, str], list[str]] = {}
+    shared = {}
+    for zone in zones if leaders else ():
+        if (leader := zone.leader_key or zone.key) in leaders and zone.status.visibility is None:
+            shared[zone.key] = groups.setdefault((leader, zone.spec.domain_name), [])
+            shared[zone.key].extend(zone.status.name_servers or ())
+    return shared
+
+
+def _target(source: PipelineObject, zone: Zone, shared: Mapping[ObjectKey, list[str]]) -> TargetZone:
     hosted_zone_id = str((_provider_data(zone) or {}).get("hostedZoneID") or "")
     visibility = managed_visibility(zone) if source.spec.is_managed else reported_visibility(zone)
-    servers, children = zone.status.name_servers or (), zone.status.child_zones or ()
+    servers, children = tuple(shared.get(zone.key, zone.status.name_servers or ())), zone.status.child_zones or ()
     spec, delay = zone.spec, timedelta() if zone.spec.protection is None else zone.spec.protection.delay
     return TargetZone(
         zone.key,
@@ -382,6 +412,7 @@ def _target(source: PipelineObject, zone: Zone) -> TargetZone:
         children,
         delay,
         spec.protection is not None,
+        zone.leader_key,
     )
 
 

@@ -20,6 +20,7 @@ from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.patches import replacing
+from sources_controller.pipelines.followers import without_followers
 from sources_controller.pipelines.inheritance import label_of
 from sources_controller.pipelines.managed import (
     ManagedObject,
@@ -170,12 +171,14 @@ class PipelineReconciler:
     def _needed(self, source: PipelineObject, pipeline: Pipeline) -> tuple[list[ManagedObject], ObjectKey | None]:
         """Return the objects that a managed pipeline needs, and another pipeline's Zone for the same provider zone."""
         home, wanted = source.metadata.namespace or self._home, self._tables.wanted_zones(source)
-        zones = [zone for zone in self._tables.zones() if zone.metadata.namespace == home]
+        every = self._tables.zones()
+        zones = [zone for zone in every if zone.metadata.namespace == home]
         served = [(zone, found) for zone in zones if (found := stands_for(zone, pipeline, wanted)) is not None]
         own = [(zone, found) for zone, found in served if label_of(zone) == pipeline.label]
         owned = {found.id for _, found in own}
         elsewhere = {found.id: zone.key for zone, found in served if zone.key.name != zone_name(pipeline, found)}
         free = [found for some in wanted.by_domain.values() for found in some if found.id not in elsewhere]
+        free = without_followers(free, every, pipeline.label, home)
         labelled = [zone.key for zone in zones if zone.metadata.labels.get(PIPELINE_LABEL) == pipeline.label]
         objects = inherited_objects(source, pipeline, (zone for zone, _ in own))
         objects += [one for zone, found in own for one in corrections(zone, pipeline, found)]

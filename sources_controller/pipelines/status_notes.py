@@ -55,6 +55,8 @@ def left_out(pipeline: Pipeline, private: Sequence[FoundZone]) -> Iterator[str]:
             f"these private hosted zones match and get no updates: {_shown(private)}; set spec.config.{ZONE_TYPE} to"
             " any to publish there too, or to public to hide this note"
         )
+    if followers := ", ".join(map(str, pipeline.skipped_followers[:ZONES_SHOWN])):
+        yield f"it creates and updates no RecordSets in these followers unless spec.zones.refs names them: {followers}"
     is_selective = len(pipeline.visibilities) == 1
     if unknown := [str(zone.key) for zone in pipeline.zones if zone.visibility is None and is_selective]:
         yield f"these Zones do not say yet whether they are public or private: {', '.join(unknown[:ZONES_SHOWN])}"

@@ -12,6 +12,7 @@ from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvide
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.runtime.store import Store
+from sources_controller.pipelines.followers import without_followers
 from sources_controller.pipelines.inheritance import WantedZones, duplicates, label_of
 from sources_controller.pipelines.managed import found_zones, managed_name, spec_problem, without_lost
 from sources_controller.pipelines.model import Labels, Pipeline, PipelineObject, PipelineTable, pipeline_of
@@ -145,7 +146,8 @@ class PipelineTables:
         left = {zone.key for zone in without_lost((zone for zone in zones if zone.key in own), found)}
         spare = duplicates(zone for zone in zones if zone.key in left)
         matching, lost = matching_zones(source, made, found), own - left
-        lacking = {(zone.domain, zone.visibility) for zone in matching}
+        free = without_followers(matching, zones, made.label, source.metadata.namespace or self._home)
+        lacking = {(zone.domain, zone.visibility) for zone in free}
         lacking -= {(zone.domain, zone.visibility) for zone in made.zones}
         can_start = made.problem is None and spec_problem(source) is None and source.key not in self.refused
         return replace(

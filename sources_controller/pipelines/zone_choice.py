@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.pipelines.model import Pipeline, TargetZone
+from sources_controller.pipelines.model import Pipeline, TargetZone, is_one_choice
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,9 +21,9 @@ def choose_zones(pipeline: Pipeline, name: str) -> ZoneChoice:
     A Zone of unknown visibility is chosen only if it would be with either visibility.
     """
     longest = pipeline.longest_zones(name)
-    single = [zones[0] for zones in longest.values() if len(zones) == 1]
+    single = [one for zones in longest.values() if is_one_choice(zones) for one in zones]
     chosen = tuple(dict.fromkeys(one for one in single if one.visibility is not None or single.count(one) > 1))
-    unclear = {key: zones for key, zones in longest.items() if len(zones) > 1 or zones[0].visibility is None}
+    unclear = {key: zones for key, zones in longest.items() if not is_one_choice(zones) or zones[0].visibility is None}
     if not unclear:
         return ZoneChoice(chosen)
     undecided = (zone for key in unclear for zone in pipeline.zones_around(name, key) if zone not in chosen)

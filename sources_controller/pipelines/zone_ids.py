@@ -25,8 +25,12 @@ class ZoneIDFilter:
 
     def admits(self, *documents: JsonObject | None) -> bool:
         """Whether the id in a Zone's adoption or provider data passes. A zone whose id is unknown does not."""
-        ids = ((prefix, _at(one, path)) for one in documents for path, prefix in _PLACES.items())
-        return not self.entries or any(f"{prefix}{id_}".endswith(self.entries) for prefix, id_ in ids if id_)
+        return not self.entries or any(id_.endswith(self.entries) for one in documents for id_ in zone_ids(one))
+
+
+def zone_ids(document: JsonObject | None) -> set[str]:
+    """Return the ids in a Zone's adoption or provider data."""
+    return {f"{prefix}{id_}" for path, prefix in _PLACES.items() if (id_ := _at(document, path))}
 
 
 def _at(value: JsonValue, path: tuple[str, ...]) -> JsonValue:

@@ -16,7 +16,7 @@ from libdnsapi.api.reasons import Reason, WarningReason
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.delegation import delegates, is_above
-from sources_controller.pipelines.model import TargetZone
+from sources_controller.pipelines.model import TargetZone, is_one_choice
 from sources_controller.pipelines.routing import ZonePlacement
 from sources_controller.pipelines.visibility import Visibility
 from sources_controller.records.object_names import has_own_name
@@ -42,7 +42,7 @@ def parents_of(name: str, child: ZonePlacement, existing: Sequence[RecordSet], w
         made = [one for one in existing if has_own_name(one)]  # a user's copy never goes
         own, below = (standing_in(pipeline.key, zone.key, made) for zone in (parent, child.zone))
         delegated = delegates(parent, child.zone, above)
-        is_clear = sum(one.domain == parent.domain for one in above) == 1
+        is_clear = is_one_choice([one for one in above if one.domain == parent.domain])
         gets_it = bool(own) or (delegated is False and is_clear and needs_delegation(child, existing))
         if own and delegated and below and all(map(is_live, below)) and pipeline.policy == "sync":
             wait = _ttl(parent.key, max(one.spec.ttl or pipeline.ttl for one in own))

@@ -97,6 +97,16 @@ def obstacle(
     return _status_obstacle(place, found, rivals)
 
 
+def copy_obstacle(key: str, place: PlacedRecord, copy: RecordSet | None) -> Underway | Unsolvable | None:
+    """Return why an ACME token is not live at a follower, or None if it is."""
+    if copy is None or copy.metadata.deleting or copy.spec.txt is None or key not in copy.spec.txt.values:
+        return Underway(
+            f"The token for {place.record.fqdn} is not yet copied to Zone {place.zone.key}, which resolvers may ask "
+            "too. If this lasts, ask that Zone's owner to look at its status.following."
+        )
+    return _status_obstacle(place, copy, ())
+
+
 def _status_obstacle(place: PlacedRecord, found: RecordSet, rivals: Sequence[Rival]) -> Underway | Unsolvable | None:
     not_live = f"The TXT record {place.record.fqdn} in Zone {place.zone.key} is not live."
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):

@@ -14,7 +14,8 @@ from libdnsapi.api.meta import ObjectKey, WireModel
 from libdnsapi.runtime.clock import bounded
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Change
-from webhook.acme.progress import Rival, Underway, expected_at, obstacle, other_zone
+from webhook.acme.followers import copies_of, is_standby
+from webhook.acme.progress import Rival, Underway, copy_obstacle, expected_at, obstacle, other_zone
 from webhook.lookup.tallies import KnownRecordSets
 
 LONGEST_WAIT = timedelta(seconds=20)
@@ -27,6 +28,11 @@ OTHER_ZONE_WAIT = timedelta(minutes=5)
 
 Only a refusal shows on the Challenge. It must end, because cert-manager's own check may succeed all the same: its
 resolver may hide the SOA record, or it may remember the zone from before a delegation.
+"""
+STANDBY_WAIT = timedelta(seconds=90)
+"""How long a Challenge whose token is live at the leader waits for a follower with `serve: Standby`.
+
+During a move, the domain may already be delegated to that follower. But a dead standby must not block certificates.
 """
 BY_KEY = "key"
 
@@ -52,6 +58,8 @@ class Solver:
         self._known = known or KnownRecordSets()
         self._first_told: dict[ObjectKey, float] = {}
         """When each open Challenge was first refused for another zone."""
+        self._first_live: dict[ObjectKey, float] = {}
+        """When each open Challenge began to wait for a standby."""
         self._challenges = watch_challenges(manager, {BY_KEY: lambda one: (one.spec.key,) if one.is_open else ()}).store
         self._record_sets = watch_challenge_records(manager).store
         self._changed = asyncio.Event()
@@ -70,6 +78,7 @@ class Solver:
     def _forget(self, change: Change[Challenge]) -> None:
         if change.new is None or not change.new.is_open:
             self._first_told.pop(change.key, None)
+            self._first_live.pop(change.key, None)
 
     def _wake(self, _change: object) -> None:
         self._changed.set()
@@ -102,12 +111,25 @@ class Solver:
         place = self._place(challenge, request)
         if isinstance(place, Unsolvable):
             return place
-        return obstacle(request.key, place, self._record_sets.fitting(place.key), self._rivals(place))
+        own = obstacle(request.key, place, self._record_sets.fitting(place.key), self._rivals(place))
+        return own or self._obstacle_at_followers(challenge, place)
+
+    def _obstacle_at_followers(self, challenge: Challenge, place: PlacedRecord) -> Underway | Unsolvable | None:
+        for key, copy in copies_of(place, self._policies.containing(place.record.fqdn)).items():
+            found = copy_obstacle(challenge.spec.key, copy, self._record_sets.fitting(key))
+            if found and (not is_standby(copy.zone) or (isinstance(found, Underway) and self._may_wait(challenge))):
+                return found
+        return None
+
+    def _may_wait(self, challenge: Challenge) -> bool:
+        now = self._clock.monotonic()
+        return now - self._first_live.setdefault(challenge.key, now) < STANDBY_WAIT.total_seconds()
 
     def _rivals(self, place: PlacedRecord) -> list[Rival]:
+        named = ((one, self._record_sets.fitting(one.key)) for one in self._known.named(place.zone.key, place.name))
         return [
-            Rival(one.key, one.type, is_for_challenges=self._record_sets.fitting(one.key) is not None)
-            for one in self._known.named(place.zone.key, place.name)
+            Rival((tokens and tokens.original_key) or one.key, one.type, is_for_challenges=tokens is not None)
+            for one, tokens in named
             if one.held and not one.leaving and one.key != place.key
         ]
 

@@ -73,7 +73,7 @@ def _usable(record: ChallengeRecord, caches: Caches) -> ChallengeRecord | Unsolv
     answers = any(
         visibility_of(zone) is not ZoneVisibility.PRIVATE and not _hidden(PlacedRecord(record, zone), caches)
         for zone in caches.policies.containing(record.fqdn)
-        if named is None or named.key(zone.key.namespace) == zone.key
+        if (named.key(zone.key.namespace) == zone.key if named else zone.leader_key is None)
     )
     return record if answers else None
 

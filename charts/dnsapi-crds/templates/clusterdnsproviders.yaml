@@ -61,7 +61,8 @@ spec:
                   and credentialsRef.'
                 properties:
                   selector:
-                    description: Labels of Zones; an empty selector matches every Zone that the pipeline may use.
+                    description: Labels of Zones; an empty selector matches every Zone that the pipeline may use,
+                      except followers.
                     properties:
                       matchLabels:
                         additionalProperties:

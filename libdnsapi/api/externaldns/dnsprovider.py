@@ -136,7 +136,7 @@ class ZoneSelection(WireModel):
     )
 
     selector: LabelSelector | None = None
-    """Labels of Zones; an empty selector matches every Zone that the pipeline may use."""
+    """Labels of Zones; an empty selector matches every Zone that the pipeline may use, except followers."""
     refs: tuple[LocalRef, ...] | None = Field(default=None, min_length=1, max_length=100)
     """Zones by name; the namespace defaults to that of the object, and must be given in a ClusterDNSProvider."""
 

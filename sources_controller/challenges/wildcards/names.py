@@ -19,7 +19,14 @@ _WITHOUT_CONTENT = ("zoneRef", "provider", "type", "name", "setIdentifier", "ado
 
 
 def role_of(found: RecordSet) -> str:
-    """Return TOKENS or COPIES for a RecordSet that was made from Challenges, and "" for all others."""
+    """Return TOKENS or COPIES for a RecordSet that was made from Challenges, and "" for all others.
+
+    A follower's copy has the labels of its original, but belongs to core.
+    """
+    return "" if found.original_key else _labelled_role(found)
+
+
+def _labelled_role(found: RecordSet) -> str:
     labels = found.metadata.labels
     return TOKENS if labels.get(ACME_CHALLENGE_LABEL) == "true" else COPIES if is_wildcard_copy(labels) else ""
 
@@ -34,7 +41,7 @@ def _is_waiting(found: RecordSet) -> bool:
 
 
 def _is_ordinary(found: RecordSet) -> bool:
-    return not role_of(found) and not is_preview(found.spec.adoption)
+    return not _labelled_role(found) and not is_preview(found.spec.adoption)
 
 
 def _at_or_below(found: RecordSet) -> Iterator[str]:
