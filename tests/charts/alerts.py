@@ -300,6 +300,22 @@ CASES: dict[str, Case] = {
         "Resolvers may refuse the zone team/example: its signing fails, or its DS fits no key.",
         {f"route53_zone_dnssec_broken{{{_ZONE}}}": "0x14 1 0x90"},
     ),
+    "DnsapiFollowerBehind": Case(
+        {f"dnsapi_follower_behind_seconds{{{_ZONE}}}": "0+60x90"},
+        11,
+        _IN_ZONE,
+        "The Zone team/example has been behind its leader for more than ten minutes: their answers may differ. "
+        "Its status.following says why.",
+        {f"dnsapi_follower_behind_seconds{{{_ZONE}}}": "2 2 2+60x9"},
+    ),
+    "DnsapiCopyOutdated": Case(
+        {f'dnsapi_follower_outdated_copy{{{_ZONE},record="www A"}}': "_x5 1"},
+        5,
+        {**_IN_ZONE, "record": "www A"},
+        "The follower team/example still answers with the old content of www A: an edit cannot be copied. "
+        "Keep the old target running, and follow the warning NotCopied of the RecordSet.",
+        {f'dnsapi_follower_outdated_copy{{{_ZONE},record="www A"}}': "1x3 stale"},
+    ),
     "DnsapiZonePaused": Case(
         {f"route53_zone_paused{{{_ZONE}}}": "0x10 1x800"},
         740,
