@@ -140,7 +140,7 @@ def following(cluster: Cluster, namespace: str) -> Iterator[Finding]:
         if found := followers.progress(zone):
             waits = found.is_behind or "message" in found.status
             result = ExplanationResult.WAIT if waits else ExplanationResult.OK
-            yield Finding("follower", result, found.as_line(zone), "reference/kubectl-dns.md#followers" * waits)
+            yield Finding("follower", result, found.as_line(zone), "reference/followers.md" * waits)
 
 
 def protection(cluster: Cluster, namespace: str) -> Iterator[Finding]:

@@ -1,6 +1,6 @@
 """Reads what an undo needs from the cluster, and plans it for all Zones concerned."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 
 from kubectl_dns.client.cluster import DNS, Cluster, Document
@@ -11,7 +11,7 @@ from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from kubectl_dns.undo import check, teams
-from kubectl_dns.undo.notes import Remark, Step
+from kubectl_dns.undo.notes import Note, Remark, Step
 from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, is_about_copy, plan
 
 SHOWN = 20
@@ -32,7 +32,7 @@ def find(
     plans = dict(_plans(read, question, around))
     if name and sum(one.is_relevant for one in plans.values()) > 1:
         leaders = claims.leaders(cluster, (one.zone for one in read.readable if one.zone), read.home)
-        plans = {key: one for key, one in plans.items() if key not in leaders and one.is_relevant} or plans
+        plans = _of_leaders(plans, leaders)
     found = _chosen(plans, read.readable, name) if name else _joined(plans)
     if not (name or zone):
         found.notes = [one for one in found.notes if not is_about_copy(one)]
@@ -151,6 +151,14 @@ def _is_gone(cluster: Cluster, resource: str, key: tuple[str, str], group: str =
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise
         return error.status == NOT_FOUND
+
+
+def _of_leaders(plans: dict[ZoneKey, UndoPlan], followers: Container[ZoneKey]) -> dict[ZoneKey, UndoPlan]:
+    """Leave out the followers, unless the name has changed only there. Name those with a change of their own."""
+    own = (key for key, one in plans.items() if key in followers and (one.manifests or one.deletions))
+    notes = [Note(Remark.OVERRIDDEN, f"--zone {'/'.join(key)}") for key in own]
+    others = {key: one for key, one in plans.items() if key not in followers and one.is_relevant}
+    return {key: replace(one, notes=[*one.notes, *notes]) for key, one in others.items()} or plans
 
 
 def _chosen(plans: dict[ZoneKey, UndoPlan], histories: Sequence[History], name: str) -> UndoPlan:

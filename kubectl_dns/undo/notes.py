@@ -28,6 +28,7 @@ class Remark(Enum):
         "Warning: the last change of these reversed the one before it. If that was your undo, stop here. Otherwise the "
         "mistake returns:"
     )
+    OVERRIDDEN = "Warning: a follower's own RecordSet for this name has changed too. To undo that instead, add:"
     DRIFT_DELETION = "Warning: somebody deleted these at the provider, and dnsapi created them again. Find out why:"
     MANAGED = (
         "A tool maintains these with server-side apply. Revert them in Git or in that tool, as with `helm rollback`. A "

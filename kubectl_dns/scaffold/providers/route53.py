@@ -70,6 +70,8 @@ def _preparations(request: ZoneRequest) -> Iterator[Step]:
             "The KMS key must be an ECC_NIST_P256 signing key in us-east-1. In its key policy, allow kms:DescribeKey, "
             f"kms:GetPublicKey, kms:Sign and kms:CreateGrant to dnssec-route53.amazonaws.com and to {role or own}."
         )
+    elif request.follows:  # Together checks that the zone is not signed
+        actions["hostedzone/*"].append("route53:GetDNSSEC")
     yield Step(f"Give {role or own} this policy:", policy(actions, _partition(request)))
     if role:
         yield Step(f"Let {role} trust {own}, and allow {own} sts:AssumeRole on it.")

@@ -188,6 +188,14 @@ def test_the_undo_of_an_override_deletes_it_or_brings_it_back(monkeypatch: pytes
     assert (second.status, yaml.safe_load(second.out)["spec"]) == (0, OVERRIDE["spec"])
 
 
+def test_the_undo_of_a_name_points_out_a_changed_override(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert "--zone dns/second" not in run("undo www.example.com").err
+    pages = page(write(1, a(2), a(1))), followers_page(write(9, a(6), a(7), recordSet=ref("own")))
+    RecordedCluster(monkeypatch, LEADER, FOLLOWER, ORIGINAL, OVERRIDE, *pages)
+
+    assert "--zone dns/second" in run("undo www.example.com").err
+
+
 def test_keep_prints_no_copy(capsys: pytest.CaptureFixture[str]) -> None:
     hold = Hold(FOLLOWER, [COPY, OVERRIDE])
 

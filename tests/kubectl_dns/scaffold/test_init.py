@@ -331,3 +331,7 @@ def test_a_wrong_follower_is_not_printed(options: str, words: str) -> None:
 
     assert (bool(done.status), done.out) == (True, "")
     assert words in done.err
+
+
+def test_a_follower_at_route53_may_check_that_its_zone_is_unsigned() -> None:
+    assert "route53:GetDNSSEC" in init(f"{AWS} --follows example.com").err
