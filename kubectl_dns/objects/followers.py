@@ -42,6 +42,8 @@ class Progress:
         """Sentences on what differs, what the Zone waits for, and how to delegate to it."""
         if self.is_behind and "since" in self.status:
             yield f"{self.status['state']} since {self.status['since']}."
+        if "until" in self.status:
+            yield f"{self.status['state']} until {self.status['until']}."
         if message := self.status.get("message"):
             yield message
         yield from (f"Differs: {example}" for example in self.status.get("examples") or ())

@@ -12,6 +12,7 @@ TITLES = {
     "how-to/migrate.md": "Migrate",
     "how-to/upgrade.md": "Upgrade",
     "how-to/zones.md": "Zones",
+    "reference/followers.md": "Followers",
     "reference/missing.md": "Missing zones and CRDs",
     "reference/protection.md": "Protected Zones",
     "troubleshooting.md": "Troubleshooting",

@@ -94,6 +94,12 @@ def test_a_follower_that_is_behind_is_described_and_fails_nothing(command: str) 
     assert (done.status, [one for one in FACTS if one not in done.out + done.err]) == (0, [])
 
 
+def test_a_leaving_follower_shows_its_end(monkeypatch: pytest.MonkeyPatch) -> None:
+    RecordedCluster(monkeypatch, changed(FOLLOWER, status__following={"state": "Leaving", "until": BEHIND["since"]}))
+
+    assert f"Leaving until {BEHIND['since']}" in run("zones -A").err
+
+
 def test_scripts_get_the_whole_status() -> None:
     found = [one["following"] for one in json.loads(run("zones -A -o json").out)["items"]]
 
