@@ -24,6 +24,7 @@ from e2e.stack.services import ROUTE53, SERVICES, Service
 from e2e.stack.stack import EMULATOR, Stack
 from e2e.toolchain import daemons
 from libdnsapi.api.meta import JsonObject, ResourceType
+from libdnsapi.api.names import GROUP
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.connection import connect
 
@@ -146,13 +147,22 @@ def usages(found: Stack, among: Sequence[Service] = SERVICES) -> dict[str, Usage
 
 def object_writes(kube: Kube) -> Counter[str]:
     """Return the API server's successful writes so far, by verb and resource; leases and reviews left out."""
+    return _requests(kube, lambda one: one["verb"] in WRITE_VERBS and one["code"].startswith("2"))
+
+
+def object_reads(kube: Kube) -> Counter[str]:
+    """Return the gets and lists of our kinds so far, by verb and resource."""
+    return _requests(kube, lambda one: one["verb"] in ("GET", "LIST") and one["group"].endswith(GROUP))
+
+
+def _requests(kube: Kube, is_wanted: Callable[[Mapping[str, str]], bool]) -> Counter[str]:
     counted: Counter[str] = Counter()
     for line in kube.text("/metrics").splitlines():
         match = _REQUESTS.match(line)
         if match is None:
             continue
         labels = dict(_LABEL.findall(match["labels"]))
-        if labels["verb"] in WRITE_VERBS and labels["code"].startswith("2") and labels["resource"] != "leases":
+        if is_wanted(labels) and labels["resource"] != "leases":
             name = "/".join(filter(None, (labels["resource"], labels.get("subresource", ""))))
             counted[f"{labels['verb']} {name}"] += int(float(match["value"]))
     return counted

@@ -2,7 +2,7 @@
 
 .PHONY: bench-zone bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
-.PHONY: bench-history bench-plan bench-sources bench-console
+.PHONY: bench-history bench-plan bench-sources bench-console bench-followers
 
 N ?= 10000
 ZONES ?= 200
@@ -41,6 +41,9 @@ bench-certificates: $(VENV) ## 200 renewals in a protected Zone at Route 53; MOD
 
 bench-files: $(VENV) ## CPU and memory of `kubectl dns import` for N and 10 N records in each format; JSON lines
 	@$(PY) -m benchmarks.imports --records $(N)
+
+bench-followers: $(VENV) ## a follower of 100 and of N records: the first fill, single edits, rest and a restart; JSON lines
+	@$(PY) -m benchmarks.followers --sizes 100 $(N)
 
 bench-change: $(VENV) ## what one change costs in zones of four sizes, and how that grows; JSON lines
 	@$(PY) -m benchmarks.change
