@@ -20,8 +20,8 @@ collect_ignore = ["test_solver.py"] if real.program() else []
 
 @pytest.fixture(scope="session")
 def bind(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bind]:
-    """Yield a BIND with two zones. No Zone exists for shop.test."""
-    with running(Bind(tmp_path_factory.mktemp("bind"), zones=["corp.test", "shop.test"])) as server:
+    """Yield a BIND with three zones. No Zone exists for shop.test."""
+    with running(Bind(tmp_path_factory.mktemp("bind"), zones=["corp.test", "shop.test", "pair.test"])) as server:
         yield server
 
 

@@ -145,3 +145,19 @@ async def test_a_managed_zone_that_begins_to_follow_keeps_its_records(world: Wor
     assert world.records() == {"apps/www A": ["192.0.2.1"]}
     assert ("HTTPRoute/web", "ZoneNotFound") in world.events()
     assert f"names them: {key}" in ready(world, "prod")
+
+
+@pytest.mark.usefixtures("managed")
+async def test_a_managed_pipeline_keeps_its_record_sets_when_it_names_its_zone_and_a_follower(world: World) -> None:
+    await discovered(world)
+    leader, follower, (before,) = world.api.keys(ZONES)[-1], ObjectKey("infra", FOLLOWER), world.record_sets()
+    world.put(ZONES, {"metadata": leader._asdict(), "status": {"provider": {"data": {"hostedZoneID": "Z1"}}}})
+    world.zone("prod.example.com", FOLLOWER, "infra", "rfc2136.dns.appthrust.io")
+    follow(world, leader.name, follower)
+
+    spec = {"type": "dns-api", "zones": {"refs": [leader._asdict(), follower._asdict()]}}
+    world.put(CLUSTER_DNS_PROVIDERS, {"metadata": {"name": "prod", "generation": 2}, "spec": spec})
+    await world.settle()
+
+    assert before in world.record_sets()
+    assert sorted(one.zone_key for one in OneName(world).record_sets()) == [leader, follower]
