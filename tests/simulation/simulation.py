@@ -1,6 +1,6 @@
 """The world with its actors: what a story is written with."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Self
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -29,8 +29,8 @@ from tests.simulation.world.world import Stage, World
 class Cluster:
     """The actors in and around one cluster."""
 
-    def __init__(self, stage: Stage, parameters: JsonObject) -> None:
-        self.world = world = World(stage, parameters)
+    def __init__(self, stage: Stage, parameters: JsonObject, new_world: Callable[..., World] = World) -> None:
+        self.world = world = new_world(stage, parameters)
         self.tenants, self.owner, self.stranger = Tenants(world), Owner(world), Stranger(world)
         self.azure, self.etcd = Azure(world), Etcd(world, stage)
         self.provider, self.machine = FaultyProvider(world), Machine(world)
@@ -42,7 +42,7 @@ class Cluster:
     @property
     def claims(self) -> list[str]:
         """All RecordSets."""
-        return [str(key) for key in self.world.api.keys(RECORD_SETS)]
+        return [str(key) for key in self.world.keys(RECORD_SETS)]
 
     @property
     def waiting(self) -> list[str]:

@@ -16,6 +16,7 @@ from tests.simulation.actors.contents import MORE_NAMES
 from tests.simulation.challenges.simulation import ChallengeSimulation
 from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.dnssec.simulation import DnssecSimulation
+from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
@@ -100,6 +101,8 @@ class Story:
     def _world(self) -> type[Simulation]:
         if self.provider in SIGNERS:
             return DnssecSimulation
+        if "follower" in self.options:
+            return PairSimulation
         if "teams" in self.options:
             return ChallengeSimulation
         return SourcesSimulation if "pipeline" in self.options else Simulation

@@ -5,7 +5,7 @@ import asyncio
 from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.judge.sight import disown_everything
 from tests.simulation.world.records import Records
-from tests.simulation.world.world import ZONE, World
+from tests.simulation.world.world import World
 from tests.simulation.world.zone import Write
 
 LONGEST_WAIT = 600
@@ -43,7 +43,7 @@ class AccountHolder:
 
     @property
     def _is_in_use(self) -> bool:
-        found = self._world.api.read(ZONES, ZONE) or {}
+        found = self._world.api.read(ZONES, self._world.key) or {}
         said = {(each["type"], each["status"]) for each in found.get("status", {}).get("conditions", ())}
         return ("Programmed", "True") in said and bool(self._zone.id) and not self._zone.is_hidden
 
@@ -64,5 +64,5 @@ class AccountHolder:
         for each in records.values():
             zone.add(copies, each.key, each.ttl, [each.value], each.routing)
         zone.store(Write(False, zone.now, zone.records, copies))
-        if world.provider.zone_field and world.api.read(ZONES, ZONE) is not None:
-            await world.api.merge_patch(ZONES, ZONE, {"spec": {"adoption": {world.provider.zone_field: zone.id}}})
+        if world.provider.zone_field and world.api.read(ZONES, world.key) is not None:
+            await world.api.merge_patch(ZONES, world.key, {"spec": {"adoption": {world.provider.zone_field: zone.id}}})

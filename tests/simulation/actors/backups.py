@@ -10,7 +10,7 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from tests.simulation.judge.objects import Document, condition
 from tests.simulation.judge.restores import RestoreJudge
-from tests.simulation.world.world import ZONE, Stage, World
+from tests.simulation.world.world import Stage, World
 
 with suppress(ImportError):  # 0.3.0 has no such command, and the other steps can still be played on its code
     from kubectl_dns.objects import ledgers
@@ -30,7 +30,9 @@ class Backups:
     - "etcd": everything exactly as it was, then `kubectl dns restore --in-cluster`.
     """
 
-    def __init__(self, world: World, stage: Stage) -> None:
+    def __init__(self, world: World, stage: Stage, *others: World) -> None:
+        self._worlds = world, *others
+        self._processes = [*dict.fromkeys(process for each in self._worlds for process in each.processes.values())]
         self._world, self._api, self._stage = world, world.api, stage
         self._saved: Store = {}
         self._today: Store = {}
@@ -43,9 +45,10 @@ class Backups:
             return
         self._lose_cluster()
         self._world.processes["core"].kill(core_after)
-        self._world.processes["engine"].kill(engine_after)
+        for each in self._worlds:
+            each.processes["engine"].kill(engine_after)
         for kind in (*LEDGER, *CLAIMS, ZONE_HISTORIES):
-            for key in self._api.keys(kind):
+            for key in self._keys(kind):
                 self._api.drop(kind, key)
         for kind, documents in self._saved.items():
             for document in documents.values():
@@ -57,7 +60,7 @@ class Backups:
         """Bring today's Zone and RecordSets to the cluster, and prune the others."""
         world, api = self._world, self._api
         for kind, documents in self._today.items():
-            for key in set(api.keys(kind)) - documents.keys():
+            for key in set(self._applied(kind)) - documents.keys():
                 world.delete(kind, key)
             for key, document in documents.items():
                 found = api.read(kind, key) or {"metadata": {"name": key.name}}
@@ -70,36 +73,43 @@ class Backups:
 
     def finish(self) -> None:
         """Do what `kubectl dns restore --yes` does. Like the command, wait until the list is complete."""
-        world, api = self._world, self._api
-        if not self._today:
-            return
+        for world in self._worlds if self._today else ():
+            self._finish(world)
+
+    def _finish(self, world: World) -> None:
+        api = self._api
         for _ in range(15):
-            if (review := self._review()).is_complete:
+            if (review := self._review(world)).is_complete:
                 break
             world.wait(60)
         else:
             self._stage.judges[0].broken("It ends", "the list of changes is never complete")
-        world.annotate(ZONES, ZONE, "keep-records", ",".join(sorted(finishing.deleted_uids(review))) or None)
+        world.annotate(ZONES, world.key, "keep-records", ",".join(sorted(finishing.deleted_uids(review))) or None)
         world.wait(30)
         for kind in reversed(LEDGER):
-            for key in api.keys(kind):
+            for key in world.keys(kind):
                 if found := api.read(kind, key):
                     body = finishing.finished(found, finishing.left_over(review), adopts=False)
                     world.run(api.replace(kind, key, body))
 
-    def _review(self) -> "Review":
-        (ledger,) = ledgers.grouped(each for found in self._read(*LEDGER).values() for each in found.values())
-        return Review(ledger, self._api.read(ZONES, ZONE), self._read(RECORD_SETS)[RECORD_SETS])
+    def _review(self, world: World) -> "Review":
+        read = self._api.read
+        (ledger,) = ledgers.grouped(read(kind, key) for kind in LEDGER for key in world.keys(kind))
+        return Review(ledger, read(ZONES, world.key), {key: read(RECORD_SETS, key) for key in world.keys(RECORD_SETS)})
 
     def _lose_cluster(self) -> None:
         """Wait for calls that are on their way. From then on, another judge decides."""
-        world, old = self._world, self._world.judge
-        world.network.accidents.clear()
-        world.wait(max(0, world.network.works_again_at - world.zone.now) + 120)
+        for world in self._worlds:
+            world.network.accidents.clear()
+        self._stage.wait(max(0, *(each.network.works_again_at - each.zone.now for each in self._worlds)) + 120)
         self._today = {
             kind: {key: each for key, each in documents.items() if "deletionTimestamp" not in each["metadata"]}
             for kind, documents in self._read(*CLAIMS).items()
         }
+        self._replace_judges()
+
+    def _replace_judges(self) -> None:
+        world, old = self._world, self._world.judge
         saved = [each for kind in LEDGER for each in self._saved[kind].values()]
         new = RestoreJudge(old, saved, self._today[RECORD_SETS].values())
         self._stage.judges[:], self._api.watchers[:] = [new], [new.object_changed]
@@ -122,8 +132,15 @@ class Backups:
         metadata = {name: value for name, value in document["metadata"].items() if name in kept}
         self._api.seed(kind, document | {"metadata": metadata, "status": status})
 
+    def _keys(self, kind: ResourceType) -> list[ObjectKey]:
+        return sorted({key for world in self._worlds for key in world.keys(kind)})
+
+    def _applied(self, kind: ResourceType) -> list[ObjectKey]:
+        """Return the objects that come from manifests."""
+        return self._keys(kind)
+
     def _read(self, *kinds: ResourceType) -> Store:
-        return {kind: {key: self._api.read(kind, key) for key in self._api.keys(kind)} for kind in kinds}
+        return {kind: {key: self._api.read(kind, key) for key in self._keys(kind)} for kind in kinds}
 
 
 def _is_live(claim: Document) -> bool:

@@ -6,7 +6,7 @@ from tests.simulation.actors.backups import CLAIMS, LEDGER, Backups
 from tests.simulation.actors.faults import LEASE
 from tests.simulation.judge.objects import COMPARISON
 from tests.simulation.world.cluster import Snapshot
-from tests.simulation.world.network import Accident, Request
+from tests.simulation.world.network import Accident, Network, Request
 
 
 class Etcd(Backups):
@@ -18,7 +18,7 @@ class Etcd(Backups):
         """Save a snapshot. From now on each controller has a second replica."""
         super().back_up()
         self._snapshot = self._api.snapshot()
-        self._replicas = [each.add_replica() for each in self._world.processes.values()]
+        self._replicas = [each.add_replica() for each in self._processes]
 
     def roll_back(self, *, raises_revision: bool, leaders_stay: bool = False, down_for: float = 60) -> None:
         """Restore the snapshot. From now on the provider refuses the controller's writes.
@@ -35,11 +35,14 @@ class Etcd(Backups):
             take_over(down_for + LEASE)
         api.stop()
         world.wait(down_for)
-        self._refuse_next_write()
+        self._refusals: dict[Network, Accident] = {}
+        for each in self._worlds:
+            self._refuse_next_write(each.network)
         api.start_from(self._snapshot, raises_revision=raises_revision)
         for kind, documents in self._read(*CLAIMS).items():
             for document in documents.values():
-                self._stage.judges[0].object_changed(kind.kind, "ADDED", document)
+                for watcher in api.watchers:
+                    watcher(kind.kind, "ADDED", document)
         for key in sorted(namespaces.keys() - set(api.keys(NAMESPACES))):
             api.seed(NAMESPACES, namespaces[key])
 
@@ -56,7 +59,8 @@ class Etcd(Backups):
         for kind, documents in self._read(*LEDGER).items():
             for key, document in documents.items():
                 self._world.patch(kind, key, {"metadata": {"annotations": first_annotations(document)}})
-        self._world.network.accidents.remove(self._refusal)
+        for network, refusal in self._refusals.items():
+            network.accidents.remove(refusal)
 
     def read_statuses(self) -> None:
         """Look at the RecordSets of the snapshot, a comparison after `mark`."""
@@ -64,10 +68,10 @@ class Etcd(Backups):
             self._world.wait(COMPARISON)
             self._stage.judges[0].check_statuses()
 
-    def _refuse_next_write(self) -> None:
+    def _refuse_next_write(self, network: Network) -> None:
         async def happen(_: Request) -> None:
-            self._refuse_next_write()
+            self._refuse_next_write(network)
             raise ServiceError(Failure.ACCESS_DENIED, "AccessDenied")
 
-        self._refusal = Accident("write", 0, False, happen)
-        self._world.network.accidents.append(self._refusal)
+        self._refusals[network] = Accident("write", 0, False, happen)
+        network.accidents.append(self._refusals[network])

@@ -14,9 +14,8 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, SHARED_TAG
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES, owner_name
-from tests.simulation.world.records import DOMAIN
 from tests.simulation.world.vpcs import listed
-from tests.simulation.world.world import CLASS, ZONE, World
+from tests.simulation.world.world import World
 
 ALLOWED = sorted({*TYPES, *DELEGATING_TYPES})
 
@@ -25,43 +24,43 @@ class Owner:
     """Owns the one Zone."""
 
     def __init__(self, world: World) -> None:
-        self._world = world
+        self._world, self._key = world, world.key
         self._protection: JsonValue = None
 
-    def create_zone(self) -> None:
+    def create_zone(self, **more: JsonValue) -> None:
         """Create the Zone. It adopts the provider's zone if there is one. A second cluster first sets the tag."""
         world = self._world
-        if world.api.read(ZONES, ZONE) is not None or world.network.admission.is_down:
+        if world.api.read(ZONES, self._key) is not None or world.network.admission.is_down:
             return
         if world.parameters.get("zoneCreationPolicy") == "Deny":
             if not world.zone.id:
                 return
             self.share()
-        spec = {"domainName": DOMAIN, "zoneClassRef": {"name": "public"}, "provider": world.reference}
+        spec = {"domainName": world.domain, "zoneClassRef": {"name": world.class_key.name}, "provider": world.reference}
         spec["allowedRecordSets"] = [allow(".*", *ALLOWED)]
         if self._protection is not None:
             spec["protection"] = self._protection
         if world.zone.id and world.provider.zone_field:
             spec["adoption"] = {world.provider.zone_field: world.zone.id}
-        metadata = {"name": ZONE.name, "annotations": {"dns.appthrust.io/allow-retain": "true"}}
-        world.run(world.api.create(ZONES, ZONE.namespace, {"metadata": metadata, "spec": spec}))
+        metadata = {"name": self._key.name, "annotations": {"dns.appthrust.io/allow-retain": "true"}}
+        world.run(world.api.create(ZONES, self._key.namespace, {"metadata": metadata, "spec": spec | more}))
 
     def protect(self, delay: str | None = None) -> None:
         """Protect the Zone, also one that is created later. Without a delay, it gets the default."""
         self._protection = {"deletionDelay": delay} if delay else {}
-        self._world.patch(ZONES, ZONE, {"spec": {"protection": {"deletionDelay": delay}}})
+        self._world.patch(ZONES, self._key, {"spec": {"protection": {"deletionDelay": delay}}})
 
     def unprotect(self) -> None:
         self._protection = None
-        self._world.patch(ZONES, ZONE, {"spec": {"protection": None}})
+        self._world.patch(ZONES, self._key, {"spec": {"protection": None}})
 
     def end_wait(self, *names: str) -> None:
         """End the wait of the records at these names, or of all that the Zone's status counts. A hold stays."""
-        zone = self._world.api.read(ZONES, ZONE) or {}
+        zone = self._world.api.read(ZONES, self._key) or {}
         if newest := zone.get("status", {}).get("waitingDeletions", {}).get("newestSince"):
             old = zone["metadata"].get("annotations", {}).get("dns.appthrust.io/end-deletion-delay", "")
             value = end_wait(old, datetime.fromisoformat(newest), [*map(owner_name, names)])
-            self._world.annotate(ZONES, ZONE, "end-deletion-delay", value)
+            self._world.annotate(ZONES, self._key, "end-deletion-delay", value)
 
     def share(self) -> None:
         """Set the tag with another tool."""
@@ -71,13 +70,15 @@ class Owner:
     def edit_class(self, **parameters: JsonValue) -> None:
         """Change the parameters of the class. It is accepted at once."""
         world = self._world
-        world.patch(ZONE_CLASSES, CLASS, {"spec": {"parameters": parameters}})
-        found = world.api.read(ZONE_CLASSES, CLASS)
+        world.patch(ZONE_CLASSES, world.class_key, {"spec": {"parameters": parameters}})
+        found = world.api.read(ZONE_CLASSES, world.class_key)
         conditions = [
             each | {"observedGeneration": found["metadata"]["generation"]} for each in found["status"]["conditions"]
         ]
         world.run(
-            world.api.merge_patch(ZONE_CLASSES, CLASS, {"status": {"conditions": conditions}}, subresource="status")
+            world.api.merge_patch(
+                ZONE_CLASSES, world.class_key, {"status": {"conditions": conditions}}, subresource="status"
+            )
         )
 
     def retain_zone(self) -> None:
@@ -91,47 +92,47 @@ class Owner:
     def delete_zone(self, *, with_ledger: bool = False) -> None:
         """Delete the Zone. Admission then lets the ledger be deleted too, as a cascading deletion does."""
         world = self._world
-        world.delete(ZONES, ZONE)
+        world.delete(ZONES, self._key)
         for resource in (ZONE_UNIT_SLICES, ZONE_UNITS) if with_ledger else ():
-            for key in world.api.keys(resource):
+            for key in world.keys(resource):
                 world.delete(resource, key)
 
     def allow(self, pattern: str) -> None:
         """Let other namespaces write these names."""
-        self._world.patch(ZONES, ZONE, {"spec": {"allowedRecordSets": [allow(pattern, *ALLOWED)]}})
+        self._world.patch(ZONES, self._key, {"spec": {"allowedRecordSets": [allow(pattern, *ALLOWED)]}})
 
     def allow_retain(self, *, allowed: bool) -> None:
-        self._world.annotate(ZONES, ZONE, "allow-retain", "true" if allowed else None)
+        self._world.annotate(ZONES, self._key, "allow-retain", "true" if allowed else None)
 
     def allow_adoption(self, *, allowed: bool) -> None:
-        self._world.annotate(ZONES, ZONE, "allow-adoption", "true" if allowed else None)
+        self._world.annotate(ZONES, self._key, "allow-adoption", "true" if allowed else None)
 
     def remove_markers(self, owner: str | None) -> None:
         """Ask for the removal of one owner's markers, or end that request."""
-        self._world.annotate(ZONES, ZONE, "remove-markers", owner and json.dumps({"txtOwnerId": owner}))
+        self._world.annotate(ZONES, self._key, "remove-markers", owner and json.dumps({"txtOwnerId": owner}))
 
     def pause(self) -> None:
-        self._world.annotate(ZONES, ZONE, "paused", "true")
+        self._world.annotate(ZONES, self._key, "paused", "true")
 
     def resume(self) -> None:
-        self._world.annotate(ZONES, ZONE, "paused", None)
+        self._world.annotate(ZONES, self._key, "paused", None)
 
     def confirm(self) -> None:
         """Confirm the deletions that the Zone's status names."""
-        if held := (self._world.api.read(ZONES, ZONE) or {}).get("status", {}).get("heldDeletions"):
-            self._world.annotate(ZONES, ZONE, "confirm-deletions", held["token"])
+        if held := (self._world.api.read(ZONES, self._key) or {}).get("status", {}).get("heldDeletions"):
+            self._world.annotate(ZONES, self._key, "confirm-deletions", held["token"])
 
     def confirm_old(self, age: int = 1) -> None:
         """Confirm with an earlier token, such as one from an old Event. Age 1 is the last but one."""
-        zones = (each for _, _, each in self._world.api.changes[ZONES] if each["metadata"]["name"] == ZONE.name)
+        zones = (each for _, _, each in self._world.api.changes[ZONES] if each["metadata"]["name"] == self._key.name)
         holds = filter(None, (each.get("status", {}).get("heldDeletions") for each in zones))
         if tokens := [*dict.fromkeys(each["token"] for each in holds)][-age - 1 :]:
-            self._world.annotate(ZONES, ZONE, "confirm-deletions", tokens[0])
+            self._world.annotate(ZONES, self._key, "confirm-deletions", tokens[0])
 
     def keep(self) -> None:
         """Keep the records of the tenants' deleted RecordSets, also of those that are not held. The uids stay."""
         api = self._world.api
-        if (zone := api.read(ZONES, ZONE)) is not None:
+        if (zone := api.read(ZONES, self._key)) is not None:
             listed = zone["metadata"].get("annotations", {}).get(KEEP_RECORDS_ANNOTATION, "")
             claims = self._world.judge.objects.claims
             found = (
@@ -141,7 +142,7 @@ class Owner:
             )
             uids = [each["uid"] for each in found if "deletionTimestamp" in each]
             uids += filter(None, [zone.get("status", {}).get("waitingDeletions", {}).get("newestSince")])
-            self._world.annotate(ZONES, ZONE, "keep-records", ",".join([*filter(None, [listed]), *uids]))
+            self._world.annotate(ZONES, self._key, "keep-records", ",".join([*filter(None, [listed]), *uids]))
 
     def ask_for_comparison(self) -> None:
-        self._world.annotate(ZONES, ZONE, "reconcile-request", str(self._world.clock.monotonic()))
+        self._world.annotate(ZONES, self._key, "reconcile-request", str(self._world.clock.monotonic()))

@@ -9,7 +9,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
 from tests.simulation.actors import contents
 from tests.simulation.world.records import at
-from tests.simulation.world.world import ZONE, World
+from tests.simulation.world.world import World
 
 LABELS: dict[str, str] = {}
 """Those of each new RecordSet."""
@@ -199,7 +199,7 @@ class Tenants:
         self.put(key, self.spec(name, type_, body))
 
     def spec(self, name: str, type_: str, body: JsonObject) -> JsonObject:
-        place = {"zoneRef": ZONE._asdict(), "provider": self._world.reference}
+        place = {"zoneRef": self._world.key._asdict(), "provider": self._world.reference}
         return {**place, "name": contents.owner_name(name), "type": type_, **body}
 
     def put(self, key: ObjectKey, spec: JsonObject) -> None:

@@ -20,6 +20,7 @@ from tests.simulation.authors.signing import SigningAuthor
 from tests.simulation.challenges.author import RENEWING, ChallengesAuthor, RenewalsAuthor, WildcardAuthor
 from tests.simulation.dnssec.author import DnssecAuthor
 from tests.simulation.dnssec.provider import SIGNERS
+from tests.simulation.followers.authors import PAIR_AUTHORS
 from tests.simulation.sources.authors import ChildAuthor, PipelinesAuthor, RoutingAuthor, SourcesAuthor
 from tests.simulation.sources.protection import ProtectedPipelinesAuthor, ProtectedRoutingAuthor, ProtectedSourcesAuthor
 from tests.simulation.sources.rebuild_author import RebuildAuthor
@@ -84,5 +85,6 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "challenges-wildcard": (tuple(PROVIDERS), WildcardAuthor),
     "challenges-alone": (RENEWING, RenewalsAuthor),
     "dnssec": (tuple(SIGNERS), DnssecAuthor),
+    **{kind: (author.LEADERS, author) for kind, author in PAIR_AUTHORS.items()},
     **SHORT,
 }

@@ -92,6 +92,10 @@ class Claim:
     """Until when a pause, a hold or the Zone's end held its record up."""
     inherits: bool = False
     """It came for a waiting record."""
+    yields_to: str = ""
+    """For a follower's copy: the namespace that gets its record at once. The judge of the pair sets it."""
+    taken_until: float = -inf
+    """In a follower: until when another namespace had its name in the leader."""
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}"
@@ -127,6 +131,9 @@ class Claim:
         return self.key.type == "TXT" and self.key.name.startswith("_acme-challenge.")
 
     def shares_clients_with(self, other: "Claim") -> bool:
+        """For a follower's copy, the judge of the pair looks at the original instead."""
+        if any(is_copy(each.document) for each in (self, other)):
+            return False
         return self.key.name == other.key.name and {self.key.type, other.key.type} <= ADDRESS_TYPES
 
     @property
@@ -212,7 +219,8 @@ class Objects:
         """Return what each policy since this time says about a claim."""
         name = claim.document["spec"]["name"]
         is_owners = claim.namespace == "dns"
-        return [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
+        said = [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
+        return said if claim.taken_until == -inf or self.noticed(claim.taken_until, since) else [*said, False]
 
     def permits(self, claim: Claim, since: float) -> list[bool]:
         """Return whether the Zone has permitted a claim's kind of adoption since this time."""
@@ -241,6 +249,7 @@ class Objects:
         new = Claim(metadata["namespace"], metadata["name"], key_of(spec), "adoption" in spec)
         claim = self.claims.setdefault((new.namespace, new.name), new)
         adoption = spec.get("adoption", {})
+        claim.adopts |= bool(adoption)
         claim.overwrites = adoption.get("whenDifferent") == "Overwrite"
         claim.marked_by = adoption.get("marker", {}).get("txtOwnerId", "")
         claim.real_since = inf if adoption.get("preview") else min(claim.real_since, self.now)
@@ -335,6 +344,11 @@ def deletion_delay(zone: Document) -> float | None:
         return None
     parts = re.findall(r"(\d+)([hms])", zone["spec"]["protection"].get("deletionDelay", "5m"))
     return sum(int(number) * {"h": 3600, "m": 60, "s": 1}[unit] for number, unit in parts)
+
+
+def is_copy(claim: Document) -> bool:
+    """Return True for a RecordSet that core made for a follower, also after `follows` was removed."""
+    return "dns.appthrust.io/copy-in" in claim["metadata"].get("labels", ())
 
 
 def key_of(spec: Document) -> Key:

@@ -74,7 +74,8 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         return _may_wait(claim, objects, ownership)
     if accepted["reason"] == "RecordSetConflict":
         others = (each for each in objects.claims.values() if each.key.name == claim.key.name and each is not claim)
-        return any(claim.is_preview or not (other.is_preview or _is_free(other, claim)) for other in others)
+        has_rival = any(claim.is_preview or not (other.is_preview or _is_free(other, claim)) for other in others)
+        return has_rival or claim.taken_until == inf
     if accepted["reason"] == "NotAllowedByZone":
         return refusals.is_not_allowed(claim, objects)
     is_refused = accepted["status"] == "False" or _is_reserved(claim, objects)

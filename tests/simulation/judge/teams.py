@@ -12,7 +12,8 @@ from tests.simulation.judge.writes import Finding
 def early_entries(new: Claim, objects: Objects, ownership: Ownership) -> Iterator[Finding]:
     """Judge a claim at the moment at which it enters the ledger."""
     others = [each for each in objects.at(new.key.name) if each.placed_at < inf and each is not new]
-    continues_a_pair = any((each.namespace, each.key.type) == (new.namespace, new.key.type) for each in others)
+    continues_a_pair = any(new.namespace in {x.namespace, x.yields_to} and x.key.type == new.key.type for x in others)
+    others = [each for each in others if each.yields_to != new.namespace]
     for old in (each for each in others if each.namespace != new.namespace and _has_its_name(each, objects, ownership)):
         if old.deleting and (old.key.group == new.key.group or ownership.excludes(old.key, new.key)):
             yield "One owner", f"{new} got its name before the record of {old} was due"

@@ -42,6 +42,8 @@ class ApiServer(FakeKubernetes):
         self.watchers: list[Watcher] = []
         self.ledger_written: Callable[[JsonObject | None, JsonObject], None] = lambda _old, _new: None
         self.stops = 0
+        self.writer = ""
+        """The process whose write the watchers are told of. Empty for a person."""
         self._outage = Fault(UnavailableError(*REFUSED), times=0)
 
     def snapshot(self) -> Snapshot:
@@ -110,7 +112,11 @@ class Connection:
 
         async def request() -> object:
             self._network.admission.check(self._route, resource, args[-1], dry_run=dry_run)
-            return await method(resource, *args, **kwargs)
+            self._server.writer = self._route
+            try:
+                return await method(resource, *args, **kwargs)
+            finally:
+                self._server.writer = ""
 
         route = "history" if resource == ZONE_HISTORIES else self._route
         return await (request() if dry_run else self._network.send(route, request))

@@ -89,6 +89,7 @@ class SimulatedGoogle:
 
     def _change(self, request: ApiRequest, records: Records) -> None:
         stored = {(each["name"], each["type"]): each for each in _listed(records)}
+        stored[f"{DOMAIN}.", "NS"] = {"name": f"{DOMAIN}.", "type": "NS", "ttl": 300, "rrdatas": ["ns.example.net."]}
         world = World(names_elements=self._zone.version % 2 == 0)
         changes.apply(world, Zone("", self._shown(request.zone), stored), request.body)
         for index, each in enumerate(request.body["additions"]):

@@ -6,10 +6,15 @@ from functools import cache
 
 from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
+from libdnsapi.api.conditions import ConditionStatus
+from libdnsapi.api.dns.provider import Provider
+from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.reasons import Reason
 from libdnsapi.contract.cel import interpreter
 from libdnsapi.engine.adapter import Dialect, Service
 from libdnsapi.engine.assembly import add_zone_units, shared_caches
 from libdnsapi.engine.controller import ProviderController
+from libdnsapi.engine.parameters import Parameters, ParametersProblem
 from libdnsapi.engine.settings import EngineSettings
 from libdnsapi.runtime.events import Event
 from libdnsapi.runtime.manager import Manager
@@ -159,7 +164,20 @@ def assemble_instance(
     controller = ProviderController(NAMES, ACCOUNTS, dialect, None)
     settings = _engine_settings(name, provider_name, most_deletions)
     caches = shared_caches(controller, settings, manager)
-    add_zone_units(controller, settings, manager, caches, PlainParameters(dialect), adapter)
+    add_zone_units(controller, settings, manager, caches, _OwnParameters(dialect, name), adapter)
+
+
+class _OwnParameters(PlainParameters):
+    """Like the real reader, it does not parse the class of another provider."""
+
+    def __init__(self, dialect: Dialect, controller_name: str) -> None:
+        super().__init__(dialect)
+        self._controller_name = controller_name
+
+    async def read(self, zone_class: ZoneClass, provider: Provider | None) -> Parameters:
+        if zone_class.spec.controller_name != self._controller_name:
+            return ParametersProblem(ConditionStatus.FALSE, Reason.INVALID_PROVIDER, "another controller's class")
+        return await super().read(zone_class, provider)
 
 
 @cache

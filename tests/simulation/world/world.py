@@ -12,6 +12,7 @@ from structlog.testing import capture_logs
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
+from libdnsapi.engine.adapter import Service
 from libdnsapi.testing.world import ACCOUNTS
 from tests.core_controller.zoneunit.objects import condition, namespace
 from tests.simulation.judge.azure import AzureJudge
@@ -33,7 +34,7 @@ from tests.simulation.world.process import (
     assemble_engine,
 )
 from tests.simulation.world.providers import SimulatedProvider
-from tests.simulation.world.records import CHILD_DOMAIN
+from tests.simulation.world.records import CHILD_DOMAIN, DOMAIN
 from tests.simulation.world.zone import Zone
 
 ZONE = ObjectKey("dns", "example-com")
@@ -78,8 +79,16 @@ class Stage:
         self._closing.close()
 
 
+def judge_for(provider: SimulatedProvider) -> type[Judge]:
+    usual = Judge if provider.dialect.traits.atomic else ReplacementJudge
+    return {"azure": AzureJudge, "bridge": BridgeJudge}.get(provider.chart, usual)
+
+
 class World:
     """One cluster with everything that a Zone needs, but no Zone yet. `parameters` are those of its class."""
+
+    key, class_key, domain, controller_name = ZONE, CLASS, DOMAIN, CONTROLLER_NAME
+    account = ACCOUNT
 
     def __init__(self, stage: Stage, parameters: JsonObject) -> None:
         self.provider = provider = stage.provider
@@ -91,9 +100,7 @@ class World:
         self.api = ApiServer(self.clock)
         self.events = Events()
         deletes_zones = self.parameters.get("zoneDeletionPolicy") == "Delete"
-        usual = Judge if provider.dialect.traits.atomic else ReplacementJudge
-        new_judge = {"azure": AzureJudge, "bridge": BridgeJudge}.get(provider.chart, usual)
-        self.judge = new_judge(provider, self.zone, self.child, self.network, deletes_zones=deletes_zones)
+        self.judge = judge_for(provider)(provider, self.zone, self.child, self.network, deletes_zones=deletes_zones)
         self.zone.logs[self.network], self.child.logs[self.network] = self.judge, self.judge.delegation
         self.judge.objects.most_deletions = limit = stage.most_deletions
         stage.judges.append(self.judge)
@@ -102,11 +109,19 @@ class World:
         self._install()
         connect = provider.serve([Calls(zone, self.network) for zone in (self.zone, self.child)], provider.dialect)
         self.connect = self.judge.server = connect
-        engine = partial(assemble_engine, self.reference["name"], provider.dialect, connect, most_deletions=limit)
+        engine = partial(assemble_engine, self.reference["name"], provider.dialect, self.service, most_deletions=limit)
         self.processes = {
             route: Process(route, self.api, self.network, self.events, assemble)
             for route, assemble in (("core", assemble_core), ("engine", engine))
         }
+
+    def service(self) -> Service:
+        """Return the service of a new process."""
+        return self.connect()
+
+    def keys(self, resource: ResourceType) -> list[ObjectKey]:
+        """Return the objects that this world's actors look after."""
+        return self.api.keys(resource)
 
     def patch(self, resource: ResourceType, key: ObjectKey, patch: JsonObject) -> None:
         """Change an object if it exists, and the API server admits that."""
@@ -127,13 +142,13 @@ class World:
         ready = [condition(type_, "True", type_) for type_ in ("Accepted", "Ready")]
         zone_class = {
             "provider": self.reference,
-            "controllerName": CONTROLLER_NAME,
-            "identityRef": {"name": "public"},
+            "controllerName": self.controller_name,
+            "identityRef": {"name": self.class_key.name},
             "parameters": self.parameters,
             "allowedZones": {"namespaces": {"from": "Same"}},
         }
         self.api.seed(NAMESPACES, namespace(ZONE.namespace)[1])
         self.api.seed(PROVIDERS, self.provider.document)
-        for resource, spec in ((ACCOUNTS.resource, {"account": ACCOUNT}), (ZONE_CLASSES, zone_class)):
-            metadata = CLASS._asdict()
+        for resource, spec in ((ACCOUNTS.resource, {"account": self.account}), (ZONE_CLASSES, zone_class)):
+            metadata = self.class_key._asdict()
             self.api.seed(resource, {"metadata": metadata, "spec": spec, "status": {"conditions": ready}})

@@ -1,0 +1,171 @@
+"""Judges what core does with the copies. The follower's own judge checks that its provider gets what they ask for."""
+
+from math import inf
+
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
+from tests.simulation.followers.originals import Originals, Timeline, competes, contests, following, is_deleted
+from tests.simulation.followers.results import Results
+from tests.simulation.followers.serving import ServingJudge
+from tests.simulation.followers.world import Side
+from tests.simulation.judge.judge import BrokenPromiseError
+from tests.simulation.judge.objects import Claim, Document, _annotation, condition, content_of, is_copy, key_of
+from tests.simulation.judge.ownership import changed_keys
+from tests.simulation.world.records import Key, at
+from tests.simulation.world.zone import Write
+
+EVIDENCE = "A copy goes only on request"
+PUBLISHED = "Only published content is copied"
+FROZEN = "Frozen copies stay as they are"
+UNMANAGED = "A copy takes no unmanaged record"
+NO_GAP = "The follower has no gap"
+
+
+class PairJudge:
+    """Is told of each change before the judges of the two Zones."""
+
+    def __init__(self, leader: Side, follower: Side) -> None:
+        self._leader, self._follower = leader, follower
+        self.objects, self.originals = follower.judge.objects, Originals(leader, follower)
+        self._serving = ServingJudge(leader, follower, self.originals, self.broken)
+        self.last_write = 0.0
+        self.is_restored = False
+        self._frozen, self._may_adopt = Timeline(first=True), Timeline()
+        self._overrides = Timeline(first=set())
+        """The namespace and record set of each RecordSet that was written for the follower."""
+        self._claims: dict[str, Document] = {}
+        self._deleted_by_core: set[str] = set()
+        self._unmanaged: set[str] = set()
+        self._findings: list[tuple[str, str]] = []
+
+    def broken(self, promise: str, what: str) -> None:
+        self._findings.append((promise, f"at {self.objects.now:.2f} s, {what}"))
+
+    def check(self) -> None:
+        if self._findings:
+            raise BrokenPromiseError(*self._findings[0])
+
+    def check_end(self) -> None:
+        results = Results(self._leader, self._follower, self.originals, is_restored=self.is_restored)
+        for finding in results.findings(is_frozen=bool(self._frozen.last)):
+            self.broken(*finding)
+        self._serving.check_end()
+        self.check()
+
+    def object_changed(self, kind: str, document: Document) -> None:
+        if kind == "Zone":
+            self._zones_changed()
+        elif kind in {"ZoneUnit", "ZoneUnitSlice"} and self._leader.has(document):
+            self.originals.look()
+        elif kind in {"ZoneUnit", "ZoneUnitSlice"}:
+            self._check_adoptions()
+            self._check_entries(document)
+        elif kind == "RecordSet" and self._follower.has(document):
+            self._claim_changed(document)
+        self._serving.look()
+        for claim in (each for each in self.objects.claims.values() if each.namespace != "dns"):
+            waits = claim.placed_at == inf and "follows" in self.objects.zone.get("spec", ())
+            is_taken = waits and self.originals.is_taken(claim.key, claim.namespace)
+            claim.taken_until = inf if is_taken else min(claim.taken_until, self.objects.now)
+
+    def follower_written(self, write: Write) -> None:
+        if self.is_restored:
+            return
+        for key in changed_keys(write):
+            owners = self._follower.judge.ownership.owners[key]
+            there = (*write.creates, *(each.key for each in write.after.values()))
+            if not write.ours and not owners:
+                self._unmanaged.update(each.id for each in at(write.after, key))
+            elif write.ours and owners and not any(competes(key, each) for each in there):
+                self._check_gap(key, owners)
+
+    def _believed(self, timeline: Timeline, since: float = inf) -> list:
+        """Return what core may have taken for the newest value. The follower's faults do not delay core."""
+        return self._leader.judge.objects.believable(timeline, min(since, self.objects.now))
+
+    def _zones_changed(self) -> None:
+        leader, follower, now = self._leader.document, self._follower.document, self.objects.now
+        leads = leader and not is_deleted(leader) and _annotation(leader, "paused") != "true"
+        self._frozen.note(now, value=not (leads and follower and "follows" in follower["spec"]))
+        is_filling = following(follower).get("state", "Filling") == "Filling"
+        self._may_adopt.note(now, value=is_filling or _annotation(follower, "allow-adoption") == "true")
+
+    def _claim_changed(self, new: Document) -> None:
+        uid = new["metadata"]["uid"]
+        old, self._claims[uid] = self._claims.get(uid), new
+        own = (each for each in self._follower.stored(RECORD_SETS) if not is_copy(each) and not is_deleted(each))
+        self._overrides.note(self.objects.now, value={(x["metadata"]["namespace"], key_of(x["spec"])) for x in own})
+        if self._follower.api.writer != "core":
+            return
+        if old is None or content_of(old["spec"]) != content_of(new["spec"]):
+            self._check_content(new["spec"])
+        elif is_deleted(new) and not is_deleted(old):
+            self._deleted_by_core.add(uid)
+            self._check_deletion(new)
+
+    def _check_content(self, spec: Document) -> None:
+        key = key_of(spec)
+        if content_of(spec) not in self.originals.contents[key]:
+            self.broken(PUBLISHED, f"the copy of {key} got {sorted(content_of(spec))}")
+        if all(self._believed(self._frozen)):
+            self.broken(FROZEN, f"the copy of {key} was written")
+
+    def _check_deletion(self, copy: Document) -> None:
+        key = key_of(copy["spec"])
+        if not is_copy(copy):
+            self.broken(EVIDENCE, f"core deleted a RecordSet for {key} that is no copy")
+        heir = copy["metadata"].get("annotations", {}).get(YIELDS_TO_ANNOTATION)
+        if heirs := self._heirs(key, copy):
+            if heir in heirs and not self.is_restored:
+                self.objects.claims["dns", copy["metadata"]["name"]].yields_to = heir
+            return
+        if all(self._believed(self._frozen)):
+            self.broken(FROZEN, f"the copy of {key} was deleted")
+        if _annotation(copy, "deletion-policy") != "Retain" and not any(self._believed(self.originals.deleted[key])):
+            self.broken(EVIDENCE, f"the copy of {key} was deleted, and the leader's record was not")
+
+    def _heirs(self, key: Key, copy: Document) -> set[str]:
+        """Return the namespaces that override a copy and may do so. Only they get it without delay and guard."""
+        entitled = {copy["metadata"]["namespace"]}.union(*self._believed(self.originals.namespaces[key]))
+        overrides = set().union(*self._believed(self._overrides))
+        return {namespace for namespace, other in overrides if competes(key, other)} & entitled
+
+    def _check_entries(self, ledger: Document) -> None:
+        """No team gets a name, or the clients, that the leader has published for another."""
+        for item in () if self.is_restored else ledger["spec"].get("recordSets", ()):
+            new = self.objects.claims.get((item["recordSetNamespace"], item["recordSetName"]))
+            if not new or new.placed_at < inf or new.namespace == "dns" or any(self._believed(self._frozen)):
+                continue
+            keys = set.intersection(*self._believed(self.originals.reported))
+            rivals = [each for each in keys if each == new.key] or [each for each in keys if contests(new.key, each)]
+            if any(new.namespace not in set().union(*self._believed(self.originals.namespaces[x])) for x in rivals):
+                self.broken("One owner", f"{new} got a name that another namespace has in the leader")
+
+    def _check_adoptions(self) -> None:
+        for item, entry in self._follower.items() if self._unmanaged and not self.is_restored else ():
+            found = self._unmanaged & {each.id for each in at(self._follower.zone.records, key_of(item))}
+            claim = self.objects.claims.get((item["recordSetNamespace"], item["recordSetName"]))
+            if found and claim and condition(entry, "Programmed")["status"] == "True":
+                self._unmanaged -= found
+                is_open = any(self.objects.believable(self._may_adopt, self.objects.now))
+                if is_copy(claim.document) and "adoption" in item and not (is_open or claim.was_programmed):
+                    self.broken(UNMANAGED, f"the copy of {claim.key} adopted a record after Filling")
+
+    def _check_gap(self, key: Key, owners: set[Claim]) -> None:
+        """The leader has answered all the time, so the follower must too."""
+        since = min(each.deleted_at for each in owners)
+        answers = (
+            any(competes(key, each) for each in keys) for keys in self._believed(self.originals.answering, since)
+        )
+        if since == inf or not all(answers) or any(self._believed(self._frozen, since)):
+            return
+        others = {each for _, each in set().union(*self._believed(self._overrides, since)) if not competes(key, each)}
+        is_excluded = key not in self.originals.answering.last and any(each.name == key.name for each in others)
+        if not is_excluded and not any(map(self._was_meant, owners)):
+            self.broken(NO_GAP, f"{key} was deleted, and the leader still answers")
+
+    def _was_meant(self, claim: Claim) -> bool:
+        """Return True if a person deleted a RecordSet, and core had no time to bring the copy back."""
+        is_hurried = claim.may_be_immediate or claim.wait_ended_at < inf or self.objects.zone_deleted_at < inf
+        had_time = not is_hurried and self._leader.network.worked(claim.deleted_at, self.objects.now)
+        return claim.document["metadata"]["uid"] not in self._deleted_by_core and not had_time

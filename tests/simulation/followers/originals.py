@@ -1,0 +1,142 @@
+"""What the leader has published and deleted, from its ledger and its provider's log."""
+
+from collections import defaultdict
+from math import inf
+
+from tests.simulation.followers.world import Side
+from tests.simulation.judge.objects import ADDRESS_TYPES, Content, Document, condition, content_of, key_of
+from tests.simulation.judge.ownership import changed_keys, content
+from tests.simulation.world.records import Key, at
+from tests.simulation.world.zone import Write
+
+
+class Timeline(list[tuple[float, object]]):
+    """Since when something has had which value."""
+
+    def __init__(self, *, first: object = False) -> None:
+        super().__init__([(-inf, first)])
+
+    def note(self, now: float, *, value: object) -> None:
+        if value != self.last:
+            self.append((now, value))
+
+    @property
+    def last(self) -> object:
+        return self[-1][1]
+
+
+def is_deleted(document: Document) -> bool:
+    return "deletionTimestamp" in document["metadata"]
+
+
+def following(zone: Document) -> Document:
+    return zone.get("status", {}).get("following", {})
+
+
+def competes(one: Key, other: Key) -> bool:
+    return one.name == other.name and (one.type == other.type or "CNAME" in {one.type, other.type})
+
+
+def contests(one: Key, other: Key) -> bool:
+    """Return True for two record sets that a protected Zone gives to one namespace."""
+    return competes(one, other) or (one.name == other.name and {one.type, other.type} <= ADDRESS_TYPES)
+
+
+class Originals:
+    """A record set is published from our first write or report until its last item leaves the ledger."""
+
+    def __init__(self, leader: Side, follower: Side) -> None:
+        self._leader, self._follower = leader, follower
+        self.contents: dict[Key, set[Content | None]] = defaultdict(set)
+        """What a copy may contain."""
+        self.namespaces: dict[Key, Timeline] = defaultdict(lambda: Timeline(first=set()))
+        """Who has a record set, or had it last."""
+        self.deleted: dict[Key, Timeline] = defaultdict(Timeline)
+        """Whether a record set was deleted on request, and has not been published again."""
+        self.answering = Timeline(first=set())
+        """The published record sets that the provider has, and that can be copied."""
+        self.reported = Timeline(first=set())
+        """Those that the ledger shows as live."""
+        self._published: set[Key] = set()
+        self._our_records: set[str] = set()
+        self._is_restored = False
+
+    def is_needed(self, key: Key) -> bool:
+        return self._follower.domain == self._leader.domain or key.type not in {"NS", "DS"}
+
+    def copied(self, spec: Document) -> Content | None:
+        """Return the content of a copy, or None if there must be none."""
+        if not self.is_needed(key_of(spec)):
+            return None
+        if self._leader.reference == self._follower.reference:
+            return content_of(spec)
+        version = self._follower.provider.document["spec"]["versions"][0]["recordSet"]
+        is_supported = spec["type"] in {*version["supportedTypes"], *version.get("rdataTypes", ())}
+        if "setIdentifier" in spec or spec.get("options", {}).get("proxied") or not is_supported:
+            return None
+        return content_of({"ttl": 300} | spec | {"options": {}})
+
+    def is_taken(self, key: Key, namespace: str) -> bool:
+        """Return True if the leader has given this name to another namespace than this one and the Zone's."""
+        owners = ((key_of(item), item["recordSetNamespace"]) for item, _ in self._leader.items())
+        rivals = (other for other, owner in owners if namespace not in {owner, "dns"})
+        return any(contests(key, other) for other in rivals)
+
+    def restored(self, today: list[Document]) -> None:
+        """From now on, only these specs may be copied, and those that the leader reports as live."""
+        self._is_restored, earlier = True, self.contents
+        self.contents = defaultdict(set)
+        for spec in today:
+            self.contents[key_of(spec)] |= {self.copied(spec)} & earlier[key_of(spec)]
+
+    def written(self, write: Write) -> None:
+        for key in changed_keys(write):
+            if not write.ours:
+                spared = at(write.after, key) if self._leader.provider.has_ids else ()
+                self._our_records -= {each.id for each in at(write.before, key) if each not in spared}
+            elif new := set(at(write.after, key)) - set(write.before.values()):
+                self._published.add(key)
+                self._our_records.update(each.id for each in new)
+            elif key not in write.creates and not self._has_our_record(key):
+                self._note_deletion(key)
+        self.look()
+
+    def look(self) -> None:
+        zone = self._leader.zone
+        items = [(key_of(item), item, entry) for item, entry in self._leader.items()]
+        for each in items:
+            self._read_entry(*each)
+        staying = [(key, item) for key, item, entry in items if not entry.get("deletionCompleted")]
+        self._published &= {key for key, _ in staying}
+        answering = set()
+        for key in self._published:
+            own = [item for other, item in staying if other == key]
+            contents = {*map(self.copied, own)}
+            self.contents[key] |= set() if self._is_restored else contents
+            self.namespaces[key].note(zone.now, value={each["recordSetNamespace"] for each in own})
+            if None not in contents and self._has_our_record(key):
+                answering.add(key)
+        self.answering.note(zone.now, value=answering)
+        live = {key for key, _, entry in items if condition(entry, "Programmed")["status"] == "True"}
+        self.reported.note(zone.now, value={*filter(self.is_needed, live & self._published)})
+
+    def _read_entry(self, key: Key, item: Document, entry: Document) -> None:
+        zone = self._leader.zone
+        if entry.get("deletionCompleted"):
+            if key in self._published and not self._has_our_record(key):
+                self._note_deletion(key)
+        elif condition(entry, "Programmed")["status"] == "True" and not item.get("deletionRequested"):
+            self._published.add(key)
+            if content(there := at(zone.records, key)) == content_of(item):
+                self._our_records.update(each.id for each in there)
+                self.contents[key].add(self.copied(item))
+                self.deleted[key].note(zone.now, value=False)
+
+    def _note_deletion(self, key: Key) -> None:
+        """A record that goes with the leader's Zone must stay at the follower."""
+        objects = self._leader.judge.objects
+        if not objects.noticed(objects.zone_deleted_at, objects.now):
+            self.deleted[key].note(objects.now, value=True)
+
+    def _has_our_record(self, key: Key) -> bool:
+        return any(each.id in self._our_records for each in at(self._leader.zone.records, key))

@@ -1,0 +1,106 @@
+"""A pair at rest: the zones are equal, or each difference has a cause and the status counts it."""
+
+from collections.abc import Iterator
+
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from tests.simulation.followers.originals import Originals, competes, following, is_deleted
+from tests.simulation.followers.world import Side
+from tests.simulation.judge.objects import Document, _annotation, condition, content_of, is_copy, key_of
+from tests.simulation.judge.ownership import content
+from tests.simulation.judge.restores import _is_programmed
+from tests.simulation.judge.writes import Finding
+from tests.simulation.world.records import Key, at
+
+TRUE, ENDS = "The follower's status is true", "The follower catches up"
+
+
+def is_live(claim: Document) -> bool:
+    return (
+        _is_programmed(claim) and condition(claim["status"], "Accepted")["status"] == "True" and not is_deleted(claim)
+    )
+
+
+class Results:
+    """The judges of the two Zones have checked that each RecordSet's own status is true."""
+
+    def __init__(self, leader: Side, follower: Side, originals: Originals, *, is_restored: bool) -> None:
+        self._leader, self._follower, self._originals, self._is_restored = leader, follower, originals, is_restored
+        self._said, claims = following(follower.document), follower.stored(RECORD_SETS)
+        self._copies = {key_of(each["spec"]): each for each in claims if is_copy(each)}
+        self._own = [each for each in claims if not is_copy(each)]
+        live = {key_of(each["spec"]): each for each in leader.stored(RECORD_SETS) if is_live(each)}
+        self._live = {key: each for key, each in live.items() if originals.is_needed(key)}
+        self._items = {key_of(item) for item, _ in leader.items()}
+
+    def findings(self, *, is_frozen: bool) -> Iterator[Finding]:
+        zone, state = self._follower.document, self._said.get("state")
+        if not zone or is_deleted(zone):
+            return
+        if "follows" not in zone["spec"]:
+            if any(_annotation(each, "original") for each in self._copies.values()) or state not in {None, "Leaving"}:
+                yield ENDS, "the Zone follows no other, but still has copies or a state"
+        elif is_frozen or (self._is_restored and self._said.get("message")):
+            if state not in {"Filling", "Behind", "Leaving"} or not self._said.get("message"):
+                yield TRUE, f"the copies are frozen, and the Zone says {self._said}"
+        else:
+            for key, original in self._live.items():
+                yield from self._of_original(key, original)
+            yield from self._of_leftovers()
+            yield from self._of_status()
+
+    def _overrides(self, key: Key) -> list[Document]:
+        return [each for each in self._own if competes(key, key_of(each["spec"]))]
+
+    def _differs(self, key: Key) -> bool:
+        wanted = self._originals.copied(self._live[key]["spec"])
+        may_differ = wanted is None or self._follower.domain != self._leader.domain
+        is_replaced = may_differ and any(map(is_live, self._overrides(key)))
+        return not is_replaced and content(at(self._follower.zone.records, key)) != wanted
+
+    def _of_original(self, key: Key, original: Document) -> Iterator[Finding]:
+        copy, wanted = self._copies.get(key), self._originals.copied(original["spec"])
+        warns = any(each["reason"] == "NotCopied" for each in original["status"].get("warnings", ()))
+        if self._overrides(key):
+            return
+        if wanted and (copy is None or content_of(copy["spec"]) != wanted):
+            yield ENDS, f"{key} has no current copy: {self._said}"
+        elif wanted and is_live(copy) and warns:
+            yield TRUE, f"{key} is copied, and its original has the warning NotCopied"
+        elif not warns and (not wanted or condition(copy["status"], "Programmed")["reason"] == "ProviderConflict"):
+            yield TRUE, f"{key} is not copied, and its original has no warning"
+
+    def _of_leftovers(self) -> Iterator[Finding]:
+        """Only a fault or a freeze can make core miss a deletion."""
+        for key in self._copies.keys() - self._items:
+            since, is_gone = self._originals.deleted[key][-1]
+            is_replaced = any(competes(key, each) for each in self._items)
+            has_history = any(
+                (each["name"], each["type"]) == key.group and "new" not in each and "unconfirmed" not in each
+                for each in [each for each in self._leader.judge.history.entries if each["name"] == key.name][-1:]
+            )
+            is_known = has_history and self._leader.network.worked(since - 60, since + 60)
+            is_known &= since > self._leader.judge.objects.zone_created_at
+            is_retained = _annotation(self._copies[key], "deletion-policy") == "Retain"
+            if is_gone and is_known and not (is_replaced or is_retained or self._is_restored):
+                yield ENDS, f"the leader's {key} was deleted on request, and its copy stays: {self._said}"
+
+    def _of_status(self) -> Iterator[Finding]:
+        theirs = {each.key for each in self._leader.records.values()}
+        ours = {key_of(item) for item, _ in self._follower.items()}
+        unmanaged = {key for key in theirs - self._items if self._originals.is_needed(key)}
+        unmanaged -= {x.key for x in self._leader.records.values() if x.value.startswith("heritage=")}
+        unmanaged -= {key for key in unmanaged if self._overrides(key)}
+        surely = {*filter(self._differs, self._live)} | unmanaged | (self._copies.keys() - self._items)
+        equal = {key for key in self._live.keys() & self._copies if is_live(self._copies[key])} - surely
+        perhaps = (theirs | ours | self._items | {*self._copies}) - equal | {key_of(x["spec"]) for x in self._own}
+        state, count = self._said.get("state"), self._said.get("differing", 0)
+        if surely and (state in {"Equal", "Serving"} or count < len({each.name for each in surely})):
+            yield TRUE, f"{min(surely)} differs, but the Zone says {self._said}"
+        if self._said.get("equal", 0) < len({key for key in equal if not self._overrides(key)}):
+            yield TRUE, f"{len(equal)} record sets are equal, but the Zone says {self._said}"
+        if _annotation(self._follower.document, "paused") == "true":
+            return
+        if not perhaps and (count or state not in {"Equal", "Serving", "Leaving"}):
+            yield TRUE, f"the zones are equal, but the Zone says {self._said}"
+        if state == "Filling":
+            yield ENDS, f"the Zone is still Filling: {self._said}"

@@ -1,0 +1,106 @@
+"""A copy goes only if the leader's record was deleted on request."""
+
+from tests.simulation.followers.helpers import FIRST, SECOND, equal_pair, state
+from tests.simulation.helpers import WWW, answers, publish
+
+
+def test_a_deletion_waits_for_the_leaders_delay_and_skips_the_followers() -> None:
+    with equal_pair("www", protected=True) as s:
+        s.tenants.delete(WWW)
+        s.time.wait(290)
+        assert answers(s.follower) == FIRST
+        s.time.wait(60)
+        assert (answers(s.follower), state(s)) == ([], ("Equal", 0, 0))
+
+
+def test_a_prune_is_held_at_the_leader_and_then_at_the_follower() -> None:
+    with equal_pair("www", "api", "mail") as s:
+        s.tenants.delete(*s.claims)
+        s.time.wait(400)
+        assert len(s.follower.copies()) == 3
+        s.owner.confirm()
+        s.time.wait(400)
+        assert answers(s.follower, "mail") == FIRST
+        s.follower.owner.confirm()
+        s.time.wait(60)
+        assert not s.follower.world.records
+
+
+def test_a_retained_record_stays_at_the_follower() -> None:
+    with equal_pair("www") as s:
+        s.tenants.abandon(WWW)
+        s.time.wait(400)
+        assert (answers(s.follower), s.follower.copies()) == (FIRST, [])
+
+
+def test_a_record_that_moves_to_another_namespace_is_still_copied() -> None:
+    with equal_pair("www") as s:
+        s.tenants.hand_over(WWW, "team-b")
+        s.time.wait(60)
+        s.tenants.edit("team-b/www-a", series=2)
+        s.time.wait(60)
+        assert answers(s.follower) == SECOND
+
+
+def test_a_paused_leader_freezes_the_copies() -> None:
+    with equal_pair("www") as s:
+        s.owner.pause()
+        s.time.wait(20)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(60)
+        assert (answers(s.follower), state(s)[0]) == (FIRST, "Behind")
+
+
+def test_records_that_go_with_the_leaders_zone_stay_at_the_follower() -> None:
+    with equal_pair("www", deletes_zones=True) as s:
+        s.owner.delete_zone()
+        s.time.wait(20)
+        s.tenants.delete(WWW)
+        s.time.wait(200)
+        s.owner.create_zone()
+        s.time.wait(400)
+        assert (answers(s), answers(s.follower), state(s)) == ([], FIRST, ("Behind", 0, 1))
+
+
+def test_an_empty_or_unreadable_zone_at_the_leaders_provider_deletes_nothing() -> None:
+    with equal_pair("www") as s:
+        before = s.follower.world.records
+        s.stranger.empty_zone()
+        s.account.hide_zone(800)
+        s.time.wait(1600)
+        assert s.follower.world.records == before
+
+
+def test_copies_outlive_follows_also_if_cores_cache_still_has_it() -> None:
+    with equal_pair("www") as s:
+        s.machine.delay_watch("core", "Zone", 100)
+        s.follower.unfollow()
+        s.tenants.delete(WWW)
+        s.time.wait(500)
+        assert (answers(s.follower), len(s.follower.claims)) == (FIRST, 1)
+
+
+def test_a_deletion_that_core_has_not_seen_is_found_in_the_history() -> None:
+    with equal_pair("www") as s:
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        s.owner.pause()
+        s.time.wait(100)
+        s.machine.kill("core")
+        assert (s.claims, answers(s.follower)) == ([], FIRST)
+        s.owner.resume()
+        s.time.wait(60)
+        assert (answers(s.follower), state(s)) == ([], ("Equal", 0, 0))
+
+
+def test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy() -> None:
+    with equal_pair("www") as s:
+        s.leader_backups.back_up()
+        s.tenants.edit(WWW, series=2)
+        publish(s, "api")
+        s.leader_backups.restore("command")
+        s.time.wait(400)
+        s.leader_backups.apply_manifests()
+        s.leader_backups.finish()
+        s.time.wait(400)
+        assert (answers(s.follower), answers(s.follower, "api")) == (SECOND, FIRST)
