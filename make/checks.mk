@@ -5,7 +5,7 @@
 STATIC_CHECKS := types drift contracts
 # The parts of `make test`, the long ones first; its end prints their times. Some mostly wait for servers, and the others
 # use the processor meanwhile.
-WAITING := e2e apiserver dns-servers acceptance gitops certificates browser faults upgrade-later kubernetes-versions upgrade-first dnssec-short
+WAITING := e2e apiserver dns-servers acceptance gitops certificates browser faults upgrade-later kubernetes-versions upgrade-first followers-short dnssec-short
 COMPUTING = $(SIMULATION) alerts $(UNIT) long charts-others oldest-python $(STATIC_CHECKS)
 PARTS = $(PY) -m tools.parts --make "$(MAKE)"
 

@@ -2,6 +2,7 @@
 
 .PHONY: served apiserver dns-servers charts charts-others alerts e2e gitops certificates kubernetes-versions faults
 .PHONY: acceptance faults-and-upgrade upgrade upgrade-first upgrade-later soak browser dnssec dnssec-short
+.PHONY: followers followers-short
 
 # These need promtool, whose first build takes minutes.
 ALERT_TESTS := tests/charts/test_alerts.py tests/charts/incidents \
@@ -64,6 +65,16 @@ dnssec: $(VENV) ## Unbound and BIND validate while zones are signed, moved, rest
 dnssec-short: $(VENV)
 	$(call say,DNSSEC with validating resolvers: the short scenarios)
 	@$(DNSSEC) e2e/dnssec/test_short.py
+
+FOLLOWERS = mkdir -p .local && $(GUARDED) $(PY) -m e2e.followers.port53 \
+  $(PY) -m e2e.stack run --directory .local/$@ -- $(PY) -m pytest -q $(E2E_ARGS)
+followers: $(VENV) ## Unbound and BIND resolve while a Zone follows another, through outages, crashes, a rollback and a move
+	$(call say,followers with real resolvers)
+	@$(FOLLOWERS) e2e/followers
+
+followers-short: $(VENV)
+	$(call say,followers with real resolvers: the short scenarios)
+	@$(FOLLOWERS) $(filter-out %/test_long.py,$(wildcard e2e/followers/test_*.py))
 
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others

@@ -1,6 +1,6 @@
 ##@ The stack on this machine
 
-.PHONY: demo demo-certificate demo-ui up down status
+.PHONY: demo demo-certificate demo-failover demo-ui up down status
 
 demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart example; KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
 	$(call say,demo: manifests in and records out)
@@ -9,6 +9,10 @@ demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart 
 demo-certificate: $(VENV) ## a team gets a wildcard certificate from a local CA, and another is refused; KEEP=1 leaves it running
 	$(call say,demo: a certificate without cloud keys)
 	@$(PY) -m e2e.certificates.demo $(if $(KEEP),--keep)
+
+demo-failover: $(VENV) ## two DNS servers serve one domain; one stops, and a resolver still gets every answer
+	$(call say,demo: one of two DNS servers stops)
+	@$(PY) -m e2e.followers.demo
 
 demo-ui: $(VENV) ## the console, on a stack with two teams, a conflict and a waiting deletion; Ctrl-C stops both
 	$(call say,demo: the console)
@@ -22,6 +26,7 @@ down: $(VENV) ## end what up or demo started, and nothing else
 	$(call say,local stack down)
 	@$(PY) -m e2e.stack down
 	@if [ -e .local/demo-certificate/env ]; then $(PY) -m e2e.stack down --directory .local/demo-certificate; fi
+	@if [ -e .local/demo-failover/env ]; then $(PY) -m e2e.stack down --directory .local/demo-failover; fi
 	@if [ -e .local/demo-ui/env ]; then $(PY) -m e2e.stack down --directory .local/demo-ui; fi
 
 status: $(VENV) ## what of the local stack runs

@@ -32,6 +32,8 @@ jobs:
         with:
           path: ~/.cache/dnsapi
           key: dnsapi-${{ runner.os }}-${{ hashFiles('e2e/**/go.sum', 'uv.lock') }}
+      # Unbound asks only port 53, and Ubuntu restricts the user namespaces that would give it to the tests.
+      - run: sudo sysctl net.ipv4.ip_unprivileged_port_start=53
       - run: .ci/run
       - name: what the README tells a newcomer to type
         run: |

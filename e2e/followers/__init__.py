@@ -1,0 +1,1 @@
+"""Zones that follow another, judged by Unbound and BIND below a private root: `make followers`."""

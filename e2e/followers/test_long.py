@@ -1,0 +1,152 @@
+# ruff: noqa: D103 — the name of a test is the sentence that it proves
+"""The scenarios that are not part of `make test`, such as crashes, a lost cluster and a rollback."""
+
+import subprocess
+import sys
+from contextlib import suppress
+from dataclasses import replace
+from random import Random
+
+from e2e import protection, releases
+from e2e.claims import DNS
+from e2e.dnssec.controllers import Controllers
+from e2e.followers.acts import Team
+from e2e.followers.internet import lookup, transfer
+from e2e.followers.site import HOSTS, Site, with_spec
+from e2e.kube import Document, KubeError
+from e2e.nameservers.knot import Knot
+from e2e.polling import eventually
+from e2e.stack.providers import rfc2136
+from e2e.suite import manifests
+from e2e.switch.reader import Reader
+from e2e.toolchain import daemons
+
+NEW = "198.51.100.1"
+AT_ONCE = {"deletionDelay": "0s"}
+
+
+def test_transfers_of_both_servers_are_equal_after_500_random_acts_with_crashes(
+    site: Site, controllers: Controllers
+) -> None:
+    leader = site.leader(protection={"deletionDelay": "1s"})
+    follower = site.follower(leader.zone)
+    untouched, random = transfer(leader.server), Random(1)  # noqa: S311 — the same acts in each run
+    team = Team(site, leader.zone, random)
+    site.reaches(follower.zone, "Equal")
+
+    def differences() -> list[set[str]]:
+        protection.confirm(site.kube, *(one for one in map(site.get, (leader.zone, follower.zone)) if _is_held(one)))
+        return [transfer(one.server) ^ (untouched | team.lines) for one in (leader, follower)]
+
+    for number in range(10):
+        team.act(40)
+        if number % 2:
+            server = (leader, follower)[number // 2 % 2].server
+            assert server.daemon is not None
+            daemons.kill(server.daemon)
+            team.act(10)
+            server.restart()
+        else:
+            with controllers.killed():
+                team.act(10)
+
+    eventually(differences, lambda found: not any(found), pause=1, within=300, what="the team's records at both")
+    site.reaches(follower.zone, "Equal", equal=len(HOSTS) + len(team.records))
+    assert transfer(follower.server) == transfer(leader.server)
+
+
+def test_a_restore_from_an_old_backup_costs_no_answer(site: Site, controllers: Controllers) -> None:
+    leader = site.leader()
+    follower = site.follower(leader.zone, "Together")
+    site.reaches(follower.zone, "Serving")
+    operator = Reader(site.kube.kubeconfig, site.folder)
+    operator.run(f"kubectl get zoneunits,zoneunitslices --namespace {site.name} --output json > ledger.json")
+    today = HOSTS | {"www": NEW, "newer": NEW}
+    records = [site.host(leader.zone, *one) for one in today.items()]
+    site.program(*records)
+    site.await_answers(follower.server.port, today)
+    serials = [one.server.serial(site.domain) for one in (leader, follower)]
+
+    with site.judged(leader, follower):
+        with controllers.killed():
+            _lose_objects(site)
+        operator.run("kubectl dns restore ledger.json")
+        site.apply(leader.zone, follower.zone, *records)
+        operator.run(f"kubectl dns restore --namespace {site.name} --adopt-matching --yes")
+
+        site.reaches(follower.zone, "Serving", equal=len(today))
+        assert [one.server.serial(site.domain) for one in (leader, follower)] == serials
+        site.program(site.host(leader.zone, "newer", HOSTS["www"]), site.host(leader.zone, "api", NEW))
+        site.await_answers(follower.server.port, today | {"newer": HOSTS["www"], "api": NEW})
+
+
+def _lose_objects(site: Site) -> None:
+    """Remove the site's claims, ledgers and history while no controller runs."""
+    kinds = ("RecordSet", "ZoneUnit", "ZoneUnitSlice", "ZoneHistory", "Zone")
+    (webhooks,) = site.kube.list("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration")
+    key = ("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration", "", webhooks["metadata"]["name"])
+    site.kube.merge_patch(*key, {"webhooks": None})  # a lost cluster asks no webhook
+    for kind, namespace in [("RecordSet", site.team), *((kind, site.name) for kind in kinds)]:
+        for one in site.kube.list(DNS, kind, namespace):
+            found = (DNS, kind, namespace, one["metadata"]["name"])
+            with suppress(KubeError):  # the garbage collector was faster
+                site.kube.merge_patch(*found, {"metadata": {"finalizers": None}})
+            site.kube.delete(*found)
+        assert not site.kube.list(DNS, kind, namespace)
+    site.kube.merge_patch(*key, {"webhooks": webhooks["webhooks"]})
+
+
+def _is_held(zone: Document) -> bool:
+    return "heldDeletions" in zone["status"]
+
+
+def test_a_rollback_to_the_last_release_freezes_the_copies_and_costs_no_answer(site: Site) -> None:
+    earlier = site.started.enter_context(releases.stack_of(releases.FOURTH, site.folder))
+    site = replace(site, stack=earlier)
+    site.apply(manifests.namespace(rfc2136.NAMESPACE))
+    values = {"enabled": True, "settings": {"secretNamespaces": [rfc2136.NAMESPACE]}}
+    earlier = releases.with_services(earlier, {releases.RFC2136: values})
+    releases.hand_over(earlier)
+    leader = site.leader(protection=AT_ONCE)
+    ended = site.host(leader.zone, "ended", NEW)
+    site.program(ended)
+    follower = site.follower(leader.zone, "Together")
+    site.reaches(follower.zone, "Serving")
+    frozen = transfer(follower.server)
+
+    with site.judged(leader, follower):
+        releases.take_back(earlier)
+        site.delete(ended)
+        site.program(site.host(leader.zone, "www", NEW), site.host(leader.zone, "newer", NEW))
+        today = HOSTS | {"www": NEW, "newer": NEW, "ended": ""}
+        site.await_answers(leader.server.port, today)
+        assert transfer(follower.server) == frozen
+        assert [len(lookup(one.server.port, site.domain, "NS")) for one in (leader, follower)] == [2, 2]
+
+        releases.hand_over(earlier)
+        site.await_answers(follower.server.port, today)
+        site.reaches(follower.zone, "Serving")
+
+
+def test_a_twin_keeps_its_answers_when_it_gets_another_leader(site: Site) -> None:
+    old, new = site.leader(), site.hosted("new", Knot)
+    twin = site.follower(old.zone)
+    site.program(new.zone, *site.hosts(new.zone))
+    site.reaches(twin.zone, "Equal")
+
+    with site.judged(twin):
+        site.program(with_spec(twin.zone, follows=None))
+        site.program(with_spec(twin.zone, follows={"name": "new"}), site.host(new.zone, "www", NEW))
+
+        site.await_answers(twin.server.port, HOSTS | {"www": NEW})
+        site.reaches(twin.zone, "Equal")
+
+
+def test_the_demo_succeeds_and_leaves_no_process(site: Site) -> None:
+    command = [sys.executable, "-m", "e2e.followers.demo", "--directory", str(site.folder)]
+
+    done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — our own program
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "Every name answered" in done.stdout
+    assert {daemons.running(file.stem, file.parent) for file in site.folder.rglob("*.pid")} == {None}
