@@ -44,6 +44,8 @@ nav:
       - Certificates: how-to/certificates.md
       - Child zones and reverse zones: how-to/child-zones.md
       - Signed zones: how-to/dnssec.md
+      - The same records in several zones: how-to/followers.md
+      - Change providers: how-to/change-providers.md
       - History and undo: how-to/history.md
       - Import: how-to/import.md
       - Migrate: how-to/migrate.md
