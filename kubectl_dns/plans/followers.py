@@ -18,11 +18,11 @@ from libdnsapi.api._followers import copy_name
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract._copies import NotCopied, ZonePair
 from libdnsapi.contract._specs.versions import served_version
 from libdnsapi.contract.targets import Target
-from libdnsapi.dns._addresses import ADDRESS_TYPES
-from libdnsapi.dns._followers import Classes, class_visibility, missing_leader, relation_problems
+from libdnsapi.dns._followers import Classes, class_visibility, missing_leader, override_refusal, relation_problems
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.policy import policy_refusal
@@ -32,7 +32,6 @@ ONLY_FILES = "Only the leader's RecordSets in these files were checked for copyi
 ONLY_READABLE = "You may not list all RecordSets, so more of the leader's records may not be copied."
 NO_LEADER = "Zone {} is not in these files, so its records were not checked for copying."
 EDITS_COPY = "It is a copy of RecordSet {}, so core takes this edit back. Edit the original."
-STRANGER = "RecordSet {}/{} has this name in the leader. Only that namespace and the Zone's own can override it."
 FREEZES = "Zone {} follows it, and keeps its copies as they are."
 Zones = Mapping[ZoneKey, Document]
 Specs = dict[str, dict[Key, RecordSetSpec]]
@@ -132,13 +131,9 @@ class _Copier:
 def _as_override(change: PlannedChange, originals: Specs) -> PlannedChange:
     """Refuse a follower's new RecordSet if another namespace has its name in the leader, even without a copy."""
     (zone, name, type_), team = place_of(change.key, change.after or {}), change.key[1]
-    types = {key: spec.type for key, spec in originals.get(name, {}).items()}
-    if team == zone[0] or any((key[1], other) == (team, type_) for key, other in types.items()):
-        return change
-    for key, other in types.items():
-        if key[1] != team and (other == type_ or dns_excludes(other, type_) or {other, type_} <= ADDRESS_TYPES):
-            return change.refused(STRANGER.format(*key[1:]))
-    return change
+    types = [(ObjectKey(*key[1:]), spec.type) for key, spec in originals.get(name, {}).items()]
+    refusal = override_refusal(ObjectKey(*zone), team, type_, types)
+    return change.refused(refusal) if refusal else change
 
 
 def _with_limits(change: PlannedChange, zone: Zone, leader: Zone | None, around: Surroundings) -> PlannedChange:

@@ -10,7 +10,9 @@ from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._addresses import ADDRESS_TYPES
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
+from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.problems import Problem
 
 BY_LEADER = "leader"
@@ -87,6 +89,23 @@ def missing_leader(zone: Zone, others: Sequence[Zone]) -> Iterator[str]:
     """Yield a warning if a Zone's leader is not among `others`."""
     if zone.leader_key not in (None, *(one.key for one in others)):
         yield f"spec.follows.name: Zone {zone.leader_key} does not exist. Nothing is copied until it does."
+
+
+def override_refusal(
+    follower: ObjectKey, namespace: str, wanted: str, originals: Sequence[tuple[ObjectKey, str]]
+) -> str | None:
+    """Return why a namespace may not have a type at a follower's name, given the leader's RecordSets there."""
+    if namespace == follower.namespace or any(
+        (key.namespace, type_) == (namespace, wanted) for key, type_ in originals
+    ):
+        return None
+    for key, type_ in originals:
+        shares_clients = type_ == wanted or dns_excludes(type_, wanted) or {type_, wanted} <= ADDRESS_TYPES
+        if shares_clients and key.namespace != namespace:
+            return (
+                f"RecordSet {key} has this name in the leader. Only that namespace and the Zone's own can override it."
+            )
+    return None
 
 
 def class_visibility(zone_class: ZoneClass) -> ZoneVisibility:

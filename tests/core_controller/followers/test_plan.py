@@ -12,6 +12,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.dns._followers import override_refusal
 from libdnsapi.dns._record_set_key import RecordSetKey
 from tests.core_controller.followers.pairs import CNAME, EDITED, PROXIED, alias, entry, pair
 
@@ -133,3 +134,9 @@ def test_a_rightful_override_needs_no_copy(original: Entry, override: Entry, pri
 def test_a_record_of_the_follower_alone_differs_only_if_both_serve(serve: str, expected: list[str]) -> None:
     zones = pair(follows={"name": "leader", "serve": serve})
     assert outcome(NameFacts("www", (), {ORIGINAL: entry()}), zones) == expected
+
+
+@pytest.mark.parametrize(("namespace", "refused"), [("team", []), ("dns", []), ("other", ["A", "AAAA", "CNAME"])])
+def test_only_the_originals_namespace_and_the_zones_own_may_override(namespace: str, refused: list[str]) -> None:
+    types, follower = ("A", "AAAA", "CNAME", "TXT"), ObjectKey("dns", "follower")
+    assert [one for one in types if override_refusal(follower, namespace, one, [(ORIGINAL, "A")])] == refused

@@ -17,6 +17,7 @@ from core_controller.zoneunit.plan.acceptance.zones import (
 )
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import RECORD_SET_REASONS, Reason
@@ -30,9 +31,8 @@ from libdnsapi.contract.record_sets import (
 )
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
-from libdnsapi.dns._addresses import ADDRESS_TYPES
+from libdnsapi.dns._followers import override_refusal
 from libdnsapi.dns._full_names import explained_refusal, with_meant_name
-from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.policy import zone_refusal
 
@@ -214,21 +214,11 @@ def _child_is_resolved(check: RecordCheck) -> Verdict | None:
 
 def _may_override(check: RecordCheck) -> Verdict | None:
     """In a follower, keep each of the leader's names for the namespace that has it there."""
-    originals, namespace, wanted = check.facts.originals, check.claim.key.namespace, check.claim.spec.type
-    if not originals or namespace == check.snapshot.key.namespace or check.facts.own_places:
+    facts, claim = check.facts, check.claim
+    if not facts.originals or any(one.item and not is_preview(one.item.adoption) for one in facts.own_places):
         return None
-    if any((key.namespace, type_) == (namespace, wanted) for key, type_ in originals):
-        return None
-    for key, type_ in originals:
-        if key.namespace != namespace and (
-            type_ is wanted or dns_excludes(type_, wanted) or {type_, wanted} <= ADDRESS_TYPES
-        ):
-            return refused(
-                Reason.RECORD_SET_CONFLICT,
-                f"Zone {check.snapshot.key} follows a Zone in which RecordSet {key} has this name. Only that "
-                "namespace and the Zone's own can override it.",
-            )
-    return None
+    refusal = override_refusal(check.snapshot.key, claim.key.namespace, claim.spec.type, facts.originals)
+    return refused(Reason.RECORD_SET_CONFLICT, refusal) if refusal else None
 
 
 RECORD_CHECKS: tuple[Callable[[RecordCheck], Verdict | None], ...] = (
