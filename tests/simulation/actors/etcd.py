@@ -59,6 +59,9 @@ class Etcd(Backups):
         for kind, documents in self._read(*LEDGER).items():
             for key, document in documents.items():
                 self._world.patch(kind, key, {"metadata": {"annotations": first_annotations(document)}})
+        self._allow_writes()
+
+    def _allow_writes(self) -> None:
         for network, refusal in self._refusals.items():
             network.accidents.remove(refusal)
 

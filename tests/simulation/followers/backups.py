@@ -4,21 +4,21 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from tests.simulation.actors.backups import LEDGER, Backups
 from tests.simulation.actors.etcd import Etcd
+from tests.simulation.followers.judge import PairJudge
 from tests.simulation.followers.originals import is_deleted
-from tests.simulation.judge.objects import Document, content_of, is_copy, key_of
+from tests.simulation.judge.objects import REACTION, Document, _annotation, content_of, is_copy, key_of
 from tests.simulation.judge.restores import RestoreJudge
-from tests.simulation.world.cluster import ApiServer
 
 
 class _RestoreJudge(RestoreJudge):
     """What core writes into a copy counts as a manifest of today. The judge of the pair checks it."""
 
-    api: ApiServer
+    pair: PairJudge
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:
         if kind == "RecordSet" and is_copy(document):
             spec, old = document["spec"], self._claims.get("{namespace}/{name}".format_map(document["metadata"]))
-            if self.api.writer == "core" and (old is None or content_of(old["spec"]) != content_of(spec)):
+            if self.pair.judges_the_write and (old is None or content_of(old["spec"]) != content_of(spec)):
                 self._wanted[key_of(spec)].add(content_of(spec))
             if old and is_deleted(document) and not is_deleted(old):
                 self._deleted.add(key_of(spec))
@@ -35,12 +35,30 @@ class PairBackups(Backups):
         for number, world in enumerate(self._worlds):
             saved = [each for kind in LEDGER for each in self._saved[kind].values() if world.has(each)]
             judges[number] = _RestoreJudge(world.judge, saved, filter(world.has, claims.values()))
-            judges[number].api = self._api
+            judges[number].pair = judges[-1]
+            judges[number]._must_be_live -= {str(key) for key, each in claims.items() if self._has_no_source(each)}
         self._today[RECORD_SETS] = {key: each for key, each in claims.items() if not is_copy(each)}
+
+    def _has_no_source(self, claim: Document) -> bool:
+        """Return True for a copy that has changed since the backup, and that no live original can bring up to date."""
+        leader, _, pair = self._stage.judges
+        saved = self._saved[RECORD_SETS].get(ObjectKey(claim["metadata"]["namespace"], claim["metadata"]["name"]))
+        if not is_copy(claim) or (saved and content_of(saved["spec"]) == content_of(claim["spec"])):
+            return False
+        return pair.is_frozen or _annotation(claim, "original") not in leader._must_be_live
 
     def _applied(self, kind: ResourceType) -> list[ObjectKey]:
         return [key for key in self._keys(kind) if not is_copy(self._api.read(kind, key))]
 
 
 class PairEtcd(PairBackups, Etcd):
-    """A snapshot has both Zones."""
+    """A snapshot has both Zones. Until it is marked, core takes it for the present, and both providers refuse."""
+
+    def _replace_judges(self) -> None:
+        super()._replace_judges()
+        self._stage.judges[-1].is_unmarked = True
+
+    def _allow_writes(self) -> None:
+        self._stage.wait(REACTION)
+        self._stage.judges[-1].is_unmarked = False
+        super()._allow_writes()

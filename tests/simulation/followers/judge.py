@@ -29,7 +29,7 @@ class PairJudge:
         self.objects, self.originals = follower.judge.objects, Originals(leader, follower)
         self._serving = ServingJudge(leader, follower, self.originals, self.broken)
         self.last_write = 0.0
-        self.is_restored = False
+        self.is_restored = self.is_unmarked = False
         self._frozen, self._may_adopt = Timeline(first=True), Timeline()
         self._overrides = Timeline(first=set())
         """The namespace and record set of each RecordSet that was written for the follower."""
@@ -37,6 +37,14 @@ class PairJudge:
         self._deleted_by_core: set[str] = set()
         self._unmanaged: set[str] = set()
         self._findings: list[tuple[str, str]] = []
+
+    @property
+    def judges_the_write(self) -> bool:
+        return self._follower.api.writer == "core" and not self.is_unmarked
+
+    @property
+    def is_frozen(self) -> bool:
+        return bool(self._frozen.last)
 
     def broken(self, promise: str, what: str) -> None:
         self._findings.append((promise, f"at {self.objects.now:.2f} s, {what}"))
@@ -47,7 +55,7 @@ class PairJudge:
 
     def check_end(self) -> None:
         results = Results(self._leader, self._follower, self.originals, is_restored=self.is_restored)
-        for finding in results.findings(is_frozen=bool(self._frozen.last)):
+        for finding in results.findings(is_frozen=self.is_frozen):
             self.broken(*finding)
         self._serving.check_end()
         self.check()
@@ -95,7 +103,7 @@ class PairJudge:
         old, self._claims[uid] = self._claims.get(uid), new
         own = (each for each in self._follower.stored(RECORD_SETS) if not is_copy(each) and not is_deleted(each))
         self._overrides.note(self.objects.now, value={(x["metadata"]["namespace"], key_of(x["spec"])) for x in own})
-        if self._follower.api.writer != "core":
+        if not self.judges_the_write:
             return
         if old is None or content_of(old["spec"]) != content_of(new["spec"]):
             self._check_content(new["spec"])

@@ -7,7 +7,7 @@ from libdnsapi.engine.adapter import Guard
 from tests.simulation.judge.delays import came_back_in_time, due_at, is_protected
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names, markers_at
-from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects
+from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects, Version, is_copy
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.judge.refusals import REFUSALS
 from tests.simulation.world.providers import SimulatedProvider
@@ -165,8 +165,15 @@ class KeyWrite:
         """Return True if a claim in the ledger asks for the new records, and a policy admitted it then."""
         if self.objects.noticed(claim.waits_since, self.write.sent_at):
             return False
-        versions = (version for version in claim.versions.values() if content(self.added) <= version.content)
+        versions = (each for each in self._versions(claim) if content(self.added) <= each.content)
         return claim.placed_at < inf and any(self._was_admitted(claim, each.since) for each in versions)
+
+    def _versions(self, claim: Claim) -> Iterator[Version]:
+        """A deleted copy comes back at once, so a call that was sent for the old object can arrive for the new one."""
+        yield from claim.versions.values()
+        for old in self.objects.former if is_copy(claim.document) else ():
+            if str(old) == str(claim) and old.gone_at > self.write.sent_at - PREPARATION:
+                yield from old.versions.values()
 
     def _was_admitted(self, claim: Claim, since: float) -> bool:
         """A claim that has its record no longer needs the permission to take one over."""

@@ -1,0 +1,41 @@
+"""Faults of followers that are not mended yet. Each has a row in docs/reference/edge-cases.md."""
+
+import pytest
+
+from tests.simulation.followers.helpers import equal_pair
+from tests.simulation.helpers import WWW
+from tests.simulation.judge.judge import BrokenPromiseError
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="no manifest prunes a copy, so it is confirmed")
+def test_a_record_that_was_deleted_after_the_backup_does_not_come_back_at_the_follower() -> None:
+    with equal_pair("www") as s:
+        s.etcd.back_up()
+        s.tenants.delete(WWW)
+        s.etcd.roll_back(raises_revision=True)
+        s.etcd.mark()
+        s.time.wait(120)
+        s.etcd.apply_manifests()
+        s.time.wait(120)
+        s.etcd.finish()
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the leader's ledger has only the refused content")
+def test_a_deleted_copy_comes_back_while_the_leaders_provider_refuses_an_edit() -> None:
+    with equal_pair("www") as s:
+        s.provider.refuse("www", 5)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(30)
+        s.follower.delete_copy("www")
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the copy keeps its annotation yields-to")
+def test_an_override_that_is_taken_back_during_a_freeze_deletes_no_copy() -> None:
+    with equal_pair("www") as s:
+        s.owner.pause()
+        s.time.wait(20)
+        s.follower.override("team-a", "www", "A")
+        s.time.wait(20)
+        s.follower.tenants.delete("team-a/www-a-f")
+        s.time.wait(20)
+        s.owner.resume()
