@@ -24,6 +24,8 @@ PACKAGES = {
     "engine": "libdnsapi.engine._zone",
     "history": "libdnsapi.engine._history",
     "core": "core_controller.zoneunit",
+    "followers": "core_controller.followers",
+    "contract": "libdnsapi.contract",
     "rfc2136": "rfc2136_controller",
     "dns": "libdnsapi.dns",
     "azure": "azure_controller",

@@ -101,6 +101,8 @@ def test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy() -> Non
         s.leader_backups.restore("command")
         s.time.wait(400)
         s.leader_backups.apply_manifests()
+        s.follower.edit_copy("www")
+        s.time.wait(60)
         s.leader_backups.finish()
         s.time.wait(400)
         assert (answers(s.follower), answers(s.follower, "api")) == (SECOND, FIRST)

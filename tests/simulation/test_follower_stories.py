@@ -83,6 +83,14 @@ def test_a_change_of_type_has_no_gap_at_the_follower() -> None:
         assert answers(s.follower, "www", "CNAME") == ["host-2-1.example.net"]
 
 
+def test_the_old_type_answers_if_its_successor_cannot_be_copied() -> None:
+    with equal_pair("www") as s:
+        s.tenants.join("team-a/www-cname-blue", weight=1)
+        s.tenants.delete(WWW)
+        s.time.wait(400)
+        assert (answers(s), answers(s.follower), state(s)[0]) == ([], FIRST, "Behind")
+
+
 def test_edited_and_deleted_copies_are_restored() -> None:
     with equal_pair("www", "api") as s:
         s.follower.edit_copy("www")

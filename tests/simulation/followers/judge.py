@@ -3,11 +3,13 @@
 from math import inf
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from tests.simulation.followers.originals import Originals, Timeline, competes, contests, following, is_deleted
 from tests.simulation.followers.results import Results
 from tests.simulation.followers.serving import ServingJudge
 from tests.simulation.followers.world import Side
+from tests.simulation.judge.delays import LATEST_WRITE
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.judge.objects import Claim, Document, _annotation, condition, content_of, is_copy, key_of
 from tests.simulation.judge.ownership import changed_keys
@@ -65,6 +67,7 @@ class PairJudge:
             self._zones_changed()
         elif kind in {"ZoneUnit", "ZoneUnitSlice"} and self._leader.has(document):
             self.originals.look()
+            self._zones_changed()
         elif kind in {"ZoneUnit", "ZoneUnitSlice"}:
             self._check_adoptions()
             self._check_entries(document)
@@ -94,6 +97,7 @@ class PairJudge:
     def _zones_changed(self) -> None:
         leader, follower, now = self._leader.document, self._follower.document, self.objects.now
         leads = leader and not is_deleted(leader) and _annotation(leader, "paused") != "true"
+        leads = leads and all(_annotation(each, "restore") != "review" for each in self._leader.stored(ZONE_UNITS))
         self._frozen.note(now, value=not (leads and follower and "follows" in follower["spec"]))
         is_filling = following(follower).get("state", "Filling") == "Filling"
         self._may_adopt.note(now, value=is_filling or _annotation(follower, "allow-adoption") == "true")
@@ -122,19 +126,21 @@ class PairJudge:
         key = key_of(copy["spec"])
         if not is_copy(copy):
             self.broken(EVIDENCE, f"core deleted a RecordSet for {key} that is no copy")
+        if self.is_frozen and self._frozen[-1][0] < self.objects.now - LATEST_WRITE:  # a stale cache is no excuse
+            self.broken(FROZEN, f"the copy of {key} was deleted")
         heir = copy["metadata"].get("annotations", {}).get(YIELDS_TO_ANNOTATION)
         if heirs := self._heirs(key, copy):
             if heir in heirs and not self.is_restored:
                 self.objects.claims["dns", copy["metadata"]["name"]].yields_to = heir
             return
-        if all(self._believed(self._frozen)):
-            self.broken(FROZEN, f"the copy of {key} was deleted")
         if _annotation(copy, "deletion-policy") != "Retain" and not any(self._believed(self.originals.deleted[key])):
             self.broken(EVIDENCE, f"the copy of {key} was deleted, and the leader's record was not")
 
     def _heirs(self, key: Key, copy: Document) -> set[str]:
         """Return the namespaces that override a copy and may do so. Only they get it without delay and guard."""
-        entitled = {copy["metadata"]["namespace"]}.union(*self._believed(self.originals.namespaces[key]))
+        keys = {key, *(each for each in self.originals.reported.last if competes(key, each))}
+        owners = (each for one in keys for each in self._believed(self.originals.namespaces[one]))
+        entitled = {copy["metadata"]["namespace"]}.union(*owners)
         overrides = set().union(*self._believed(self._overrides))
         return {namespace for namespace, other in overrides if competes(key, other)} & entitled
 
@@ -162,9 +168,9 @@ class PairJudge:
     def _check_gap(self, key: Key, owners: set[Claim]) -> None:
         """The leader has answered all the time, so the follower must too."""
         since = min(each.deleted_at for each in owners)
-        answers = (
-            any(competes(key, each) for each in keys) for keys in self._believed(self.originals.answering, since)
-        )
+        by_core = all(each.document["metadata"]["uid"] in self._deleted_by_core for each in owners)
+        timeline = self.originals.answering if by_core else self.originals.copyable
+        answers = (any(competes(key, each) for each in keys) for keys in self._believed(timeline, since))
         if since == inf or not all(answers) or any(self._believed(self._frozen, since)):
             return
         others = {each for _, each in set().union(*self._believed(self._overrides, since)) if not competes(key, each)}

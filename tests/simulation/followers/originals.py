@@ -54,7 +54,9 @@ class Originals:
         self.deleted: dict[Key, Timeline] = defaultdict(Timeline)
         """Whether a record set was deleted on request, and has not been published again."""
         self.answering = Timeline(first=set())
-        """The published record sets that the provider has, and that can be copied."""
+        """The published record sets that the provider has."""
+        self.copyable = Timeline(first=set())
+        """Those that can be copied."""
         self.reported = Timeline(first=set())
         """Those that the ledger shows as live."""
         self._published: set[Key] = set()
@@ -108,14 +110,17 @@ class Originals:
             self._read_entry(*each)
         staying = [(key, item) for key, item, entry in items if not entry.get("deletionCompleted")]
         self._published &= {key for key, _ in staying}
-        answering = set()
+        answering, copyable = set(), set()
         for key in self._published:
             own = [item for other, item in staying if other == key]
             contents = {*map(self.copied, own)}
             self.contents[key] |= set() if self._is_restored else contents
             self.namespaces[key].note(zone.now, value={each["recordSetNamespace"] for each in own})
-            if None not in contents and self._has_our_record(key):
+            if self.is_needed(key) and self._has_our_record(key):
                 answering.add(key)
+            if None not in contents:
+                copyable.add(key)
+        self.copyable.note(zone.now, value=answering & copyable)
         self.answering.note(zone.now, value=answering)
         live = {key for key, _, entry in items if condition(entry, "Programmed")["status"] == "True"}
         self.reported.note(zone.now, value={*filter(self.is_needed, live & self._published)})

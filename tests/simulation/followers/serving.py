@@ -31,7 +31,7 @@ class ServingJudge:
         self._wanted.note(now, value=are_there and zones[1]["spec"].get("follows", {}).get("serve") == "Together")
         if self._wanted.last and not self._was_complete:
             had = self._follower.judge.ownership.history
-            published = set.intersection(*self._objects.believable(self._originals.reported, now))
+            published = set.intersection(*self._leader.judge.objects.believable(self._originals.reported, now))
             self._was_complete = all(any(competes(key, each) and had[each] for each in had) for key in published)
         old, self._state = self._state, following(zones[1]).get("state", "")
         has_left = old == "Leaving" != self._state and not any(self._objects.believable(self._wanted, now))
