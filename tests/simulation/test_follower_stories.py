@@ -134,3 +134,16 @@ def test_a_whole_move_writes_nothing_at_the_follower_and_needs_no_confirmation_t
         s.owner.delete_zone()
         s.time.wait(400)
         assert (s.world.records, s.follower.world.records) == ({}, before)
+
+
+def test_another_namespace_cannot_override_a_copy_without_an_original() -> None:
+    with equal_pair("www") as s:
+        s.owner.delete_zone()
+        s.time.wait(20)
+        s.tenants.delete(WWW)
+        s.time.wait(200)
+        s.owner.create_zone()
+        s.time.wait(60)
+        s.follower.override("team-b", "www", "A")
+        s.time.wait(60)
+        assert answers(s.follower) == FIRST

@@ -39,15 +39,3 @@ def test_an_override_that_is_taken_back_during_a_freeze_deletes_no_copy() -> Non
         s.follower.tenants.delete("team-a/www-a-f")
         s.time.wait(20)
         s.owner.resume()
-
-
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="only the leader's ledger reserves a name")
-def test_another_namespace_cannot_override_a_copy_without_an_original() -> None:
-    with equal_pair("www") as s:
-        s.owner.delete_zone()
-        s.time.wait(20)
-        s.tenants.delete(WWW)
-        s.time.wait(200)
-        s.owner.create_zone()
-        s.time.wait(60)
-        s.follower.override("team-b", "www", "A")

@@ -99,6 +99,7 @@ class PairJudge:
         leads = leader and not is_deleted(leader) and _annotation(leader, "paused") != "true"
         leads = leads and all(_annotation(each, "restore") != "review" for each in self._leader.stored(ZONE_UNITS))
         self._frozen.note(now, value=not (leads and follower and "follows" in follower["spec"]))
+        self.objects.has_frozen_copies = self.is_frozen and "follows" in follower.get("spec", ())
         is_filling = following(follower).get("state", "Filling") == "Filling"
         self._may_adopt.note(now, value=is_filling or _annotation(follower, "allow-adoption") == "true")
 

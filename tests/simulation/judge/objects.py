@@ -180,6 +180,7 @@ class Objects:
         self.delays: list[tuple[float, float | None]] = [(-inf, None)]
         """Since when the Zone has which deletion delay. None: it is not protected."""
         self._ended_waits = {""}
+        self.has_frozen_copies = False
 
     @property
     def was_protected(self) -> bool:

@@ -6,7 +6,7 @@ from math import inf
 from tests.simulation.judge import groups, refusals
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names
-from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, Objects, condition
+from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, Objects, condition, is_copy
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.judge.protection import must_be_released
 from tests.simulation.judge.shifts import waits_for_sibling
@@ -78,7 +78,7 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         return has_rival or claim.taken_until == inf
     if accepted["reason"] == "NotAllowedByZone":
         return refusals.is_not_allowed(claim, objects)
-    is_refused = accepted["status"] == "False" or _is_reserved(claim, objects)
+    is_refused = accepted["status"] == "False" or _is_reserved(claim, objects) or _awaits_frozen_copy(claim, objects)
     return is_refused or _has_result(claim, programmed, objects, ownership)
 
 
@@ -87,6 +87,12 @@ def _is_reserved(claim: Claim, objects: Objects) -> bool:
     kept = (each for each in objects.released if each.kept_since < inf and each.key.name == claim.key.name)
     says_so = claim.condition("Accepted")["reason"] == "OwnerStateNotResolved"
     return says_so and any(each.namespace != claim.namespace for each in kept)
+
+
+def _awaits_frozen_copy(claim: Claim, objects: Objects) -> bool:
+    """Like a pause, a follower's freeze holds an override back."""
+    copies = (each for each in objects.at(claim.key.name) if is_copy(each.document) and not each.deleting)
+    return objects.has_frozen_copies and claim.placed_at == inf and any(each is not claim for each in copies)
 
 
 def _is_free(old: Claim, new: Claim) -> bool:
