@@ -39,3 +39,13 @@ def test_an_override_that_is_taken_back_during_a_freeze_deletes_no_copy() -> Non
         s.follower.tenants.delete("team-a/www-a-f")
         s.time.wait(20)
         s.owner.resume()
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="it says Reconciling, and does not name the hold")
+def test_a_record_set_behind_the_held_deletion_of_a_copy_has_a_conflict() -> None:
+    with equal_pair("www", "api", "mail") as s:
+        s.tenants.delete(*s.claims)
+        s.time.wait(30)
+        s.owner.confirm()
+        s.time.wait(100)
+        s.follower.override("team-b", "mail", "A")
