@@ -36,7 +36,9 @@ def override_difference(
         return differs(DifferenceKind.OTHER, item, f"RecordSet {late.item.key} is not published")
     must_match = name.zones.pair.has_same_clients and not isinstance(wanted, NotCopied)
     if must_match and not any(is_same(wanted, one.item) for one in overrides):
-        return differs(DifferenceKind.OTHER, item, f"overridden by RecordSet {overrides[0].item.key}")
+        key = overrides[0].item.key
+        warning = f"The follower {name.follower} gives another answer, from RecordSet {key}. Change or delete that too."
+        return Difference(DifferenceKind.OTHER, _record(item), f"overridden by RecordSet {key}", item.key, warning)
     return None
 
 
@@ -47,7 +49,9 @@ def copy_difference(name: NamePair, item: RecordSetItem, copy: RecordSet) -> Dif
     if entry is not None and entry.place.generation == generation and not entry.ends:
         if entry.is_live:
             return None
-        reason = entry.place.reason if entry.place.is_refused else ""
+        if not entry.place.is_refused:
+            return under_way(item, entry.place.reason if entry.place.is_reported else "")
+        reason = entry.place.reason
     else:
         reason = (
             accepted.reason if accepted and accepted.is_false and accepted.observed_generation == generation else ""
@@ -65,7 +69,9 @@ def not_copied(name: NamePair, item: RecordSetItem, copy: RecordSet | None, why:
     is_outdated = name.has_record(copy)
     kind = DifferenceKind.OUTDATED if is_outdated else DifferenceKind.NOT_COPIED
     effect = "still has the old content of" if is_outdated else "lacks"
-    warning = f"The follower {name.follower} {effect} this record ({why.cause}). {why.remedy(item.key.namespace)}"
+    home = item.key.namespace if name.zones.pair.follower.spec.allowed_record_sets else name.follower.namespace
+    who = "" if home == item.key.namespace or why.instead is None else " Only the Zone's owner can write for it."
+    warning = f"The follower {name.follower} {effect} this record ({why.cause}).{who} {why.remedy(home)}"
     return Difference(kind, _record(item), why.cause, item.key, warning)
 
 
@@ -81,9 +87,10 @@ def no_original(copy: RecordSet) -> Difference:
     return differs(DifferenceKind.NO_ORIGINAL, copy.spec, f"no original; to remove it, run `{command}`")
 
 
-def under_way(record_set: Original) -> Difference:
+def under_way(record_set: Original, reason: str = "") -> Difference:
     """Return the difference for a copy that has no result yet."""
-    return differs(DifferenceKind.UNDER_WAY, record_set, "pending")
+    is_usual = reason in ("", Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING)
+    return differs(DifferenceKind.UNDER_WAY, record_set, "pending" if is_usual else f"pending ({reason})")
 
 
 def differs(kind: DifferenceKind, record_set: Original, cause: str) -> Difference:

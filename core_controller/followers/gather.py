@@ -27,7 +27,7 @@ from libdnsapi.runtime.errors import UndecodableError
 
 
 def pair_facts(caches: CoreCaches, payloads: Payloads, zone: Zone, key: ObjectKey) -> PairFacts | str:
-    """Return a follower with its leader `key`, or a sentence that says why its copies are frozen."""
+    """Return a follower with its leader `key`, or a sentence that says why they cannot be compared."""
     try:
         require_whole_ledger(caches.slices, key)
         require_whole_ledger(caches.slices, zone.key)
@@ -46,13 +46,13 @@ def pair_facts(caches: CoreCaches, payloads: Payloads, zone: Zone, key: ObjectKe
         (any(follows_problems(zone)) or any(leader_problems(zone, leader)), "This Zone is refused; see Accepted."),
         (leader.metadata.deleting or unit.metadata.deleting, f"The leader {key} is being deleted."),
         (zone.metadata.deleting, "This Zone is being deleted."),
-        (is_true(leader.metadata.annotations.get(PAUSED_ANNOTATION)), f"The leader {key} is paused."),
         (is_restored or caches.usages.foreign(key), f"The restore of the leader {key} is not finished."),
         (visibility_of(leader) is ZoneVisibility.UNKNOWN, f"The provider has not reported the leader {key}."),
         (own is None or visibility_of(zone) is ZoneVisibility.UNKNOWN, "The provider has not reported this Zone."),
     )
     adopts = is_filling(zone) or is_true(zone.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
-    facts = PairFacts(pair, version, ZonePairRules(contract.storage, zone), adopts)
+    frozen = f"The leader {key} is paused." if is_true(leader.metadata.annotations.get(PAUSED_ANNOTATION)) else ""
+    facts = PairFacts(pair, version, ZonePairRules(contract.storage, zone), adopts, frozen)
     return next((text for applies, text in obstacles if applies), facts)
 
 

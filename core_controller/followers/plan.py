@@ -23,10 +23,12 @@ from core_controller.followers.snapshot import Entry, NameFacts, PairFacts, set_
 from core_controller.zoneunit.comparisons import Difference, DifferenceKind
 from core_controller.zoneunit.plan.acceptance.deletion_policy import RETAIN, Outcome
 from libdnsapi.api._deletion_delay import IMMEDIATE
+from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.reasons import Reason
 from libdnsapi.contract._copies import NotCopied
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns._record_set_key import RecordSetKey
@@ -46,18 +48,22 @@ def plan_name(zones: PairFacts, facts: NameFacts) -> list[Decision]:
     name = NamePair(zones, facts)
     decided = {key: _with_original(name, original, name.copies.get(key)) for key, original in name.published.items()}
     left = (_without_original(name, copy, decided) for key, copy in name.copies.items() if key not in decided)
-    return [*decided.values(), *left, *map(Decision, only_here(name))]
+    others = [*left, *map(Decision, only_here(name))]
+    if zones.frozen:
+        rescues = (one._replace(write=_rescue(name, name.published[key])) for key, one in decided.items())
+        return [*rescues, *(one._replace(write=None) for one in others)]
+    return [*decided.values(), *others]
 
 
 def _with_original(name: NamePair, original: Entry, copy: RecordSet | None) -> Decision:
     item = original.item
-    if copy is not None and (decision := _if_it_goes(copy)):
+    if copy is not None and (decision := _if_it_goes(name, copy)):
         return decision
     wanted = _wanted(name, item, copy)
     if not name.has_record(copy) and (overrides := name.overrides(item)):
         return Decision(override_difference(name, item, wanted, overrides), writes.delete(copy) if copy else None)
     if item.restored is not None or (original.place.is_refused and (copy is None or not is_same(wanted, copy.spec))):
-        return Decision(unpublished(original, item))
+        return Decision(unpublished(original, item), _rescue(name, original))
     if isinstance(wanted, NotCopied):
         return Decision(not_copied(name, item, copy, wanted), _put(name, item, copy.spec, copy) if copy else None)
     if (write := _put(name, item, wanted, copy)) or copy is None:
@@ -66,13 +72,38 @@ def _with_original(name: NamePair, original: Entry, copy: RecordSet | None) -> D
     return Decision(copy_difference(name, item, copy) or at_leader)
 
 
-def _if_it_goes(copy: RecordSet) -> Decision | None:
+def _if_it_goes(name: NamePair, copy: RecordSet) -> Decision | None:
     """Decide about a copy that is being deleted, or that core's planner has found in the way of an override."""
     if copy.metadata.deleting:
         return Decision(under_way(copy.spec))
     if namespace := copy.metadata.annotations.get(YIELDS_TO_ANNOTATION):
-        return Decision(under_way(copy.spec), writes.delete(copy, yields_to=namespace))
+        others = (one for one in name.facts.claims if one.key.namespace == namespace and not one.metadata.deleting)
+        entries = [name.facts.entries.get(one.key) for one in others if one is not copy]
+        has_successor = any(one is None or one.ends for one in entries)
+        return Decision(
+            under_way(copy.spec),
+            writes.delete(copy, yields_to=namespace)
+            if has_successor
+            else writes.unannotate(copy, YIELDS_TO_ANNOTATION),
+        )
     return None
+
+
+def _rescue(name: NamePair, original: Entry) -> writes.Write | None:
+    """Keep a name answering whose copy or override was deleted, while the leader's content is not to be copied."""
+    item, key = original.item, set_key(original.item)
+    waiting = [one.item for one in name.facts.entries.values() if one.ends and key.conflicts_with(set_key(one.item))]
+    if key in name.copies or not waiting or name.overrides(item):
+        return None
+    spec, is_owned = (
+        _wanted(name, item, None),
+        original.is_live or original.place.reason == Reason.PROVIDER_INVALID_REQUEST,
+    )
+    earlier = next((one for one in waiting if one.key == writes.copy_key(name.follower, item)), None)
+    if isinstance(spec, NotCopied) or not (earlier or is_owned):
+        return None
+    content = {field: getattr(earlier, field) for field in CONTENT_FIELDS} if earlier else {}
+    return _put(name, item, spec.model_copy(update=content), None)
 
 
 def _wanted(name: NamePair, item: RecordSetItem, copy: RecordSet | None) -> RecordSetSpec | NotCopied:
@@ -96,7 +127,7 @@ def _put(name: NamePair, item: RecordSetItem, spec: RecordSetSpec, copy: RecordS
 def _without_original(name: NamePair, copy: RecordSet, decided: dict[RecordSetKey, Decision]) -> Decision:
     """Delete a copy if its original was deleted on request, and whatever replaces it can follow without a gap."""
     key, waiting = set_key(copy.spec), under_way(copy.spec)
-    if decision := _if_it_goes(copy):
+    if decision := _if_it_goes(name, copy):
         return decision
     if awaited := next((one for one in name.related(key) if set_key(one.item) not in decided), None):
         return Decision(unpublished(awaited, copy.spec))

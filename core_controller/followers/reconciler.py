@@ -162,8 +162,8 @@ class FollowerReconciler:
 
     def _report(self, zone: Zone, zones: PairFacts | str, memory: FollowerMemory, comparison: Comparison) -> None:
         memory.report_at = None
-        if isinstance(zones, str):
-            comparison.progress = CopyProgress(frozen=zones)
+        if frozen := zones if isinstance(zones, str) else zones.frozen:
+            comparison.progress = CopyProgress(frozen=frozen)
         elif comparison.is_complete or is_filling(zone):
             comparison.progress = comparison.summary()
         if isinstance(zones, PairFacts) and comparison.is_complete and memory.warned:
@@ -197,7 +197,8 @@ def _basis(zones: PairFacts | str) -> object:
         return zones
     pair, leader = zones.pair, zones.pair.leader.metadata
     ids = pair.leader.status.provider, pair.follower.status.provider
-    return leader.uid, leader.annotations.get(ALLOW_RETAIN_ANNOTATION), ids, pair.has_same_clients, zones.adopts
+    permissions = leader.annotations.get(ALLOW_RETAIN_ANNOTATION), zones.adopts
+    return leader.uid, ids, permissions, pair.has_same_clients, zones.frozen
 
 
 def _take(memory: FollowerMemory, now: datetime) -> dict[str, None]:

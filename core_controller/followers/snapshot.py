@@ -43,7 +43,7 @@ class Ending(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class PairFacts:
-    """A follower whose leader can be copied now."""
+    """A follower whose leader can be read."""
 
     pair: ZonePair
     version: VersionContract
@@ -51,6 +51,8 @@ class PairFacts:
     rules: ZonePairRules
     adopts: bool
     """True if a copy may adopt an equal record."""
+    frozen: str = ""
+    """Why nothing new is copied. Deleted copies still come back."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -76,9 +76,14 @@ def delete(copy: RecordSet, *, policy: str | None = None, yields_to: str | None 
     return Delete(copy.key, {"metadata": _metadata(copy, annotations)})
 
 
+def unannotate(copy: RecordSet, *annotations: str) -> Write:
+    """Return the write that removes annotations from a copy."""
+    return Patch(copy.key, {"metadata": _metadata(copy, dict.fromkeys(annotations))})
+
+
 def make_ordinary(copy: RecordSet) -> Write:
     """Return the write that turns a copy into an ordinary RecordSet."""
-    return Patch(copy.key, {"metadata": _metadata(copy, {ORIGINAL_ANNOTATION: None, YIELDS_TO_ANNOTATION: None})})
+    return unannotate(copy, ORIGINAL_ANNOTATION, YIELDS_TO_ANNOTATION)
 
 
 def _metadata(stored: RecordSet, annotations: Values) -> JsonObject:

@@ -20,7 +20,6 @@ def test_a_record_that_was_deleted_after_the_backup_does_not_come_back_at_the_fo
         s.etcd.finish()
 
 
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the leader's ledger has only the refused content")
 def test_a_deleted_copy_comes_back_while_the_leaders_provider_refuses_an_edit() -> None:
     with equal_pair("www") as s:
         s.provider.refuse("www", 5)
@@ -29,7 +28,6 @@ def test_a_deleted_copy_comes_back_while_the_leaders_provider_refuses_an_edit() 
         s.follower.delete_copy("www")
 
 
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the copy keeps its annotation yields-to")
 def test_an_override_that_is_taken_back_during_a_freeze_deletes_no_copy() -> None:
     with equal_pair("www") as s:
         s.owner.pause()

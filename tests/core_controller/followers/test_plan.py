@@ -140,3 +140,22 @@ def test_a_record_of_the_follower_alone_differs_only_if_both_serve(serve: str, e
 def test_only_the_originals_namespace_and_the_zones_own_may_override(namespace: str, refused: list[str]) -> None:
     types, follower = ("A", "AAAA", "CNAME", "TXT"), ObjectKey("dns", "follower")
     assert [one for one in types if override_refusal(follower, namespace, one, [(ORIGINAL, "A")])] == refused
+
+
+@pytest.mark.parametrize(
+    "facts", [NameFacts("www", (entry(),)), with_copy(entry(**EDITED)), replace(with_copy(), endings=DELETED)]
+)
+def test_a_paused_leader_creates_edits_and_deletes_no_copy(facts: NameFacts) -> None:
+    assert outcome(facts, replace(pair(), frozen="paused")) == ["UNDER_WAY"]
+
+
+def test_a_copy_that_is_deleted_during_a_pause_comes_back_without_the_edit_that_waits() -> None:
+    facts = with_copy(entry(reason="ProviderChangeDeferred", **EDITED), deletionDueAt="2026-01-01T00:00:00Z")
+    ((_, write),) = plan_name(replace(pair(), frozen="paused"), replace(facts, claims=()))
+    assert write.body["spec"]["a"] == {"addresses": ["192.0.2.1"]}
+
+
+def test_a_team_is_warned_if_an_override_hides_its_record() -> None:
+    override = entry("dns/own", **CNAME)
+    ((found, _),) = plan_name(pair(), NameFacts("www", (entry(),), {override.item.key: override}))
+    assert (found.original, "RecordSet dns/own" in found.warning) == (ORIGINAL, True)
