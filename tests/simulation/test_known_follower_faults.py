@@ -39,7 +39,6 @@ def test_an_override_that_is_taken_back_during_a_freeze_deletes_no_copy() -> Non
         s.owner.resume()
 
 
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="it says Reconciling, and does not name the hold")
 def test_a_record_set_behind_the_held_deletion_of_a_copy_has_a_conflict() -> None:
     with equal_pair("www", "api", "mail") as s:
         s.tenants.delete(*s.claims)

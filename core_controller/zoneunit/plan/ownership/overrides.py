@@ -28,12 +28,17 @@ def displace_copies(name: NameState, item: RecordSetItem) -> Verdict | None:
     if entry_conflict(snapshot, item, [one for one in name.owners if one not in copies]):
         return None
     in_the_way = [one.item for one in copies if name_conflict(snapshot, item, [one])]
+    if any(copy.is_delayed for copy in in_the_way):
+        return None  # it was deleted before, so its delay and the guard count
     if missing := _missing_member(name, item, in_the_way):
         message = f"The copied routing group is replaced as a whole. Also apply the member {missing} to this Zone."
         return undecided(Reason.OWNER_STATE_NOT_RESOLVED, message)
     for copy in in_the_way:
         name.displaced.setdefault(copy.key, item.key.namespace)
-    return undecided(Reason.RECONCILING, "Waiting to replace the copy of the leader's record.")
+    return undecided(
+        Reason.RECONCILING,
+        "Waiting to replace the copy of the leader's record. If this lasts, the Zone's status.following says why.",
+    )
 
 
 def annotate_displaced_copies(name: NameState) -> None:
