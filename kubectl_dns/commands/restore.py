@@ -83,7 +83,8 @@ def _review(dialogue: Dialogue, codes: Collection[str], *, adopts: bool, dry_run
     found = _compared(cluster, namespace, patience)
     ready, surveyed = [one for one in found if one.is_ready], dialogue.look(codes)
     adopting = {one.ledger.key for one in ready if adopts}
-    listed = [one for one in surveyed.listed if one.wanted or one.zone not in adopting]
+    waiting = {one.ledger.key for one in found if one.obstacle}
+    listed = [one for one in surveyed.listed if one.zone not in waiting and (one.wanted or one.zone not in adopting)]
     code = _show(found, adopts=adopts, can_choose=dry_run or not yes)
     questions.show(listed)
     code = max(code, questions.show_obstacles(surveyed, {one.ledger.key for one in found}))
@@ -156,7 +157,7 @@ def _compared(cluster: Cluster, namespace: str, patience: float, only: Collectio
     until, is_first = time.monotonic() + patience, True
     while True:
         found = [one for one in review.read(cluster, namespace) if not only or one.ledger.key in only]
-        if all(one.lacks_zone or one.is_complete for one in found) or time.monotonic() >= until:
+        if all(one.lacks_zone or one.obstacle or one.is_complete for one in found) or time.monotonic() >= until:
             return found
         if is_first:
             output.say("Waiting until the controllers have compared the ledger with the provider...")
@@ -172,6 +173,9 @@ def _show(found: list[Review], *, adopts: bool, can_choose: bool) -> ExitCode:
         state = summarise(one.zone, CONDITIONS["Zone"]) if one.zone else None
         if one.lacks_zone:
             output.say(f"{called} is left out: it does not exist. Apply it, or delete its ZoneUnit.")
+            code = max(code, ExitCode.NO)
+        elif one.obstacle:
+            output.say(f"{called} is left out: {one.obstacle}")
             code = max(code, ExitCode.NO)
         elif not one.is_complete:
             output.say(f"{called} is left out: it is not compared with the provider yet. {finishing.AGAIN}")

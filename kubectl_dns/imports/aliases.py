@@ -11,6 +11,7 @@ from libdnsapi.dns.names import is_subdomain
 
 ADDRESS_TYPES = ("A", "AAAA")
 _NO_ALIASES = "this provider has no aliases; write A and AAAA records with the addresses of {}"
+_USE_CNAME = "this provider has no aliases; write a CNAME to {}, or its addresses if this name has other types"
 _NO_TARGET = "Route 53 has aliases only to AWS services and to address records of the zone; write the addresses of {}"
 _NO_HEALTH = "it is not an alias, so it does not evaluate the health of its target"
 _NO_ZONE_ID = "it is an alias within the hosted zone; give the id of that zone with --zone-id"
@@ -42,15 +43,16 @@ def without_cname(one: Found, target: ImportTarget, addresses: Container[tuple[s
     """
     at_route53, alias = target.provider[0] == ROUTE53_PROVIDER, _alias(one)
     is_apex_cname = one.type == "CNAME" and one.name == target.domain
+    advice = _NO_ALIASES if one.name == target.domain else _USE_CNAME
     if one.left:
         yield one
     elif (one.type == ALIAS or is_apex_cname) and isinstance(one.body, dict):
         name = str(one.body.get("target"))
-        yield from _at_route53(one, name, target, addresses) if at_route53 else [_left(one, _NO_ALIASES.format(name))]
+        yield from _at_route53(one, name, target, addresses) if at_route53 else [_left(one, advice.format(name))]
     elif alias is None:
         yield one.reduced(_NO_HEALTH) if one.evaluates_health and one.type == "CNAME" else one
     elif target.is_built_in and not at_route53:
-        yield _left(one, _no_aliases(one, alias))
+        yield _left(one, _no_aliases(one, alias, advice))
     else:
         yield one if alias.get("hostedZoneID") else _with_hosted_zone(one, alias, target)
 
@@ -77,10 +79,10 @@ def _with_hosted_zone(one: Found, alias: dict[str, object], target: ImportTarget
     return replace(one, options={**(one.options or {}), "alias": {**alias, "hostedZoneID": zone}})
 
 
-def _no_aliases(one: Found, alias: dict[str, object]) -> str:
+def _no_aliases(one: Found, alias: dict[str, object], advice: str = _NO_ALIASES) -> str:
     name = str(alias.get("dnsName")).rstrip(".")
     if one.type in ADDRESS_TYPES:
-        return _NO_ALIASES.format(name)
+        return advice.format(name)
     return f"this provider has no such aliases; write the {one.type} records of {name}"
 
 

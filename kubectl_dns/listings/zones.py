@@ -166,6 +166,9 @@ def _notices(zone: Document) -> list[str]:
     """Return the problems of a Zone that need attention, from its status."""
     status = zone.get("status") or {}
     found = [following.headline] if (following := followers.progress(zone)) else []
+    if not following and (last := status.get("following")):
+        until = f" until {last['until']}" if "until" in last else ""
+        found.append(f"{last['state']}{until}, and edits are no longer copied")
     if hold := status.get("heldDeletions"):
         deletions, key = output.count(hold["count"], "deletion"), "/".join(claims.key_of(zone))
         found.append(f"{deletions} held: kubectl dns confirm {key}, or kubectl dns keep {key}")

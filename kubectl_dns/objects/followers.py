@@ -46,7 +46,10 @@ class Progress:
             yield f"{self.status['state']} until {self.status['until']}."
         if message := self.status.get("message"):
             yield message
-        yield from (f"Differs: {example}" for example in self.status.get("examples") or ())
+        examples = self.status.get("examples") or ()
+        yield from (f"Differs: {example}" for example in examples)
+        if 0 < len(examples) < self.status.get("differing", 0):
+            yield f"This names only {len(examples)} of {self.status['differing']} differences."
         if servers := self.status.get("nameServers"):
             yield f"Name servers for the registrar: {', '.join(servers)}"
 

@@ -1,12 +1,12 @@
 """Lists what the end of a restore would change. The provider's controller has compared; this only reads its results."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Container, Iterator, Mapping
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster, conditions
-from kubectl_dns.objects import claims, ledgers
+from kubectl_dns.objects import claims, followers, ledgers
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
@@ -41,6 +41,8 @@ class Review:
     ledger: Ledger
     zone: Document | None
     record_sets: Mapping[ZoneKey, Document]
+    obstacle: str = ""
+    """Why a follower's restore must wait, and what to do."""
 
     @property
     def lacks_zone(self) -> bool:
@@ -56,7 +58,7 @@ class Review:
     @property
     def is_ready(self) -> bool:
         """True if the ledger's restore can be finished."""
-        return not self.lacks_zone and self.is_complete
+        return not (self.lacks_zone or self.obstacle) and self.is_complete
 
     def may_adopt(self, *, offered: bool) -> bool:
         """Return True if --adopt-matching would compare a record. `offered`: also count those that can be confirmed."""
@@ -74,6 +76,12 @@ class Review:
         for key, claim in self.record_sets.items():
             if key not in placed and "deletionTimestamp" not in claim["metadata"]:
                 yield self._outside(claim, adopts=adopts)
+
+    def stale_copies(self, existing: Container[str]) -> list[str]:
+        """Return the names of the copies that would be written, although their originals are not among `existing`."""
+        written = (row.record.owner for row in self.rows(adopts=False) if row.action == "write")
+        originals = {key[1]: found for key in written if (found := followers.original(self.record_sets.get(key)))}
+        return sorted(name for name, original in originals.items() if original not in existing)
 
     def is_released(self, item: Document) -> bool:
         """Return True if an item leaves the ledger, and its record stays."""
@@ -119,7 +127,23 @@ def read(cluster: Cluster, namespace: str) -> list[Review]:
     record_sets = defaultdict[ZoneKey, dict[ZoneKey, Document]](dict)
     for claim in cluster.list("recordsets") if found else ():
         record_sets[claims.zone_of(claim)][claims.key_of(claim)] = claim
-    return [Review(one, cluster.find("zones", one.key), record_sets[one.key]) for one in found]
+    reviews = [Review(one, cluster.find("zones", one.key), record_sets[one.key]) for one in found]
+    unfinished = {one.ledger.key for one in reviews if one.zone}
+    return [replace(one, obstacle=_obstacle(one, unfinished, record_sets)) for one in reviews]
+
+
+def _obstacle(one: Review, unfinished: Container[ZoneKey], by_zone: Mapping[ZoneKey, dict[ZoneKey, Document]]) -> str:
+    """Return why a follower may have outdated copies, or "". No manifest updates or prunes a copy."""
+    if (leader := followers.leader_of(one.zone)) is None:
+        return ""
+    where, way_out = f"--namespace {leader[0]}", "If the leader is lost for good, remove spec.follows instead."
+    if leader in unfinished:
+        return f"its leader {'/'.join(leader)} comes first. Then run `kubectl dns restore {where}` again. {way_out}"
+    staying = (key for key, claim in by_zone.get(leader, {}).items() if "deletionTimestamp" not in claim["metadata"])
+    if stale := one.stale_copies({"/".join(key) for key in staying}):
+        command = f"kubectl delete recordset {' '.join(stale)} {where} --wait=false"
+        return f"copies without an original would bring their records back. First run `{command}`. {way_out}"
+    return ""
 
 
 def _is_observed(one: Document) -> bool:

@@ -108,8 +108,9 @@ def preview_record_set_delete(review: Review, snapshot: Snapshot) -> AdmissionAn
     if isinstance(record_set, tuple):
         return ALLOWED
     if record_set.original_key is not None and snapshot.zone is not None and snapshot.zone.spec.follows is not None:
-        text = f"This is a copy of RecordSet {record_set.original_key}. It comes back while the leader has that record."
-        return AdmissionAnswer(warnings=(text,))
+        text = f"This is a copy of RecordSet {record_set.original_key}."
+        effect = "It comes back only if core can still copy that record. Check with `kubectl dns zones`."
+        return AdmissionAnswer(warnings=(f"{text} {effect}",))
     warnings = tuple(_predecessor(record_set, snapshot.zone))
     if RECORDSET_FINALIZER in record_set.metadata.finalizers:
         warnings += (*policy_warnings(record_set.metadata.annotations), *_delay(record_set, snapshot))

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from libdnsapi.api._followers import TOGETHER, FollowerState
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import ZONE_FINALIZER
 from libdnsapi.api.reasons import ZONE_REASONS
@@ -33,7 +34,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *relation_problems(zone, snapshot.relatives, snapshot.classes),
     )
     stored = _stored_problems(review, snapshot) if problems else ()
-    advice = (*zone_advice(zone.spec), *_lost_protection(review, zone))
+    advice = (*zone_advice(zone.spec), *_lost_protection(review, zone), *_lost_leader(review, zone))
     missing = () if problems else missing_leader(zone, snapshot.relatives)
     remaining = (str(one) for one in problems if one in stored)
     refused = tuple(one for one in problems if one not in stored)
@@ -71,3 +72,15 @@ def _lost_protection(review: Review, zone: Zone) -> Iterator[str]:
     """Warn if an update removes `spec.protection`, as applying an older manifest does."""
     if zone.spec.protection is None and value_at(review.old, "spec", "protection") is not None:
         yield f"This removes spec.protection from Zone {review.key}. Further deletions are not delayed."
+
+
+def _lost_leader(review: Review, zone: Zone) -> Iterator[str]:
+    """Warn if an update removes `spec.follows` from a Zone that answers beside its leader."""
+    if zone.spec.follows is not None or value_at(review.old, "spec", "follows") is None:
+        return
+    is_asked = value_at(review.old, "status", "following", "state") in (FollowerState.SERVING, FollowerState.LEAVING)
+    if is_asked or value_at(review.old, "spec", "follows", "serve") == TOGETHER:
+        yield (
+            f"Edits are no longer copied to Zone {review.key}, but resolvers and the registrar may still use it."
+            " Keep spec.follows with serve: Standby until Leaving is over."
+        )

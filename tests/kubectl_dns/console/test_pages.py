@@ -294,6 +294,8 @@ def test_copies_appear_only_with_their_follower_and_its_state(start: Start, monk
     overview = client.get("zone", zone="dns/second").text
 
     assert "Behind, 412 equal, 2 differing follows dns/public" in client.get().text
+    assert "Zone dns/second follows dns/public: Behind" in client.get().text
+    assert "No record needs attention" not in client.get().text
     assert all(words in overview for words in ("1 record set", "@ A: alias", "is paused", "for the registrar"))
     assert followed.COPY_NAME not in client.get("names").text
     assert followed.COPY_NAME in client.get("names", zone="dns/second").text

@@ -100,6 +100,19 @@ def test_a_leaving_follower_shows_its_end(monkeypatch: pytest.MonkeyPatch) -> No
     assert f"Leaving until {BEHIND['since']}" in run("zones -A").err
 
 
+def test_a_zone_is_shown_as_leaving_without_its_leader_too(monkeypatch: pytest.MonkeyPatch) -> None:
+    RecordedCluster(monkeypatch, changed(FOLLOWER, spec__follows=ABSENT, status__following={"state": "Leaving"}))
+
+    assert "Leaving, and edits are no longer copied" in run("zones -A").out
+
+
+@pytest.mark.parametrize("differing", [1, 7])
+def test_a_cut_list_of_differences_says_so(monkeypatch: pytest.MonkeyPatch, differing: int) -> None:
+    RecordedCluster(monkeypatch, changed(FOLLOWER, status__following__differing=differing))
+
+    assert (f"only 1 of {differing}" in run("zones -A").err) is (differing > 1)
+
+
 def test_scripts_get_the_whole_status() -> None:
     found = [one["following"] for one in json.loads(run("zones -A -o json").out)["items"]]
 
@@ -229,3 +242,10 @@ def test_import_rewrites_a_teams_manifests_for_the_follower(monkeypatch: pytest.
 
     made = {one["metadata"]["name"]: one["spec"] for one in yaml.safe_load_all(done.out)}
     assert (made["www.new"], made["a.new"]["cname"]) == (COPY["spec"], {"target": "lb.example.net"})
+
+
+@pytest.mark.parametrize(("name", "advice"), [("shop", "write a CNAME to lb.example.net"), ("@", "write A and AAAA")])
+def test_import_advises_a_cname_for_an_alias_below_the_apex(tmp_path: Path, name: str, advice: str) -> None:
+    (old := tmp_path / "old.yaml").write_text(yaml.safe_dump(manifest(alias(spec__name=name))))
+
+    assert advice in run(f"import {old} --zone dns/third --domain example.com --provider google").err

@@ -174,3 +174,20 @@ async def test_a_delegation_may_name_either_zone_of_a_domain(server: str, warns:
 )
 async def test_what_the_controllers_write_is_admitted(review: Review) -> None:
     assert await answer(review, LEADER, STANDBY) == ALLOWED
+
+
+@pytest.mark.parametrize(
+    ("old", "follows", "warns"),
+    [
+        (TOGETHER, None, True),
+        (changed(STANDBY, status={"following": LEAVING}), None, True),
+        (changed(STANDBY, status={"following": LEAVING}, spec__follows=None), None, False),
+        (STANDBY, None, False),
+        (TOGETHER, {"name": "example-com"}, False),
+    ],
+)
+async def test_who_stops_the_copying_to_a_zone_in_use_is_warned(
+    old: JsonObject, follows: JsonObject | None, warns: bool
+) -> None:
+    found = await answer(update(old, changed(old, spec__follows=follows)), LEADER)
+    assert (found.allowed, any("no longer copied" in one for one in found.warnings)) == (True, warns)
