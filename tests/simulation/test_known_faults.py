@@ -167,3 +167,17 @@ def test_a_record_stays_for_another_namespace_while_the_class_names_another_acco
         s.time.wait(5)
         s.admin.point_at_other_account(5)
         s.tenants.delete(WWW)
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="core offers the record and takes it back in turn")
+def test_core_rests_if_a_zone_is_paused_while_a_handover_waits_for_the_missing_zone() -> None:
+    with Simulation("route53") as s:
+        publish(s, "www")
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.time.wait(10)
+        s.account.hide_zone(900)
+        s.tenants.delete("team-a/www-a")
+        s.time.wait(10)
+        s.owner.pause()
+        s.time.wait(3)
+        assert s.world.judge.last_write < s.world.zone.now - 0.5

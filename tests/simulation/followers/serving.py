@@ -21,6 +21,8 @@ class ServingJudge:
         self._pairs, self._objects = ((leader, follower), (follower, leader)), follower.judge.objects
         self._wanted, self._was_complete, self._cached_until = Timeline(), False, -inf
         self._state = ""
+        self._late: set[str] = set()
+        """Servers that a late call of ours has added. They may be removed, or left alone."""
         for side, other in self._pairs:
             side.apex.written = partial(self._written, side, other)
 
@@ -43,11 +45,12 @@ class ServingJudge:
         new, gone, ours = servers - apex.servers, apex.servers - servers, apex.added
         apex.added = ours - gone
         if self._objects.is_late(sent_at):
+            self._late |= new
             return
         apex.added, side.judge.last_write = apex.added | new, now
         wanted = self._objects.believable(self._wanted, sent_at)
         side.judge.zone.respect_the_pause("the apex NS was written", sent_at)
-        if strangers := gone - ours:
+        if strangers := gone - ours - self._late:
             self._broken("Strangers are safe", f"{min(strangers)} was removed from the apex NS")
         if other.apex.own in gone and all(wanted):
             self._broken(PROMISE, f"{other.apex.own} was removed under Together")
