@@ -2,6 +2,7 @@
 
 from tests.simulation.followers.helpers import FIRST, SECOND, equal_pair, state
 from tests.simulation.helpers import WWW, answers, publish
+from tests.simulation.world.terminal import Terminal
 
 
 def test_a_deletion_waits_for_the_leaders_delay_and_skips_the_followers() -> None:
@@ -106,3 +107,57 @@ def test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy() -> Non
         s.leader_backups.finish()
         s.time.wait(400)
         assert (answers(s.follower), answers(s.follower, "api")) == (SECOND, FIRST)
+
+
+def test_a_deleted_copy_comes_back_while_the_leaders_provider_refuses_an_edit() -> None:
+    with equal_pair("www") as s:
+        s.provider.refuse("www", 5)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(30)
+        s.follower.delete_copy("www")
+
+
+def test_an_override_that_is_taken_back_during_a_freeze_deletes_no_copy() -> None:
+    with equal_pair("www") as s:
+        s.owner.pause()
+        s.time.wait(20)
+        s.follower.override("team-a", "www", "A")
+        s.time.wait(20)
+        s.follower.tenants.delete("team-a/www-a-f")
+        s.time.wait(20)
+        s.owner.resume()
+
+
+def test_a_record_set_behind_the_held_deletion_of_a_copy_has_a_conflict() -> None:
+    with equal_pair("www", "api", "mail") as s:
+        s.tenants.delete(*s.claims)
+        s.time.wait(30)
+        s.owner.confirm()
+        s.time.wait(100)
+        s.follower.override("team-b", "mail", "A")
+
+
+def test_a_copy_that_is_deleted_while_the_leader_is_paused_comes_back_unchanged() -> None:
+    with equal_pair("www") as s:
+        s.owner.pause()
+        s.time.wait(20)
+        s.tenants.edit(WWW, series=2)
+        s.follower.delete_copy("www")
+        s.time.wait(400)
+        assert answers(s.follower) == FIRST
+
+
+def test_a_record_that_was_deleted_after_the_backup_does_not_come_back_at_the_follower() -> None:
+    with equal_pair("www") as s:
+        s.etcd.back_up()
+        s.tenants.delete(WWW)
+        s.etcd.roll_back(raises_revision=True)
+        s.etcd.mark()
+        s.time.wait(120)
+        s.etcd.apply_manifests()
+        s.time.wait(120)
+        terminal = Terminal(s.world)
+        assert "comes first" in terminal.run("restore", "--yes").err
+        assert "kubectl delete recordset copy-www-a-" in terminal.run("restore", "--yes").err
+        s.follower.delete_copy("www")
+        assert terminal.run("restore", "--yes").status == 0

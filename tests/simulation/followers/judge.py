@@ -108,13 +108,22 @@ class PairJudge:
         old, self._claims[uid] = self._claims.get(uid), new
         own = (each for each in self._follower.stored(RECORD_SETS) if not is_copy(each) and not is_deleted(each))
         self._overrides.note(self.objects.now, value={(x["metadata"]["namespace"], key_of(x["spec"])) for x in own})
-        if not self.judges_the_write:
+        if not self.judges_the_write or (old is None and self._comes_back(new["spec"])):
             return
         if old is None or content_of(old["spec"]) != content_of(new["spec"]):
             self._check_content(new["spec"])
         elif is_deleted(new) and not is_deleted(old):
             self._deleted_by_core.add(uid)
             self._check_deletion(new)
+        heir = new["metadata"].get("annotations", {}).get(YIELDS_TO_ANNOTATION)
+        if is_deleted(new) and not self.is_restored and heir in self._heirs(key_of(new["spec"]), new):
+            self.objects.claims["dns", new["metadata"]["name"]].yields_to = heir
+
+    def _comes_back(self, spec: Document) -> bool:
+        """Return True if a new copy only keeps a deleted one's record as it is. A pause does not forbid that."""
+        waiting = (item for item, _ in self._follower.items() if "deletionDueAt" in item)
+        is_same = any((key_of(each), content_of(each)) == (key_of(spec), content_of(spec)) for each in waiting)
+        return is_same and (not self.is_frozen or any(self._believed(self._leader.judge.objects.pauses)))
 
     def _check_content(self, spec: Document) -> None:
         key = key_of(spec)
@@ -129,10 +138,7 @@ class PairJudge:
             self.broken(EVIDENCE, f"core deleted a RecordSet for {key} that is no copy")
         if self.is_frozen and self._frozen[-1][0] < self.objects.now - LATEST_WRITE:  # a stale cache is no excuse
             self.broken(FROZEN, f"the copy of {key} was deleted")
-        heir = copy["metadata"].get("annotations", {}).get(YIELDS_TO_ANNOTATION)
-        if heirs := self._heirs(key, copy):
-            if heir in heirs and not self.is_restored:
-                self.objects.claims["dns", copy["metadata"]["name"]].yields_to = heir
+        if self._heirs(key, copy):
             return
         if _annotation(copy, "deletion-policy") != "Retain" and not any(self._believed(self.originals.deleted[key])):
             self.broken(EVIDENCE, f"the copy of {key} was deleted, and the leader's record was not")

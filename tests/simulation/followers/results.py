@@ -80,6 +80,7 @@ class Results:
             )
             is_known = has_history and self._leader.network.worked(since - 60, since + 60)
             is_known &= since > self._leader.judge.objects.zone_created_at
+            is_known &= bool(_annotation(self._copies[key], "original"))  # else the Zone did not follow then
             is_retained = _annotation(self._copies[key], "deletion-policy") == "Retain"
             if is_gone and is_known and not (is_replaced or is_retained or self._is_restored):
                 yield ENDS, f"the leader's {key} was deleted on request, and its copy stays: {self._said}"
