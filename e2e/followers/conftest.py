@@ -1,9 +1,10 @@
-"""Tests run side by side, because they mostly wait. Those that ask for `controllers` kill them, and run alone."""
+"""Tests run side by side, because they mostly wait. Those that ask for `controllers` run alone."""
 
 import os
 from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack, closing
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -11,7 +12,7 @@ import pytest
 from e2e.dnssec.controllers import Controllers
 from e2e.followers.site import NS_TTL, Site
 from e2e.guard.fixtures import only_loopback  # noqa: F401 — a fixture; `make followers` starts the guard
-from e2e.stack import Stack
+from e2e.stack import CORE, Stack
 from e2e.stack.layout import ACCOUNT_ID
 from e2e.suite import manifests
 
@@ -36,6 +37,8 @@ def running() -> Controllers:
     stack.emulator.settings(apexTtl=NS_TTL)
     with closing(stack.kube()) as kube:
         kube.apply_all([manifests.namespace(manifests.PLATFORM), manifests.identity(ACCOUNT_ID)])
+    stack.kill(CORE)  # on a busy machine it could lose its lease, and nothing would start it again
+    replace(stack.runner, extra={CORE.name: ["--no-leader-elect"]}).start(CORE)
     return Controllers(stack)
 
 

@@ -2,11 +2,10 @@
 """What a follower gets, what it keeps, and what it must never get."""
 
 from e2e.claims import verdict
+from e2e.followers.clouds import cloudflare_class
 from e2e.followers.internet import no_missed_answer, put, transfer
 from e2e.followers.site import HOSTS, TTL, Site, outlast, with_spec
 from e2e.followers.twins import VPC, private_class
-from e2e.stack import demo
-from e2e.stack.providers import cloudflare
 from e2e.suite import manifests
 
 NEW, SECRET = "198.51.100.1", "203.0.113.66"
@@ -75,10 +74,7 @@ def test_the_value_of_a_tenant_in_conflict_never_reaches_the_follower(site: Site
 
 
 def test_the_origin_of_a_proxied_record_never_reaches_the_follower(site: Site) -> None:
-    site.started.enter_context(cloudflare.running(site.stack, site.kube))
-    secret, identity, zone_class, *_ = (one for one in demo.documents(cloudflare.EXAMPLE) if one["kind"] != "Namespace")
-    site.apply(secret | {"stringData": {"token": cloudflare.TOKEN}}, identity, zone_class)
-    leader = site.zone("cloudflare", zone_class)
+    leader = site.zone("cloudflare", cloudflare_class(site))
     always, later = (
         with_spec(site.host(leader, name, SECRET), ttl=None, options={"ttl": "Auto", "proxied": True})
         for name in ("www", "api")

@@ -3,19 +3,18 @@
 
 import json
 from contextlib import ExitStack
-from threading import Lock
 
 from e2e import first_zone, pages
 from e2e.claims import DNS, is_true
 from e2e.emulators.google.tokens import key_file
 from e2e.emulators.google.world import PROJECT
+from e2e.followers.clouds import start_google
 from e2e.followers.guides import Guide
 from e2e.followers.internet import lookup, no_missed_answer
 from e2e.followers.site import NS_TTL, PAUSE, TTL, Site, outlast
 from e2e.followers.twins import VPC
 from e2e.kube import Document
 from e2e.polling import eventually
-from e2e.stack.providers import google, processes
 from e2e.stack.sources import sources
 from e2e.suite import manifests
 from e2e.switch.reader import Reader
@@ -26,7 +25,6 @@ LOAD_BALANCER = "shop-1234567890.us-east-1.elb.amazonaws.com"
 GOOGLE = [f"ns-cloud-a{number}.googledomains.com" for number in range(1, 5)]
 MOVING = {"example.com": "moved.example", "dns-platform": "dns-moving", "team-a": "team-m"}
 """The second guide runs beside the first."""
-_STARTING = Lock()
 
 
 def record(name: str, **content: object) -> Document:
@@ -36,10 +34,8 @@ def record(name: str, **content: object) -> Document:
 
 def prepare(site: Site, page: str, words: dict[str, str], *more: Document) -> tuple[Guide, Document]:
     """Publish the first Zone with www and more objects. Return the guide and that Zone."""
-    with _STARTING:
-        address = processes.start_emulator(site.stack, google.NAME, f"--apex-ttl={NS_TTL}")["dns"]
-        google.start(site.stack, site.kube, ["dns-platform", MOVING["dns-platform"]])
-    servers = {GOOGLE[0]: int(address.rpartition(":")[2]), "10.0.0.2": site.stack.emulator.vpc_dns_port(VPC)}
+    port = start_google(site, ["dns-platform", MOVING["dns-platform"]])
+    servers = {GOOGLE[0]: port, "10.0.0.2": site.stack.emulator.vpc_dns_port(VPC)}
     reader = Reader(site.kube.kubeconfig, site.folder, words | {"acme-dns-prod": PROJECT}, HOW_TO / page)
     guide = Guide(reader, servers)
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"namespace": "dns-platform", "name": "google-key"}}
@@ -82,7 +78,7 @@ def test_the_guide_to_another_provider_misses_no_answer(site: Site) -> None:
     pipeline["spec"]["sources"] = ["ingress"]
     guide, old = prepare(site, "change-providers.md", MOVING, pipeline)
     domain, team, internet = MOVING["example.com"], MOVING["team-a"], site.internet
-    site.started.enter_context(sources(site.stack, site.folder, "--source=ingress"))
+    site.started.enter_context(sources(site.stack, site.folder, "--source=ingress", "--no-leader-elect"))
     hosts = [f"app{number}.{team}.{domain}" for number in range(5)]  # enough for the old Zone's guard
     for host in hosts:
         publish_ingress(site, host, {"ip": "192.0.2.80"})

@@ -7,6 +7,8 @@ from contextlib import suppress
 from dataclasses import replace
 from random import Random
 
+import pytest
+
 from e2e import protection, releases
 from e2e.claims import DNS
 from e2e.dnssec.controllers import Controllers
@@ -22,6 +24,8 @@ from e2e.switch.reader import Reader
 from e2e.toolchain import daemons
 
 NEW = "198.51.100.1"
+with_own_stack = pytest.mark.usefixtures("controllers")
+"""Such a test runs alone, because a second control plane would starve the others."""
 AT_ONCE = {"deletionDelay": "0s"}
 
 
@@ -100,6 +104,7 @@ def _is_held(zone: Document) -> bool:
     return "heldDeletions" in zone["status"]
 
 
+@with_own_stack
 def test_a_rollback_to_the_last_release_freezes_the_copies_and_costs_no_answer(site: Site) -> None:
     earlier = site.started.enter_context(releases.stack_of(releases.FOURTH, site.folder))
     site = replace(site, stack=earlier)
@@ -142,6 +147,7 @@ def test_a_twin_keeps_its_answers_when_it_gets_another_leader(site: Site) -> Non
         site.reaches(twin.zone, "Equal")
 
 
+@with_own_stack
 def test_the_demo_succeeds_and_leaves_no_process(site: Site) -> None:
     command = [sys.executable, "-m", "e2e.followers.demo", "--directory", str(site.folder)]
 
