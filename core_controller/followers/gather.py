@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
+from core_controller.followers.endings import after_change
 from core_controller.followers.snapshot import Entry, NameFacts, PairFacts
 from core_controller.followers.watches import FollowerMemory
 from core_controller.payloads import Payloads
@@ -81,13 +82,18 @@ def name_facts(caches: CoreCaches, pair: ZonePair, memory: FollowerMemory, names
     theirs, ours = LedgerEntries(caches, leader.key), LedgerEntries(caches, follower.key)
     for name in names:
         originals = claims_at(caches, leader.key, name)
+        completed = {one.item.key: one for one in theirs.of_name(name) if one.item and one.is_clean}
+        endings = memory.endings.get(name, {})
+        for place in completed.values():  # at a start, the ledger may arrive before the follower
+            endings = after_change(endings, None, place)
         yield NameFacts(
             name,
             tuple(_entries(theirs, name).values()),
             _entries(ours, name),
             claims_at(caches, follower.key, name),
             frozenset(one.key for one in originals if outcome_in(leader.key, leader, one) is Outcome.RETAINED),
-            memory.endings.get(name, {}),
+            endings,
+            frozenset(completed),
             memory.released.get(name, frozenset()),
         )
 

@@ -28,6 +28,7 @@ from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.contract._copies import NotCopied
 from libdnsapi.contract.targets import Target
@@ -76,17 +77,14 @@ def _if_it_goes(name: NamePair, copy: RecordSet) -> Decision | None:
     """Decide about a copy that is being deleted, or that core's planner has found in the way of an override."""
     if copy.metadata.deleting:
         return Decision(under_way(copy.spec))
-    if namespace := copy.metadata.annotations.get(YIELDS_TO_ANNOTATION):
-        others = (one for one in name.facts.claims if one.key.namespace == namespace and not one.metadata.deleting)
-        entries = [name.facts.entries.get(one.key) for one in others if one is not copy]
-        has_successor = any(one is None or one.ends for one in entries)
-        return Decision(
-            under_way(copy.spec),
-            writes.delete(copy, yields_to=namespace)
-            if has_successor
-            else writes.unannotate(copy, YIELDS_TO_ANNOTATION),
-        )
-    return None
+    if (namespace := copy.metadata.annotations.get(YIELDS_TO_ANNOTATION)) is None:
+        return None
+    others = (one for one in name.facts.claims if one.key.namespace == namespace and not one.metadata.deleting)
+    entries = [name.facts.entries.get(one.key) for one in others if one is not copy]
+    if not any(one is None or one.ends for one in entries):  # its successor was taken back
+        return Decision(under_way(copy.spec), writes.unannotate(copy, YIELDS_TO_ANNOTATION))
+    policy = IMMEDIATE if copy.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE else None
+    return Decision(under_way(copy.spec), writes.delete(copy, policy=policy, yields_to=namespace))
 
 
 def _rescue(name: NamePair, original: Entry) -> writes.Write | None:
@@ -155,7 +153,7 @@ def _deletion(name: NamePair, copy: RecordSet, *, is_replaced: bool) -> writes.W
     ending = name.facts.endings.get(set_key(copy.spec))
     match ending.outcome if ending is not None and ending.original == copy.original_key else None:
         case Outcome.DELETED if is_replaced:
-            return writes.delete(copy, yields_to=name.follower.namespace)
+            return writes.delete(copy, policy=IMMEDIATE, yields_to=name.follower.namespace)
         case Outcome.DELETED:
             return writes.delete(copy, policy=IMMEDIATE)
         case Outcome.RETAINED:

@@ -14,7 +14,7 @@ from core_controller.followers.gather import all_names, claims_at, is_filling, n
 from core_controller.followers.plan import Decision, plan_name
 from core_controller.followers.snapshot import Ending, NameFacts, PairFacts
 from core_controller.followers.watches import FollowerMemory
-from core_controller.followers.writes import Delete, make_ordinary
+from core_controller.followers.writes import Create, Delete, make_ordinary
 from core_controller.metrics import CoreMetrics
 from core_controller.payloads import Payloads
 from core_controller.zoneunit.caches import BY_ZONE, CoreCaches
@@ -126,6 +126,11 @@ class FollowerReconciler:
             if error := await self.applier.apply(write):
                 memory.failed[name] = None
             differences += [_after(error, difference, pair)] if difference else []
+        results.completed.pop(name, None)
+        has_new_copy = name not in memory.failed and any(isinstance(one.write, Create) for one in decisions)
+        if facts.completed and not has_new_copy:  # the copy that a new one replaces is deleted in the next pass
+            results.completed[name] = facts.completed
+            self.queue_names(pair.leader.key, [name])
         now = self.clock.now()
         new = [one for one in differences if one not in results.at(name) or not results.is_complete]
         if any(one.kind is DifferenceKind.NO_ORIGINAL for one in new):
@@ -136,7 +141,7 @@ class FollowerReconciler:
             memory.warned[name] = None
         if any(one.key not in facts.entries and not one.has_copy_key for one in facts.claims):
             self.queue_names(pair.follower.key, [name])  # the leader may have freed the name for it
-        if not differences and name not in memory.changed:
+        if not (differences or facts.completed) and name not in memory.changed:
             memory.endings.pop(name, None)
             memory.released.pop(name, None)
         results.put(name, len(decisions) - len(differences), tuple(differences), now)
@@ -163,6 +168,8 @@ class FollowerReconciler:
     def _report(self, zone: Zone, zones: PairFacts | str, memory: FollowerMemory, comparison: Comparison) -> None:
         memory.report_at = None
         if frozen := zones if isinstance(zones, str) else zones.frozen:
+            if comparison.progress is None:
+                self._queue_leader(memory)  # its completed deletions need not wait any longer
             comparison.progress = CopyProgress(frozen=frozen)
         elif comparison.is_complete or is_filling(zone):
             comparison.progress = comparison.summary()
@@ -177,6 +184,9 @@ class FollowerReconciler:
         self.caches.comparisons.by_follower.pop(key, None)
         self.metrics.forget_follower(key)
         memory.endings.clear()
+        self._queue_leader(memory)
+
+    def _queue_leader(self, memory: FollowerMemory) -> None:
         if memory.leader is not None:
             self.queue_names(memory.leader, LedgerEntries(self.caches, memory.leader).names())
 

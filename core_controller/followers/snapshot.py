@@ -69,6 +69,8 @@ class NameFacts:
     retaining: frozenset[ObjectKey] = frozenset()
     """The originals whose deletion would retain their records."""
     endings: Mapping[RecordSetKey, Ending] = field(default_factory=dict)
+    completed: frozenset[ObjectKey] = frozenset()
+    """The leader's items whose deletion is complete."""
     released: frozenset[RecordSetKey] = frozenset()
     """Records that stayed at the follower when somebody deleted their copies."""
 

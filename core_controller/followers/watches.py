@@ -67,7 +67,8 @@ class FollowerWatches:
     def _zone(self, change: Change[Zone]) -> None:
         new = change.new
         if change.key in self.memories or (new is not None and new.leader_key is not None):
-            self._mark(change.key)
+            memory = self._mark(change.key)
+            memory.leader = memory.leader or (new.leader_key if new is not None else None)
         for follower in self._caches.followers_of(change.key):
             memory = self._mark(follower)
             if new is None or change.old is None or change.old.metadata.uid != new.metadata.uid:

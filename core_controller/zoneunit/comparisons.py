@@ -48,6 +48,8 @@ class Comparison:
     progress: CopyProgress | None = None
     is_complete: bool = False
     """True once every name has a result."""
+    completed: dict[str, frozenset[ObjectKey]] = field(default_factory=dict)
+    """The leader's completed deletions that the copies have had their turn for, by name."""
     _equal: dict[str, int] = field(default_factory=dict)
     _total: int = 0
     _differing: dict[str, tuple[datetime, tuple[Difference, ...]]] = field(default_factory=dict)
@@ -101,6 +103,12 @@ class Comparisons:
             return _TURNED_OFF
         found = self.by_follower.get(zone.key)
         return found.progress if found and found.zone == (zone.metadata.uid, zone.metadata.generation) else None
+
+    def awaits(self, name: str, completed: set[ObjectKey], followers: Iterable[ObjectKey]) -> bool:
+        """Return True if completed deletions must stay in a leader's ledger. A crash would lose them as evidence."""
+        found = (self.by_follower.get(key) or Comparison() for key in followers)
+        active = (each for each in found if each.progress is None or not each.progress.frozen)
+        return self.is_enabled and not all(completed.issubset(each.completed.get(name, ())) for each in active)
 
     def warnings(self, claim: RecordSet, followers: Iterable[ObjectKey]) -> tuple[str, ...] | None:
         """Return why these followers lack a RecordSet's record, or None if that is not known yet."""

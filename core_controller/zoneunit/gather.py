@@ -123,6 +123,7 @@ class CoreGatherer:
         claims = [claim for key in keys if (claim := self._claim(key)) is not None]
         items = entries.of_name(name)
         delayed = {each.item.key.namespace for each in items if each.item is not None and each.item.is_delayed}
+        completed = {each.item.key for each in items if each.item is not None and each.is_clean}
         return NameGroup(
             name=name,
             claims=tuple([await self._facts(entries, claim, view, contract, delayed) for claim in claims]),
@@ -130,6 +131,8 @@ class CoreGatherer:
             owners={placed.item.key: self._owner(unit, placed) for placed in items if placed.item is not None},
             unreadable=frozenset(each.item.key for each in items if each.item and self._is_unreadable(each.item.key)),
             ending=self._ending(view.zone, name, items) if view is not None else (),
+            awaits_followers=bool(completed)
+            and self._caches.comparisons.awaits(name, completed, self._caches.followers_of(unit)),
         )
 
     def _ending(self, parent: Zone, name: str, items: Iterable[PlacedItem]) -> tuple[Zone, ...]:

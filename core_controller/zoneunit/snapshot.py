@@ -145,6 +145,8 @@ class NameGroup:
     """Claims that count as missing only because they cannot be parsed."""
     ending: tuple[Zone, ...] = ()
     """If a delegation waits for its deletion here: the Zones of this domain whose ledger is deleted next."""
+    awaits_followers: bool = False
+    """True for the moment in which a follower has yet to act on a completed deletion here."""
 
 
 @dataclass(frozen=True, slots=True)

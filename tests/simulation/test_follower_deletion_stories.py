@@ -1,8 +1,15 @@
 """A copy goes only if the leader's record was deleted on request."""
 
+import asyncio
+
+import pytest
+
+from core_controller.followers.apply import CopyApplier
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from tests.simulation.followers.helpers import FIRST, SECOND, equal_pair, state
 from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.world.terminal import Terminal
+from tests.simulation.world.world import ZONE
 
 
 def test_a_deletion_waits_for_the_leaders_delay_and_skips_the_followers() -> None:
@@ -161,3 +168,28 @@ def test_a_record_that_was_deleted_after_the_backup_does_not_come_back_at_the_fo
         assert "kubectl delete recordset copy-www-a-" in terminal.run("restore", "--yes").err
         s.follower.delete_copy("www")
         assert terminal.run("restore", "--yes").status == 0
+
+
+def test_a_deletion_is_copied_although_both_processes_die_when_its_item_leaves_the_ledger(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(CopyApplier, "refresh", lambda *_: asyncio.sleep(0.5))  # a slow read, in virtual time
+    with equal_pair("www", leader="rfc2136", follower="google") as s:
+        s.tenants.delete(WWW)
+        while s.world.api.read(ZONE_UNITS, ZONE)["spec"].get("recordSets"):
+            s.time.wait(0.05)
+        for process in ("core", "engine"):
+            s.machine.kill(process)
+        s.time.wait(300)
+        assert (answers(s.follower), state(s)) == ([], ("Equal", 0, 0))
+
+
+def test_a_replaced_copy_skips_the_delay_if_its_successor_goes_before_it_is_published() -> None:
+    with equal_pair("www") as s:
+        s.follower.provider.refuse("www", 100)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(60)
+        assert answers(s.follower) == FIRST
+        s.tenants.delete("team-a/www-cname")
+        s.time.wait(120)
+        assert (answers(s.follower), state(s)) == ([], ("Equal", 0, 0))

@@ -101,7 +101,10 @@ def test_a_replaced_copy_stays_until_its_successor_has_one(successor: Entry, exp
 def test_a_replaced_copy_hands_its_record_over() -> None:
     facts = with_copy(successor := entry("team/new", **CNAME))
     _, (_, write) = plan_name(pair(), replace(facts, endings=DELETED, claims=(*facts.claims, copy_of(successor))))
-    assert write.patch["metadata"]["annotations"] == {YIELDS_TO_ANNOTATION: "dns"}
+    assert write.patch["metadata"]["annotations"] == {
+        YIELDS_TO_ANNOTATION: "dns",
+        DELETION_POLICY_ANNOTATION: "Immediate",
+    }
 
 
 @pytest.mark.parametrize("provider", [row.name for row in BUILT_IN])

@@ -36,8 +36,8 @@ def clean_up(name: NameState) -> None:
             placement.update(placed, transitions.request_deletion(placed.item))
         elif group.owners.get(key) is OwnerState.DELETED and not (placed.item.is_leaving or placed.item.is_delayed):
             placement.update(placed, after_its_claim(snapshot, placed.item))
-        claim = claims.get(key)
-        if placed.item.is_leaving and _is_released(claim, placed.item) and places[key] == 1 and placed.is_clean:
+        claim, is_over = claims.get(key), placed.is_clean and not group.awaits_followers
+        if placed.item.is_leaving and _is_released(claim, placed.item) and places[key] == 1 and is_over:
             placement.remove(placed)
 
 

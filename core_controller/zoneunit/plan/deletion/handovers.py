@@ -9,7 +9,7 @@ from collections.abc import Container, Iterable, Sequence
 from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict
 from core_controller.zoneunit.plan.acceptance.record_sets import rules_verdict
-from core_controller.zoneunit.plan.deletion.delays import delayed
+from core_controller.zoneunit.plan.deletion.delays import delayed_for_claim
 from core_controller.zoneunit.plan.deletion.due import is_due
 from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import age
@@ -107,7 +107,10 @@ def offer_pipeline_records(name: NameState) -> None:
             first, *others = found
             members = (one for one in others if one.claim.spec.set_identifier and _group(one) == _group(first))
             # With a delay, a follower's copy can come back if its successor goes before it is published.
-            old = delayed(name.snapshot, place.item) if name.snapshot.is_followers_copy(place.item) else place.item
+            copy = next(
+                (one.claim for one in name.group.claims if one.claim.key == key and one.claim.original_key), None
+            )
+            old = delayed_for_claim(name.snapshot, place.item, copy) if copy else place.item
             item = transitions.hand_over(old, *first.claim.key)
             name.handovers[key] = Handover(place, item, (first, *members))
             name.offer(key, first.claim.key.namespace)
