@@ -3,6 +3,7 @@
 import pytest
 
 from tests.simulation.challenges.simulation import ChallengeSimulation
+from tests.simulation.followers.helpers import equal_pair
 from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
@@ -181,3 +182,17 @@ def test_core_rests_if_a_zone_is_paused_while_a_handover_waits_for_the_missing_z
         s.owner.pause()
         s.time.wait(3)
         assert s.world.judge.last_write < s.world.zone.now - 0.5
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the leader's ledger has only the refused content")
+def test_a_follower_answers_if_an_override_is_taken_back_while_the_leaders_edit_conflicts() -> None:
+    with equal_pair(follower="route53") as s:
+        s.tenants.join("team-a/www-a-blue", weight=1)
+        s.time.wait(90)
+        s.follower.override("team-a", "www", "CNAME")
+        s.stranger.write_member("put", "www", "A", "theirs")
+        s.time.wait(60)
+        s.tenants.route("team-a/www-a-blue", ttl=60)
+        s.time.wait(30)
+        s.follower.tenants.delete("team-a/www-cname-f")
+        s.time.wait(400)

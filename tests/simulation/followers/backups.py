@@ -1,6 +1,7 @@
 """Restores of the leader alone, or of both Zones. Copies are in the backup, but in nobody's manifests."""
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from tests.simulation.actors.backups import LEDGER, Backups
 from tests.simulation.actors.etcd import Etcd
@@ -8,6 +9,7 @@ from tests.simulation.followers.judge import PairJudge
 from tests.simulation.followers.originals import is_deleted
 from tests.simulation.judge.objects import REACTION, Document, _annotation, content_of, is_copy, key_of
 from tests.simulation.judge.restores import RestoreJudge
+from tests.simulation.world.world import World
 
 
 class _RestoreJudge(RestoreJudge):
@@ -37,7 +39,21 @@ class PairBackups(Backups):
             judges[number] = _RestoreJudge(world.judge, saved, filter(world.has, claims.values()))
             judges[number].pair = judges[-1]
             judges[number]._must_be_live -= {str(key) for key, each in claims.items() if self._has_no_source(each)}
-        self._today[RECORD_SETS] = {key: each for key, each in claims.items() if not is_copy(each)}
+        self._today[RECORD_SETS] = {key: each for key, each in claims.items() if self._has_manifest(each)}
+
+    def _has_manifest(self, claim: Document) -> bool:
+        """Former copies are ordinary RecordSets."""
+        follows = any("follows" in each["spec"] for each in self._today[ZONES].values())
+        return not (follows and _annotation(claim, "original"))
+
+    def _finish(self, world: World) -> None:
+        """The leader comes first. Then the operator deletes the copies that the command names."""
+        if world is not self._world:
+            world.wait(60)
+            existing = {"{namespace}/{name}".format_map(x["metadata"]) for x in self._today[RECORD_SETS].values()}
+            for name in self._review(world).stale_copies(existing):
+                world.delete(RECORD_SETS, world.key._replace(name=name))
+        super()._finish(world)
 
     def _has_no_source(self, claim: Document) -> bool:
         """Return True for a copy that has changed since the backup, and that no live original can bring up to date."""
@@ -48,7 +64,7 @@ class PairBackups(Backups):
         return pair.is_frozen or _annotation(claim, "original") not in leader._must_be_live
 
     def _applied(self, kind: ResourceType) -> list[ObjectKey]:
-        return [key for key in self._keys(kind) if not is_copy(self._api.read(kind, key))]
+        return [key for key in self._keys(kind) if self._has_manifest(self._api.read(kind, key))]
 
 
 class PairEtcd(PairBackups, Etcd):

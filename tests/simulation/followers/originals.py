@@ -130,6 +130,9 @@ class Originals:
         if entry.get("deletionCompleted"):
             if key in self._published and not self._has_our_record(key):
                 self._note_deletion(key)
+        elif "restored" in item and condition(entry, "Programmed")["reason"] == "ProviderConflict":
+            # A restored item owns only known content, so this record now counts as a stranger's.
+            self._our_records -= {each.id for each in at(zone.records, key)}
         elif condition(entry, "Programmed")["status"] == "True" and not item.get("deletionRequested"):
             self._published.add(key)
             if content(there := at(zone.records, key)) == content_of(item):
