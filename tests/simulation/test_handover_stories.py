@@ -157,3 +157,16 @@ def test_another_namespaces_ds_without_a_delegation_keeps_nothing_alive() -> Non
         s.tenants.delete(CNAME)
         s.time.wait(5)
         assert answers(s, type_="CNAME") == []
+
+
+def test_core_rests_if_a_zone_is_paused_while_a_handover_waits_for_the_missing_zone() -> None:
+    with Simulation("route53") as s:
+        publish(s, "www")
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.time.wait(10)
+        s.account.hide_zone(900)
+        s.tenants.delete("team-a/www-a")
+        s.time.wait(10)
+        s.owner.pause()
+        s.time.wait(3)
+        assert s.world.judge.last_write < s.world.zone.now - 0.5

@@ -170,20 +170,6 @@ def test_a_record_stays_for_another_namespace_while_the_class_names_another_acco
         s.tenants.delete(WWW)
 
 
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="core offers the record and takes it back in turn")
-def test_core_rests_if_a_zone_is_paused_while_a_handover_waits_for_the_missing_zone() -> None:
-    with Simulation("route53") as s:
-        publish(s, "www")
-        s.tenants.create("team-b", "www", "A", series=2)
-        s.time.wait(10)
-        s.account.hide_zone(900)
-        s.tenants.delete("team-a/www-a")
-        s.time.wait(10)
-        s.owner.pause()
-        s.time.wait(3)
-        assert s.world.judge.last_write < s.world.zone.now - 0.5
-
-
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the leader's ledger has only the refused content")
 def test_a_follower_answers_if_an_override_is_taken_back_while_the_leaders_edit_conflicts() -> None:
     with equal_pair(follower="route53") as s:

@@ -41,7 +41,9 @@ def _next(name: NameState, place: PlacedItem, item: RecordSetItem) -> RecordSetI
         return withdrawn(name.snapshot, item)
     if successors := _successors(name, item):
         return for_successors(name, place, item, successors)
-    return _without_successor(name, place, item)
+    # Only the request shows that the provider refuses this successor. A pause would revoke and repeat it for ever.
+    is_offered = item.successor_namespace != item.key.namespace and name.snapshot.has_no_delay(item)
+    return item if is_offered and is_paused(name.snapshot) else _without_successor(name, place, item)
 
 
 def _has_no_record(place: PlacedItem) -> bool:
