@@ -58,7 +58,7 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     conversions = HttpConversionClient(settings.conversion_addresses)
     manager.at_end(conversions.close)
     caches = zoneunit_caches(manager)
-    queue = manager.queue(CONTROLLER)
+    queue = manager.queue(CONTROLLER, changes_first=True)
     dirty = DirtyNames()
     status_queue = manager.queue(STATUS_CONTROLLER)
     statuses = ClaimStatuses(

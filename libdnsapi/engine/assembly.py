@@ -185,7 +185,7 @@ def add_zone_units(
     names, kind, dialect = controller.names, controller.identities, controller.dialect
     caches = unit_caches(manager, shared)
     stores = caches.stores
-    queue = manager.queue(ZONE_UNIT_CONTROLLER)
+    queue = manager.queue(ZONE_UNIT_CONTROLLER, changes_first=True)
     signing_queue = manager.queue(_SIGNING_CONTROLLER)
     signing = SigningCalls(signing_queue.add, queue.add, manager.clock, settings.zone_units)
     manager.controller(_SIGNING_CONTROLLER, signing, signing_queue, workers=_SIGNING_WORKERS)

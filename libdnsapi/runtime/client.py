@@ -10,6 +10,7 @@ from pydantic import JsonValue
 
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime import errors, rest
+from libdnsapi.runtime._lists import Lean, Scope
 from libdnsapi.runtime.clock import in_batches
 from libdnsapi.runtime.kubernetes import EventType, Kubernetes, ListPage, Propagation, WatchEvent
 from libdnsapi.runtime.metrics import Metrics
@@ -23,6 +24,8 @@ _EVENTS: dict[str, EventType] = {
     "DELETED": "DELETED",
     "BOOKMARK": "BOOKMARK",
 }
+_END_OF_LIST = b'"k8s.io/initial-events-end":"true"'
+_STREAM_LIMIT = timedelta(minutes=5)
 NOTHING = Raw(b"null")
 """An empty JSON object."""
 
@@ -178,18 +181,25 @@ class KubernetesClient:
         metadata_only: bool = False,
     ) -> AsyncGenerator[WatchEvent, None]:
         """Yield all changes after a resource version, with bookmarks, until the server ends the stream."""
-        query = _given(
-            watch="true",
-            allowWatchBookmarks="true",
-            resourceVersion=resource_version,
-            timeoutSeconds=str(max(1, int(lifetime.total_seconds()))),
-            labelSelector=label_selector,
-        )
-        accept = rest.PARTIAL_OBJECT if metadata_only else rest.JSON
-        request = HttpRequest("GET", rest.collection_path(resource, namespace), query, accept=accept)
+        scope = Scope(namespace=namespace, label_selector=label_selector, metadata_only=metadata_only)
+        request = _watch_request(resource, scope, lifetime, resourceVersion=resource_version)
         async with aclosing(self._transport.stream(request, lifetime)) as lines:
             async for line in lines:
                 yield _event(line)
+
+    async def stream_list(self, resource: ResourceType, lean: Lean, scope: Scope) -> ListPage:
+        """Read a complete list as the first events of a watch. Raises KubernetesError unless their end is marked."""
+        query = {"sendInitialEvents": "true", "resourceVersionMatch": "NotOlderThan"}
+        request, found = _watch_request(resource, scope, _STREAM_LIMIT, **query), list[rest.RawObject]()
+        async with aclosing(self._transport.stream(request, LIST_LIMIT)) as lines:
+            async for line in lines:
+                event = _event(line)
+                if event.type == "BOOKMARK" and _END_OF_LIST in event.object.raw:
+                    return ListPage(found, event.object.resource_version)
+                if event.type != "ADDED" or not event.object.key.name:
+                    break
+                found.append(lean(event.object))
+        raise errors.UnavailableError(0, "Unreadable", "the streaming list is incomplete")
 
     def _query(self, *, dry_run: bool) -> dict[str, str]:
         """Return the query parameters of all writes.
@@ -218,6 +228,18 @@ def _path_of(resource: ResourceType, key: ObjectKey, subresource: str = "") -> s
     if key.name in ("", ".", "..") or key.namespace in (".", ".."):
         raise errors.NotFoundError(404, "NotFound", f'no {resource.kind} can have the name "{key}"')
     return rest.object_path(resource, key, subresource)
+
+
+def _watch_request(resource: ResourceType, scope: Scope, lifetime: timedelta, **start: str) -> HttpRequest:
+    query = _given(
+        watch="true",
+        allowWatchBookmarks="true",
+        **start,
+        timeoutSeconds=str(max(1, int(lifetime.total_seconds()))),
+        labelSelector=scope["label_selector"],
+    )
+    accept = rest.PARTIAL_OBJECT if scope["metadata_only"] else rest.JSON
+    return HttpRequest("GET", rest.collection_path(resource, scope["namespace"]), query, accept=accept)
 
 
 def _given(**parameters: str) -> dict[str, str]:

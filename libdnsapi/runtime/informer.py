@@ -24,6 +24,8 @@ T = TypeVar("T", bound=KubernetesObject)
 D = TypeVar("D")
 
 UNFIT_SHOWN = 20
+_QUICK_PAGES = 4
+"""A list of this many pages is quicker than waiting for a bookmark."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,6 +114,7 @@ class Follower(Generic[S]):
         self.synced = asyncio.Event()
         self.installed = True
         self.store = store
+        self._large = _QUICK_PAGES * selection.page
         self._seen = False
         self._seen_listeners: list[Callable[[], None]] = []
         metrics.cached_objects.labels(self.name).set_function(lambda: float(len(self.store)))
@@ -155,9 +158,13 @@ class Follower(Generic[S]):
         """Follow the API server until cancelled."""
         await self._reflector.run()
 
-    async def catch_up(self) -> None:
-        """Wait until the cache shows everything that existed at the time of this call."""
-        await self._reflector.catch_up(missing_ok=self.optional)
+    async def catch_up(self, *, trust_watch: bool = False) -> None:
+        """Wait until the cache shows everything that existed at the time of this call.
+
+        With `trust_watch`, a large kind is not listed again if its watch is current. Only a list shows every restore.
+        """
+        if not (trust_watch and len(self) > self._large and await self._reflector.is_current()):
+            await self._reflector.catch_up(missing_ok=self.optional)
 
     def note_listed(self) -> None:
         """Note that the store has a complete list."""

@@ -104,6 +104,9 @@ class LeaderElector:
         self._renewed_at = 0.0
         self._vacant = ""
         self._taken = ""
+        self._answered_at = 0.0
+        self.lost_contact = False
+        """True if the API server was ever away for longer than a leader may work. It may have been restored."""
         self._work: asyncio.Future[None] | None = None
         self._leading = (metrics or Metrics()).leading.labels(candidate.lease.name)
         self._leading.set(0)
@@ -180,6 +183,7 @@ class LeaderElector:
 
     async def _acquire(self) -> float:
         """Try until this process has the lease. Return the monotonic time at which the successful try began."""
+        self._answered_at = self._clock.monotonic()
         while True:
             began = self._clock.monotonic()
             if await self._try(self._request_limit):
@@ -238,6 +242,7 @@ class LeaderElector:
     async def _take_or_renew(self) -> bool:
         if self._lease is None or self._holder() != self._candidate.identity:
             self._lease = await self._read()
+            self._note_answer()
         if self._lease is None:
             self._lease = rest.read_object(await self._client.create(*self._fresh()))
             return True
@@ -249,6 +254,11 @@ class LeaderElector:
         if others:
             self._taken = rest.resource_version(found)
         return True
+
+    def _note_answer(self) -> None:
+        now = self._clock.monotonic()
+        self.lost_contact |= now - self._answered_at > self._times.renew_deadline.total_seconds()
+        self._answered_at = now
 
     async def _read(self) -> JsonObject | None:
         try:

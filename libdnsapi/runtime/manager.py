@@ -63,7 +63,7 @@ class _Cache(Protocol):
     def stuck(self) -> bool: ...
     def __len__(self) -> int: ...
     def view(self) -> CacheView: ...
-    async def catch_up(self) -> None: ...
+    async def catch_up(self, *, trust_watch: bool = False) -> None: ...
     async def run(self) -> None: ...
 
 
@@ -218,9 +218,9 @@ class Manager:
         """Return the state of all caches, including those that other parts run."""
         return [each.view() for each in (*self._informers, *self._others)]
 
-    def queue(self, name: str, *, backoff: Backoff | None = None) -> WorkQueue[ObjectKey]:
+    def queue(self, name: str, *, backoff: Backoff | None = None, changes_first: bool = False) -> WorkQueue[ObjectKey]:
         """Create the queue for the controller with this name. Mappers add keys to it."""
-        return WorkQueue(name, self.clock, backoff=backoff, metrics=self.metrics)
+        return WorkQueue(name, self.clock, backoff=backoff, metrics=self.metrics, changes_first=changes_first)
 
     def controller(
         self, name: str, reconciler: Reconciler[K], queue: WorkQueue[K], *, workers: int = 1
@@ -330,7 +330,7 @@ class Manager:
         """
         if self._elector is None or self._elector.unheld_since_look:
             return True
-        catching = begin("catch-up", self._list_anew())
+        catching = begin("catch-up", self._update_caches(trust_watch=not self._elector.lost_contact))
         try:
             await self._parts.first_end({catching})
         finally:
@@ -339,8 +339,8 @@ class Manager:
             catching.result()
         return not self._parts.stopping
 
-    async def _list_anew(self) -> None:
-        await asyncio.gather(*(each.catch_up() for each in self._informers))
+    async def _update_caches(self, *, trust_watch: bool) -> None:
+        await asyncio.gather(*(each.catch_up(trust_watch=trust_watch) for each in self._informers))
         # After an outage, other caches may still wait for their next try. A missing right must not block the start.
         behind = [each for each in self._others if each.synced.is_set() and each.view().state == "empty"]
         if behind:

@@ -4,7 +4,7 @@ The function `step` defines the states and their order. After each failure, and 
 second, there is a pause. It grows with each further failure. After a 429, it is at least as long as the server asks
 for.
 
-A list changes the cache only when all its pages have arrived. A silent stream is closed half a minute after its
+A list changes the cache only when all of it has arrived. A silent stream is closed half a minute after its
 lifetime.
 
 After an outage, the reflector lists again, because the server's storage may have been restored from a backup. A watch
@@ -24,8 +24,9 @@ from typing import Protocol
 import structlog
 
 from libdnsapi.api.meta import ResourceType
+from libdnsapi.runtime._lists import Scope, complete_list
 from libdnsapi.runtime.backoff import Backoff, Random
-from libdnsapi.runtime.clock import Clock, in_batches
+from libdnsapi.runtime.clock import Clock, bounded
 from libdnsapi.runtime.errors import (
     GoneError,
     KubernetesError,
@@ -43,6 +44,9 @@ SHORT_STREAM = 1.0
 STUCK_MARGIN = timedelta(seconds=90)
 OUTAGE = 2
 """After this number of failures in a row, a server that does not answer may come back from a backup."""
+_PROBE_LIFETIME = timedelta(seconds=3)
+"""The API server sends a bookmark two seconds before a watch ends."""
+_PROBE_LIMIT = timedelta(seconds=10)
 PAUSES = Backoff(timedelta(seconds=0.8), timedelta(seconds=30), jitter=1.0)
 
 log = structlog.get_logger(__name__)
@@ -162,6 +166,11 @@ class Reflector:
         """Start empty. No request is made before `run`."""
         self._client = client
         self._selection = selection
+        self._scope = Scope(
+            namespace=selection.namespace,
+            label_selector=selection.label_selector,
+            metadata_only=selection.metadata_only,
+        )
         self._sink = sink
         self._clock = clock
         self._pace = pace or Pace()
@@ -216,6 +225,33 @@ class Reflector:
             else:
                 return
 
+    async def is_current(self) -> bool:
+        """Return True if the watch has provably delivered everything that existed at the time of this call.
+
+        A second, short watch shows what the first must have had. Its bookmark says that there is nothing more.
+        """
+        try:
+            return await bounded(self._clock, _PROBE_LIMIT, self._probe())
+        except (KubernetesError, TimeoutError):
+            return False
+
+    async def _probe(self) -> bool:
+        selection, known = self._selection, number(self._version)
+        target = number(await self._client.newest_version(selection.resource, namespace=selection.namespace))
+        if not 0 < known <= target:
+            return False
+        reached = last_change = number(self._version)
+        if reached < target:
+            async with aclosing(self._stream(_PROBE_LIFETIME)) as events:
+                async for event in events:
+                    reached = event.object.version
+                    if event.type != "BOOKMARK" and reached <= target:
+                        last_change = reached
+                    elif reached >= target:
+                        break
+        is_healthy = self.state is not State.EMPTY and not self._failures
+        return is_healthy and reached >= target and number(self._version) >= last_change
+
     async def _turn(self) -> timedelta:
         """List or watch once. Return the length of the next pause."""
         started = self._clock.monotonic()
@@ -265,40 +301,17 @@ class Reflector:
 
         If that version is older than ours, the server was restored from a backup.
         """
+        resource = self._selection.resource
         async with self._one_list:  # else an older list could be stored after a newer one
             before = number(self._version)  # a watch may change the version in the meantime
             with self._sink.listing():
-                objects, version = await self._complete_list()
+                found = await complete_list(self._client, resource, self._sink.lean, self._scope, self._selection.page)
+                version = found.resource_version
                 if rewound := number(version) < before:
                     self._version, self._stream_is_void = version, True
-                await self._sink.replace(objects, number(version), rewound=rewound)
+                await self._sink.replace(found.items, number(version), rewound=rewound)
         self._lists.inc()
         return version
-
-    async def _complete_list(self) -> tuple[list[RawObject], str]:
-        """Return the objects of all pages. If the list expires between two pages, read it again as one page."""
-        try:
-            return await self._pages(self._selection.page)
-        except GoneError:
-            return await self._pages(0)
-
-    async def _pages(self, limit: int) -> tuple[list[RawObject], str]:
-        objects: list[RawObject] = []
-        token = ""
-        while True:
-            page = await self._client.list_page(
-                self._selection.resource,
-                namespace=self._selection.namespace,
-                label_selector=self._selection.label_selector,
-                limit=limit,
-                continue_token=token,
-                metadata_only=self._selection.metadata_only,
-            )
-            async for batch in in_batches(page.items):
-                objects.extend(map(self._sink.lean, batch))
-            token = page.continue_token
-            if not token:
-                return objects, page.resource_version
 
     async def _watch(self) -> None:
         # Vary the lifetime, so that streams that were opened together do not all end at the same time.
@@ -315,12 +328,7 @@ class Reflector:
 
     def _stream(self, lifetime: timedelta) -> AsyncGenerator[WatchEvent, None]:
         return self._client.watch(
-            self._selection.resource,
-            namespace=self._selection.namespace,
-            label_selector=self._selection.label_selector,
-            resource_version=self._version,
-            lifetime=lifetime,
-            metadata_only=self._selection.metadata_only,
+            self._selection.resource, resource_version=self._version, lifetime=lifetime, **self._scope
         )
 
     def _take(self, event: WatchEvent) -> None:

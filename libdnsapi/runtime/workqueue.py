@@ -4,6 +4,8 @@
 - Only one worker handles a key. If the key is added during that time, it is handled again afterwards.
 - `add_after` never delays a key that is already waiting. With several times, the earliest counts.
 - Urgent keys come first. Every eighth key is one that is not urgent, so that none waits forever.
+- With `changes_first`, keys that were added before the workers started come last, unless they are added again. Among
+  them the newest comes first, because the previous leader has probably handled the others.
 - After `shutdown` the queue returns no more keys.
 """
 
@@ -55,7 +57,7 @@ class QueueView:
 class WorkQueue(Generic[K]):
     """A queue of keys for workers. Use it from one event loop."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — independent options by keyword
         self,
         name: str,
         clock: Clock,
@@ -64,6 +66,7 @@ class WorkQueue(Generic[K]):
         bucket: TokenBucket | None = None,
         metrics: Metrics | None = None,
         random: Random = system_random.random,
+        changes_first: bool = False,
     ) -> None:
         """Start empty. `bucket` also limits the rate of retries over all keys."""
         self._clock = clock
@@ -72,6 +75,9 @@ class WorkQueue(Generic[K]):
         self._random = random
         self._ready: dict[K, None] = {}
         self._urgent: dict[K, None] = {}
+        self._changes_first = changes_first
+        self._initial: dict[K, None] = {}
+        """With `changes_first`: the keys from before the start that still wait."""
         self._marked_urgent: set[K] = set()
         self._urgent_in_a_row = 0
         self._dirty: dict[K, float] = {}
@@ -117,12 +123,15 @@ class WorkQueue(Generic[K]):
         self._resting = False
         now = self._clock.monotonic()
         self._dirty = dict.fromkeys(self._dirty, now)
+        self._ready = dict.fromkeys(reversed(self._initial)) | self._ready
 
     def add(self, key: K, *, urgent: bool = False) -> None:
         """Add a key. Urgent keys are handled before all others."""
         if self._shut_down:
             return
-        if urgent:
+        if self._changes_first and self._resting:
+            self._initial[key] = self._initial.pop(key, None)
+        elif urgent or self._initial:
             self._mark_urgent(key)
         if key in self._dirty:
             return
@@ -197,6 +206,7 @@ class WorkQueue(Generic[K]):
         line = self._line()
         key = next(iter(line))
         del line[key]
+        self._initial.pop(key, None)
         self._marked_urgent.discard(key)
         now = self._clock.monotonic()
         self._wait_seconds.observe(now - self._dirty.pop(key))

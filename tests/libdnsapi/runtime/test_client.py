@@ -12,6 +12,7 @@ from yarl import URL
 
 from libdnsapi.api.meta import SECRETS, JsonObject, KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.runtime import errors, transport
+from libdnsapi.runtime._lists import Scope, complete_list
 from libdnsapi.runtime.backoff import Backoff
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.connection import ConnectionSettingsError
@@ -406,3 +407,39 @@ async def test_a_list_of_nameless_objects_is_none(script: Script, client: Kubern
     script.answers = [web.json_response({"metadata": {"resourceVersion": "7"}, "items": [named, {}]})]
     with pytest.raises(errors.UnavailableError):
         await client.list_page(WIDGETS)
+
+
+def list_event(kind: str, version: str = "7", **metadata: object) -> JsonObject:
+    return {"type": kind, "object": {"metadata": {"resourceVersion": version, **metadata}}}
+
+
+def list_page(name: str, token: str = "") -> web.Response:
+    items = [{"metadata": {"name": name, "resourceVersion": "1"}}]
+    return web.json_response({"metadata": {"resourceVersion": "7", "continue": token}, "items": items})
+
+
+END_MARK = {"k8s.io/initial-events-end": "true"}
+STREAMED, PAGES = list_event("ADDED", name="streamed"), ["first", "second"]
+
+
+@pytest.mark.parametrize(
+    ("events", "expected"),
+    [
+        pytest.param([STREAMED, list_event("BOOKMARK", annotations=END_MARK)], ["streamed"], id="complete"),
+        pytest.param([STREAMED, list_event("BOOKMARK", "6", annotations=END_MARK)], PAGES, id="stale"),
+        pytest.param([STREAMED], PAGES, id="cut off"),
+        pytest.param([STREAMED, list_event("BOOKMARK")], PAGES, id="an ordinary watch"),
+        pytest.param([list_event("ADDED", name="marked", annotations=END_MARK)], PAGES, id="a mark on an object"),
+        pytest.param([{"type": "ERROR", "object": {"code": 500}}], PAGES, id="refused"),
+    ],
+)
+async def test_a_streaming_list_counts_only_if_it_is_complete_and_fresh(
+    script: Script, client: KubernetesClient, events: list[JsonObject], expected: list[str]
+) -> None:
+    lines = "".join(json.dumps(each, separators=(",", ":")) + "\n" for each in events)
+    script.answers = [list_page("first", "more"), web.Response(body=lines.encode()), list_page("second")]
+    scope = Scope(namespace="", label_selector="a=b", metadata_only=False)
+    found = await complete_list(client, WIDGETS, lambda each: each, scope, 1)
+    assert ([each.key.name for each in found.items], found.resource_version) == (expected, "7")
+    query = URL(script.requests[1][1]).query
+    assert (query["sendInitialEvents"], query["labelSelector"], query.get("resourceVersion")) == ("true", "a=b", None)

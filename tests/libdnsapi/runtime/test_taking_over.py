@@ -8,8 +8,10 @@ from pathlib import Path
 import pytest
 
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.runtime import informer
 from libdnsapi.runtime.errors import UnavailableError
 from libdnsapi.runtime.leader import LEASES, LeadershipLostError
+from libdnsapi.runtime.reflector import Reflector
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes, Fault
 from tests.libdnsapi.runtime.process import LEASE, ONE, WIDGETS, Process, leads, until
@@ -128,5 +130,36 @@ async def test_a_leader_that_came_and_went_while_we_listed_makes_us_list_again(t
         await clock.advance(timedelta(seconds=1))
     assert len(seen) == 1
     assert lists(server) == 5
+    process.manager.stop()
+    assert await running == 0
+
+
+@pytest.mark.parametrize("trouble", ["", "no bookmark", "a watch that hangs", "an outage"])
+async def test_a_standby_lists_a_large_kind_again_unless_its_watch_is_provably_current(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, trouble: str
+) -> None:
+    monkeypatch.setattr(informer, "_QUICK_PAGES", 0)
+    clock = FakeClock()
+    server = FakeKubernetes(clock)
+    server.seed(WIDGETS, {"metadata": {"name": "one", "namespace": "ns"}})
+    held: JsonObject = {"holderIdentity": "other", "leaseDurationSeconds": 15}
+    server.seed(LEASES, {"metadata": {"name": "core", "namespace": "dns"}, "spec": held})
+    process, seen = Process(server, tmp_path, clock=clock), list[list[ObjectKey]]()
+    process.manager.runnable("looks", lambda: look(process, seen), leading=True)
+    running = process.start()
+    await until(lambda: process.synced)
+    if trouble == "a watch that hangs":
+        monkeypatch.setattr(Reflector, "_take", lambda *_: None)
+    if trouble == "an outage":
+        server.fail(Fault(UnavailableError(503, "X", "x"), resource=LEASES, times=6))
+    server.seed(WIDGETS, {"metadata": {"name": "two", "namespace": "ns"}})
+    for _ in range(60):
+        await clock.advance(timedelta(seconds=1))
+        if trouble != "no bookmark":
+            server.bookmark(WIDGETS)
+
+    assert seen == [[ONE, ObjectKey("ns", "two")]]
+    (counter,) = process.manager.metrics.lists.collect()
+    assert counter.samples[0].value == (2 if trouble else 1)
     process.manager.stop()
     assert await running == 0

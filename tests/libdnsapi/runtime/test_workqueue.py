@@ -228,3 +228,14 @@ async def test_a_key_that_is_not_urgent_gets_its_turn_while_urgent_ones_keep_com
         taken.append(await queue.get())
     assert "quiet" in taken
     assert taken[:3] == ["urgent0", "more0", "urgent1"]
+
+
+async def test_changes_go_before_the_keys_of_the_start_and_those_go_newest_first() -> None:
+    queue = WorkQueue[str]("test", FakeClock(), changes_first=True)
+    queue.rest()
+    for key in "abcdb":
+        queue.add(key)
+    queue.start()
+    for key in "xa":
+        queue.add(key)
+    assert [await queue.get() for _ in range(len(queue))] == list("xabdc")

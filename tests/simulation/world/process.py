@@ -49,7 +49,7 @@ class Events(list[Event]):
 class _Lease:
     """The leader election of a second replica, without a request every two seconds."""
 
-    unheld_since_look, may_work, overdue = False, True, False
+    unheld_since_look, may_work, overdue, lost_contact = False, True, False, False
 
     def __init__(self) -> None:
         self.free = asyncio.Event()
