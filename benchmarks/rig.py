@@ -5,6 +5,7 @@ import os
 import re
 import signal
 import statistics
+import subprocess
 import sys
 import tempfile
 import time
@@ -17,6 +18,7 @@ from types import FrameType
 
 import orjson
 
+from e2e.controlplane.binaries import current_etcd
 from e2e.emulators.route53.profiles import AWS, settings_of
 from e2e.kube import Kube
 from e2e.stack.bringup import await_service, up
@@ -83,11 +85,13 @@ def stack(settings: JsonObject | None = None) -> Iterator[Stack]:
 
     Its Route 53 has the pace and the limits of a real account, unless `settings` say otherwise ({}: a quick one).
     """
+    etcd = subprocess.check_output([current_etcd(), "--version"], text=True).split()[2]  # noqa: S603 — our own program
     with tempfile.TemporaryDirectory(prefix="dnsapi-bench-") as folder:
         directory = Path(folder)
         found = up(directory, progress)
         try:
             found.emulator.settings(**(settings_of(AWS) if settings is None else settings))
+            emit({"fact": "stack", "etcd": etcd, "kubernetes": found.kube().request("GET", "/version")["gitVersion"]})
             yield found
         finally:
             Stack.down(directory)

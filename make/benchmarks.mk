@@ -1,6 +1,6 @@
 ##@ Benchmarks
 
-.PHONY: bench-zone bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
+.PHONY: bench-zone bench-start bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
 .PHONY: bench-history bench-plan bench-sources bench-console bench-followers
 
@@ -53,6 +53,9 @@ bench-slices: $(VENV) ## ledger objects of several sizes on a real API server; J
 
 bench-cluster: $(VENV) ## a settled cluster of ZONES=200 and RECORDS=100000 when the controllers start; JSON lines
 	@$(PY) -m benchmarks.cluster --zones $(ZONES) --records $(RECORDS)
+
+bench-start: $(VENV) ## full caches, the first edit and a standby, with up to 100,000 records; RUNS=3 BESIDE=COMMIT; JSON lines
+	@$(PY) -m benchmarks.start $(call given,RUNS,runs) $(call given,BESIDE,beside)
 
 bench-zones: $(VENV) ## ZONES=2000 in one Route 53 account: a start, comparisons and single edits, in memory; JSON lines
 	@$(PY) -m benchmarks.zones $(call given,ZONES,zones)

@@ -81,6 +81,14 @@ def find_binaries(environ: Mapping[str, str] = os.environ) -> Binaries:
     return Binaries(etcd, apiserver, controller_manager)
 
 
+def current_etcd(environ: Mapping[str, str] = os.environ) -> Path:
+    """Get the pinned etcd, unless `KUBEBUILDER_ASSETS` has one. `find_binaries` prefers it from then on.
+
+    conda-forge's is too old for streaming lists, and for consistent lists from the API server's cache.
+    """
+    return _find(programs()[0], {**environ, "DNSAPI_PINNED": "1"})
+
+
 def _find(program: GoProgram, environ: Mapping[str, str]) -> Path:
     assets = environ.get("KUBEBUILDER_ASSETS")
     chosen = Path(assets) / program.name if assets else None
