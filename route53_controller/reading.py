@@ -5,6 +5,7 @@ and is missing, it does not exist. Neighbouring names therefore share a call, an
 calls more than a full list.
 """
 
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from itertools import pairwise
@@ -29,10 +30,15 @@ class NameReading:
     found: Records = field(default_factory=dict)
     calls: int = 0
     """The calls so far, without those that were `DENSE`."""
+    _ordered: list[str] = field(init=False)
+
+    def __post_init__(self) -> None:
+        """Sort the names once, so that a page costs no work for those beyond it."""
+        self._ordered = sorted(self.unread, key=wire.sort_key)
 
     def next_name(self) -> str:
         """Return the first unread DNS name in Route 53's sort order."""
-        return min(self.unread, key=wire.sort_key)
+        return next(filter(self.unread.__contains__, self._ordered))
 
     def resolve(self, name: str, record_sets: tuple[RecordSet, ...]) -> None:
         """Store all record sets that Route 53 has at a DNS name, and mark the name as read."""
@@ -57,9 +63,10 @@ class NameReading:
         keys = [wire.sort_key(name) for name in names if wire.is_plain(name)]
         if not keys or any(one > two for one, two in pairwise(keys)):
             return
-        for name in self.unread - set(names):
-            key = wire.sort_key(name)
-            if wire.is_plain(name) and (keys[0] < key < keys[-1] or (last and key > keys[-1])):
+        first = bisect_right(self._ordered, keys[0], key=wire.sort_key)
+        end = None if last else bisect_left(self._ordered, keys[-1], key=wire.sort_key)
+        for name in self.unread.intersection(self._ordered[first:end]).difference(names):
+            if wire.is_plain(name):
                 self.resolve(name, ())
 
 

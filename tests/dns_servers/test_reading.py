@@ -60,3 +60,12 @@ async def test_serials_of_the_two_servers_are_compared_as_sequence_numbers(tmp_p
         assert primary.serial(DOMAIN) == 1
         assert await is_read(2026010100)
         assert not await is_read(2**32 - 1)
+
+
+async def test_each_read_of_an_unchanged_zone_transfers_only_its_soa(server: NameServer) -> None:
+    client = service(server)
+    await client.page(zone_id(server))
+    before = client.copies[DOMAIN].records
+    for _ in range(3):
+        assert await look(client, server, DOMAIN)
+    assert client.copies[DOMAIN].records == before + 3

@@ -1,6 +1,7 @@
 """Reading names concludes nothing from where a wildcard stands in a page: Route 53 may sort it as `*` or as `\\052`."""
 
 from collections.abc import Callable
+from unittest.mock import Mock
 
 import pytest
 
@@ -41,3 +42,16 @@ async def test_a_name_is_found_however_wildcards_are_sorted(order: str, missing:
     names = {f"{name}.example.com" for name in NAMES}
     found = await read_names(route53, zone.id, names, 3000, lambda: True, Priority.VERIFY)
     assert {name for name in names if found[name]} == {f"{name}.example.com" for name in there}
+
+
+async def test_a_page_costs_no_work_for_the_names_beyond_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    route53, names = FakeRoute53(), [f"n{number:04}.example.com" for number in range(1500)]
+    zone = route53.add_zone("example.com", "ZONE")
+    route53.put(zone.id, *(RecordSet(RecordKey(name, "A"), 60, ("192.0.2.1",)) for name in names[::2]))
+    counted = Mock(wraps=wire)
+    monkeypatch.setattr("route53_controller.reading.wire", counted)
+
+    found = await read_names(route53, zone.id, set(names), 750, lambda: True, Priority.USER)
+
+    assert [name for name in names if found[name]] == names[::2]
+    assert counted.sort_key.call_count < 2 * len(names)

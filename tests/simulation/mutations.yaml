@@ -420,7 +420,7 @@
   provider: rfc2136
 - rule: A revocation does not end a hold
   story: test_a_held_deletion_that_is_revoked_and_requested_again_is_still_held
-  function: engine.plan.sending.holds:_case
+  function: engine.plan.sending.holds:_is_asked
   old: ' or item.revoked'
   new: ''
   provider: rfc2136

@@ -1,7 +1,7 @@
 """The metrics of zones. The label `zone` is `namespace/name` of the ZoneUnit."""
 
 from collections import Counter as Tally
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 
@@ -11,10 +11,11 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns._child_zones import has_wrong_ds
 from libdnsapi.engine._zone.model.actions import Plan, SubmitChanges
-from libdnsapi.engine._zone.model.items import ConditionValue
+from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.outcomes import claims_programmed
 from libdnsapi.engine._zone.model.problems import RESTORE_UNFINISHED, Problem, problems
+from libdnsapi.engine._zone.model.restless import is_served, matching, summaries
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import paused, previewed
 from libdnsapi.engine.adapter import Dialect, RecordSet
@@ -99,7 +100,7 @@ class ZoneMetrics:
         changes = plan.status.state.pending_record_set_changes
         oldest = min((change.submitted_at for change in changes), default=snapshot.now)
         self.pending_age.labels(zone).set((snapshot.now - oldest).total_seconds())
-        refused = {key for key, item in snapshot.restless.items() if item.facts.rejected}
+        refused = {item.key for item in matching(snapshot.restless, _is_rejected)}
         self.isolated.labels(zone).set(len(refused | (snapshot.items.keys() & (observation.rejections or {}).keys())))
         self.held.labels(zone).set(plan.status.state.deletion_guard.held_since is not None)
         self.paused.labels(zone).set(paused(snapshot) and not previewed(snapshot))
@@ -148,14 +149,30 @@ class ZoneMetrics:
 
 def states(snapshot: ZoneSnapshot, plan: Plan) -> dict[str, int]:
     """Count a zone's record sets by state."""
-    unsteady = snapshot.unsteady(plan.status.items)
-    tally = Tally(_state(snapshot, plan, key) for key in unsteady)
-    tally["programmed"] += len(snapshot.items) - len(unsteady)
+    said = (key for key in plan.status.items if key not in snapshot.restless)
+    tally = Tally(_state(snapshot, plan, key) for key in snapshot.unsteady(said, is_served))
+    for part in summaries(snapshot.restless, _unserved_states):
+        tally.update(part)
+    tally["programmed"] += len(snapshot.items) - tally.total()
     return {state: tally[state] for state in STATES}
 
 
+def _unserved_states(items: Iterable[Item]) -> Tally[str]:
+    return Tally(_unserved_state(item) for item in items if not is_served(item))
+
+
+def _unserved_state(item: Item) -> str:
+    if item.leaving or item.waiting:
+        return "leaving" if item.leaving else "waiting"
+    return "preview" if item.preview else "withheld"
+
+
+def _is_rejected(item: Item) -> bool:
+    return bool(item.facts.rejected)
+
+
 def _failed(snapshot: ZoneSnapshot, plan: Plan) -> Iterator[tuple[ObjectKey, str]]:
-    for key in snapshot.unsteady(plan.status.items):
+    for key in snapshot.unsteady(plan.status.items, is_served):
         if _state(snapshot, plan, key) == "failed" and (fact := _programmed(snapshot, plan, key)):
             yield key, fact.reason
 
@@ -167,10 +184,8 @@ def _programmed(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> Condition
 
 def _state(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> str:
     item, result = snapshot.items[key], plan.status.items.get(key)
-    if item.leaving or item.waiting:
-        return "leaving" if item.leaving else "waiting"
-    if item.preview or not item.allowed:
-        return "preview" if item.preview else "withheld"
+    if item.waiting or not is_served(item):
+        return _unserved_state(item)
     if result is None and key in plan.status.in_bulk:
         return "pending"
     fact = _programmed(snapshot, plan, key)

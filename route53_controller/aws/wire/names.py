@@ -48,4 +48,4 @@ def is_plain(name: str) -> bool:
 
 def sort_key(name: str) -> str:
     """Return the key by which ListResourceRecordSets sorts canonical names: `com.example.www.`, with the dots."""
-    return "".join(f"{label}." for label in reversed(name.split(".")))
+    return ".".join(name.split(".")[::-1]) + "."

@@ -22,6 +22,7 @@ from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.item_versions import item_versions, unchanged_items
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine._zone.model.ledger import NOTHING_SEEN, LedgerReader, item_facts, merge, read_object, unit_state
+from libdnsapi.engine._zone.model.restless import is_leaving, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.plan.zone.acceptance import account_digest, adopted_zone_id
@@ -183,7 +184,7 @@ class Gatherer:
         return frozenset(mark for mark in marks if mark is not None)
 
     def _terminating(self, items: dict[ObjectKey, Item]) -> frozenset[str]:
-        names = {key.namespace for key, item in items.items() if item.leaving}
+        names = {item.key.namespace for item in matching(items, is_leaving)}
         found = (self._stores.namespaces.get(ObjectKey("", name)) for name in names)
         return frozenset(each.metadata.name for each in found if each is not None and each.metadata.deleting)
 

@@ -58,6 +58,8 @@ class ZoneContent:
     """The confirmed takeovers for which the names were read again."""
     questions: frozenset[tuple[str, datetime]] = frozenset()
     """The domains and `askedAt` of the child Zones for which a new read was scheduled."""
+    known_doubts: frozenset[str] = field(default=frozenset(), kw_only=True)
+    """The names that were doubtful at the last decision about records."""
     apex: ApexMemory = field(default_factory=ApexMemory, kw_only=True)
     unowned: Unowned | None = field(default=None, kw_only=True)
     """In a followed zone: what no item owned at the last decision about records."""
@@ -158,6 +160,7 @@ class ZoneContent:
         self.attention.note_decided(snapshot.objects, plan.open_names)
         if plan.open_names is not None:
             self.markers, self.unowned = plan.status.markers, plan.status.unowned
+            self.known_doubts = frozenset(self.doubtful)
         self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
 
     def zone_created(self) -> None:

@@ -225,6 +225,7 @@ class ZoneMemory:
             records=self.content.records,
             request=self.comparison.request,
             doubtful=frozenset(self.content.doubtful),
+            known_doubts=self.content.known_doubts,
             fresh=None if fresh is None else fresh.union(*settled.values()),
             settled=frozenset(settled),
             rejections=self.attempts.rejections(),

@@ -1,6 +1,6 @@
 """The ledger in short form. The data for each record set is small, because a unit may have ten thousand. Pure."""
 
-from collections.abc import Mapping
+from collections.abc import Hashable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
@@ -304,3 +304,13 @@ class LedgerObject:
     def restless(self) -> tuple[ObjectKey, ...]:
         """The keys of the items that are not programmed, or need attention for another reason."""
         return tuple(item.key for item in self.items if not item.calm)
+
+    @cached_property
+    def restless_by_key(self) -> Mapping[ObjectKey, Item]:
+        """The items that `restless` names."""
+        return {key: self.by_key[key] for key in self.restless}
+
+    @cached_property
+    def findings(self) -> dict[Hashable, object]:
+        """The results of searches in the restless items. Only `restless.py` uses them."""
+        return {}

@@ -25,6 +25,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns._targets import Target, targets_of
 from libdnsapi.dns.names import APEX, fqdn
 from libdnsapi.engine._zone.model.items import AdjustedTtl, ConditionValue, Item, ItemFacts, LedgerObject, Mark
+from libdnsapi.engine._zone.model.restless import RestlessItems
 from libdnsapi.engine._zone.model.restored import read_restored
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
@@ -119,7 +120,7 @@ def merge(objects: Collection[LedgerObject]) -> tuple[dict[ObjectKey, Item], dic
     for ledger_object in objects:
         items.update(ledger_object.by_key)
     if len(items) == sum(len(ledger_object.items) for ledger_object in objects):
-        return items, {key: items[key] for ledger_object in objects for key in ledger_object.restless}
+        return items, RestlessItems(objects)
     items.clear()
     for item in (item for ledger_object in objects for item in ledger_object.items):
         other = items.get(item.key)

@@ -141,6 +141,8 @@ class Observation:
     """When the last complete list was read."""
     just_read: AbstractSet[str] | None = field(default=None, kw_only=True)
     """The recently read names. Unlike `fresh`, it covers all rounds of a read that edits have interrupted."""
+    known_doubts: frozenset[str] = field(default=frozenset(), kw_only=True)
+    """The names that were doubtful at the last decision about records."""
     signing: SigningSight | None = field(default=None, kw_only=True)
     questions: frozenset[tuple[str, datetime]] = field(default=frozenset(), kw_only=True)
     """The domains and `askedAt` of the child Zones for which a new read was scheduled."""

@@ -11,6 +11,7 @@ from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.restless import is_restored, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import zone_condition
 from libdnsapi.engine.failures import consequence
@@ -75,5 +76,5 @@ def _is_lost(snapshot: ZoneSnapshot, reason: str) -> bool:
 
 def _is_restoring(snapshot: ZoneSnapshot) -> bool:
     """Return True if the Zone has core's warning RestoreUnfinished."""
-    unconfirmed = (item for item in snapshot.restless.values() if item.restored and not item.restored.confirmed)
+    unconfirmed = (item for item in matching(snapshot.restless, is_restored) if item.is_unconfirmed)
     return is_in_review(snapshot.unit) or any(item.leaving or item.waiting or item.generation for item in unconfirmed)

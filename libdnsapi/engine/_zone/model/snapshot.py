@@ -15,6 +15,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, CONFIRM_ADOPTIONS_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
+from libdnsapi.engine._zone.model.restless import ItemTest, matching
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
 from libdnsapi.engine.adapter import Dialect, ZonePolicy
@@ -114,9 +115,10 @@ class ZoneSnapshot:
         """The Zone's generation that this ledger was written for. The zone's conditions refer to it. 0 if unknown."""
         return self.unit.spec.zone.observed_generation or 0
 
-    def unsteady(self, said: Iterable[ObjectKey]) -> Mapping[ObjectKey, Item]:
-        """Return the items that need attention or whose keys are in `said`. All other items are programmed."""
-        return {**self.restless, **{key: self.items[key] for key in said if key not in self.restless}}
+    def unsteady(self, said: Iterable[ObjectKey], test: ItemTest | None = None) -> Mapping[ObjectKey, Item]:
+        """Return the items that need attention and pass `test`, and those whose keys are in `said`."""
+        found = self.restless if test is None else {item.key: item for item in matching(self.restless, test)}
+        return {**found, **{key: self.items[key] for key in said}}
 
     @property
     def foreign(self) -> tuple[ObjectKey, ...]:

@@ -1,5 +1,6 @@
 """Collects the parts of a plan while it is being built, and has small queries about the unit."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
@@ -17,6 +18,7 @@ from libdnsapi.engine._zone.model.ledger import fact
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.observation import ZoneSight
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, while_unaccepted
+from libdnsapi.engine._zone.model.restless import ItemTest, matching, short_hashes, summaries
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.unowned import Unowned
@@ -87,21 +89,42 @@ def is_shared(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
 def is_protected(snapshot: ZoneSnapshot) -> bool:
     """Return True if the Zone is protected, or was when a deletion began that is not over."""
     has_field = snapshot.unit.spec.zone.protection is not None
-    return has_field or any(item.due_at and not item.skips_delay for item in snapshot.restless.values())
+    return has_field or any(not item.skips_delay for item in matching(snapshot.restless, _has_delay))
 
 
 def may_have_delays(snapshot: ZoneSnapshot) -> bool:
     """Return True if core may keep deletions back. Without protection, it does so only for a successor."""
-    return snapshot.unit.spec.zone.protection is not None or any(item.due_at for item in snapshot.restless.values())
+    return snapshot.unit.spec.zone.protection is not None or any(matching(snapshot.restless, _has_delay))
+
+
+def _has_delay(item: Item) -> bool:
+    return item.due_at is not None
 
 
 def managed_count(snapshot: ZoneSnapshot) -> int:
     """Count our record sets, except those made from Challenges. In a protected Zone, no ACME challenge counts."""
     if snapshot.unit.spec.zone.protection is not None:
         return sum(len(each.published) for each in snapshot.objects.values())
-    unmarked = {key for key, item in snapshot.restless.items() if item.facts.mark is None}
+    unmarked = set[ObjectKey]().union(*summaries(snapshot.restless, _unmarked))
     token_sets = (each.token_sets for each in snapshot.objects.values() if not each.foreign)
     return len(snapshot.items) - len(unmarked.union(*token_sets))
+
+
+def _unmarked(items: Iterable[Item]) -> set[ObjectKey]:
+    return {item.key for item in items if item.facts.mark is None}
+
+
+def undeleted(snapshot: ZoneSnapshot, work: ZoneWork, test: ItemTest) -> dict[ObjectKey, str]:
+    """Return the short hashes of the restless items that pass a test, and whose deletion is not complete."""
+    found = short_hashes(snapshot.restless, test)
+    for key in (*work.items, *(item.key for item in matching(snapshot.restless, _says_deleted))):
+        if key in found and is_deleted(snapshot.items[key], work):
+            del found[key]
+    return found
+
+
+def _says_deleted(item: Item) -> bool:
+    return item.facts.deletion_completed
 
 
 def is_deleted(item: Item, work: ZoneWork) -> bool:

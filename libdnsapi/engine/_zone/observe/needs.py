@@ -1,12 +1,14 @@
 """Finds the provider reads that an unsent change needs. These get the change's priority; other reads can wait. Pure."""
 
 from collections.abc import Container, Iterator
+from itertools import chain
 
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.outcomes import claims_programmed, may_follow_child
+from libdnsapi.engine._zone.model.restless import ItemTest, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import NOTHING, Answer
 from libdnsapi.engine._zone.model.work import paused, zone_condition
@@ -17,14 +19,12 @@ from libdnsapi.engine.records import Records
 
 def change_waits(snapshot: ZoneSnapshot) -> bool:
     """Return True if an item is not sent yet, and no conflict or failure is known that stops it."""
-    in_progress = WAITS[WaitCause.PROPAGATION].reason
-    return any(
-        (said := item.facts.programmed) is None
-        or said.generation != item.generation
-        or said.reason == in_progress
-        or claims_programmed(item)
-        for item in _unsent(snapshot)
-    )
+    return any(_unsent(snapshot, _has_no_obstacle))
+
+
+def _has_no_obstacle(item: Item) -> bool:
+    said, in_progress = item.facts.programmed, WAITS[WaitCause.PROPAGATION].reason
+    return said is None or said.generation != item.generation or said.reason == in_progress or claims_programmed(item)
 
 
 def touches_records(snapshot: ZoneSnapshot, records: Records) -> bool:
@@ -34,9 +34,8 @@ def touches_records(snapshot: ZoneSnapshot, records: Records) -> bool:
 
 def priority_of(names: Container[str], snapshot: ZoneSnapshot, records: Records) -> Priority:
     """Return the priority of a call about these DNS names: USER if an unsent change needs one of them, else VERIFY."""
-    needed = (
-        name for item in _unsent(snapshot) for name in (item.name, *needed_markers(item, records, snapshot.dialect))
-    )
+    items = chain(_unsent(snapshot, _has_no_obstacle), _unsent(snapshot))  # the likely ones first
+    needed = (name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect)))
     return Priority.USER if any(name in names for name in needed) else Priority.VERIFY
 
 
@@ -57,13 +56,13 @@ def is_settled(snapshot: ZoneSnapshot, *, read_failed: bool) -> bool:
     )
 
 
-def _unsent(snapshot: ZoneSnapshot) -> Iterator[Item]:
+def _unsent(snapshot: ZoneSnapshot, test: ItemTest | None = None) -> Iterator[Item]:
     """Yield the items whose wanted state is neither reached nor accepted by the provider."""
     sent: dict[bytes, bytes] = {}
     for change in snapshot.state.pending_record_set_changes:
         if change.answer in (Answer.WITH_ID, Answer.COMPLETE):
             sent.update(change.contents)
-    for item in snapshot.restless.values():
+    for item in snapshot.restless.values() if test is None else matching(snapshot.restless, test):
         if item.leaving:
             is_done, wanted = item.facts.deletion_completed, NOTHING
         else:

@@ -4,7 +4,7 @@ Users often create or correct a record at the provider right before they adopt i
 publish the name. Reading a name takes one call, but the next drift check may be ten minutes away.
 """
 
-from collections.abc import Container
+from collections.abc import Container, Iterable
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
@@ -12,6 +12,7 @@ from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.record_sets import blocked_by, same_set
+from libdnsapi.engine._zone.model.restless import matching, summaries
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import paused
 from libdnsapi.engine._zone.plan.evidence.markers import needed_markers, possible_markers
@@ -57,8 +58,12 @@ def ended_delays(snapshot: ZoneSnapshot) -> dict[ObjectKey, object]:
     A stranger may have replaced the record since the last comparison.
     """
     token = snapshot.unit.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION)
-    ended = (item for item in snapshot.restless.values() if item.was_unattended and not item.waiting)
+    ended = matching(snapshot.restless, _has_ended_delay)
     return {item.key: (item.due_at, item.successor, token) for item in ended}
+
+
+def _has_ended_delay(item: Item) -> bool:
+    return item.was_unattended and not item.waiting
 
 
 def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) -> bool:
@@ -73,11 +78,10 @@ def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) ->
 
 
 def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
-    new = [item for item in snapshot.restless.values() if _is_new(item)]
+    new = list(matching(snapshot.restless, _is_new))
     if not new:
         return []
-    marks = (item.facts.mark for item in snapshot.restless.values())
-    owned = {(mark.record_name, mark.set_key) for mark in marks if mark is not None}
+    owned = set[tuple[str, RecordSetKey]]().union(*summaries(snapshot.restless, _owned))
     stored = {
         key: each for change in snapshot.state.pending_record_set_changes for key, each in change.contents.items()
     }
@@ -87,6 +91,11 @@ def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
         if item.hash not in stored or _may_adopt(item, stored[item.hash], records, snapshot.dialect)
     )
     return [item for item in undecided if _meets_records(item, records, owned, snapshot.dialect)]
+
+
+def _owned(items: Iterable[Item]) -> set[tuple[str, RecordSetKey]]:
+    marks = (item.facts.mark for item in items)
+    return {(mark.record_name, mark.set_key) for mark in marks if mark is not None}
 
 
 def _may_adopt(item: Item, content: bytes, records: Records, dialect: Dialect) -> bool:

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.actions import ReadAgain
@@ -12,6 +13,8 @@ from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
+from libdnsapi.engine._zone.model.outcomes import says_nothing_new
+from libdnsapi.engine._zone.model.restless import is_leaving
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared
 from libdnsapi.engine._zone.plan.evidence.context import AdoptionRules, ZoneContext
@@ -73,6 +76,8 @@ def work_on_records(
         plan = decide_records(found, replace(context, doubtful=context.doubtful | markers))
     plan.outcomes.update(decide_previews(previews, context))
     plan.open_names.update(item.name for item in previews if not is_decided(item, plan.outcomes[item.key]))
+    active = {item.name for item in (*items, *previews) if not _only_awaits_read(item, plan, context)}
+    plan.open_names -= (plan.open_names & observation.doubtful) - active
     drop_settled(snapshot, observation, work, _needs_changes(with_writes, plan))
     drop_replaced(snapshot, context, work)
     work.open_names = frozenset(plan.open_names).union(each.item.name for each in with_writes if each.evidence.unseen)
@@ -99,11 +104,19 @@ def _open_names(
     """Return the names that may need a decision. None: all."""
     if snapshot.open_names is None or observation.fresh is None or leaving or _denied(observation.reading):
         return None
-    names = snapshot.open_names | observation.fresh | observation.doubtful | due
+    names = snapshot.open_names | observation.fresh | (observation.doubtful - observation.known_doubts) | due
     names |= {old.name for old in snapshot.state.replaced_records}
     if len(snapshot.items) == sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
         return names
     return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
+
+
+def _only_awaits_read(item: Item, plan: RecordPlan, context: ZoneContext) -> bool:
+    """Return True if an item's status says that it waits for a read, and only that read or an edit can change this."""
+    said, result = item.facts.programmed, plan.outcomes.get(item.key)
+    if said is None or said.cause != WaitCause.READ or item.key in context.evidence or context.denied is not None:
+        return False
+    return result is None or says_nothing_new(item, result)
 
 
 def _adopting(items: Iterable[Item], plan: RecordPlan, context: ZoneContext) -> list[Item]:
@@ -207,7 +220,7 @@ def _denied(reading: RetryAfter | None) -> ServiceError | None:
 
 
 def _leaves_anything(snapshot: ZoneSnapshot, plan: RecordPlan, leaving: frozenset[ObjectKey]) -> bool:
-    for key, item in snapshot.unsteady((*plan.outcomes, *(leaving & snapshot.items.keys()))).items():
+    for key, item in snapshot.unsteady((*plan.outcomes, *(leaving & snapshot.items.keys())), is_leaving).items():
         result = plan.outcomes.get(key)
         if item.leaving and not (result.deletion_completed if result is not None else item.facts.deletion_completed):
             return True

@@ -13,6 +13,7 @@ from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
+from libdnsapi.engine._zone.model.restless import is_restored, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import DeletionGuard, Restore, UnitState
 from libdnsapi.engine._zone.model.work import ZoneWork
@@ -56,7 +57,8 @@ def in_review(item: Item, group: ChangeGroup, dialect: Dialect) -> RecordOutcome
 
 def without_saved_consent(snapshot: ZoneSnapshot, state: UnitState) -> UnitState:
     """Forget the owner's confirmations that came from a backup, once per restore. Held deletions get a new token."""
-    newest = max((item.restored.at for item in snapshot.restless.values() if item.restored), default=None)
+    restored = matching(snapshot.restless, is_restored)
+    newest = max((item.restored.at for item in restored if item.restored), default=None)
     if newest is None or (state.restored_at is not None and newest <= state.restored_at):
         return state
     guard = DeletionGuard(held_since=state.deletion_guard.held_since and snapshot.now)

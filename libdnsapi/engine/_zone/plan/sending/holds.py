@@ -13,9 +13,10 @@ from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import Seen
 from libdnsapi.engine._zone.model.marker_survey import is_marker, marker_key
+from libdnsapi.engine._zone.model.restless import is_restored, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import DeletionGuard
-from libdnsapi.engine._zone.model.work import ZoneWork, is_deleted, is_protected, managed_count
+from libdnsapi.engine._zone.model.work import ZoneWork, is_deleted, is_protected, managed_count, undeleted
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine._zone.plan.sending import deletions
 from libdnsapi.engine._zone.plan.sending.protection import waiting_deletions, with_protection
@@ -39,8 +40,7 @@ def guarded(
     else:
         guard = guard.model_copy(update={"young": (), "sizes": ()})
         tokens = frozenset(item.short_hash for item in items_of((*removals, *later), snapshot) if item.acme_tokens)
-        waiting = frozenset(item.short_hash for item in waiting_deletions(snapshot, work))
-        case = replace(case, waiting=waiting, uncounted=tokens - case.restored)
+        case = replace(case, waiting=waiting_deletions(snapshot, work), uncounted=tokens - case.restored)
     removals = [part for removal in removals for part in _parts(removal, case)]
     verdict = deletions.judge((*removals, *later), guard, case, snapshot.settings)
     guard = verdict.guard
@@ -62,10 +62,7 @@ def guarded(
 def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.GuardCase:
     metadata, guard = snapshot.unit.metadata, work.state.deletion_guard
     confirmation = metadata.annotations.get(api_names.CONFIRM_DELETIONS_ANNOTATION, "")
-    undecided = snapshot.restless.values() if guard.confirmed or guard.held_since else ()
-    # A revocation alone must not end a hold.
-    asked = (item for item in undecided if item.leaving or item.waiting or item.revoked)
-    leaving = {item.short_hash for item in asked if not is_deleted(item, work)}
+    leaving = set(undeleted(snapshot, work, _is_asked).values() if guard.confirmed or guard.held_since else ())
     if work.markers is not None and work.markers.report.removing and (guard.confirmed or guard.held_since):
         leaving.update(short_hash(marker_key(name)) for name in work.markers.due)
     if metadata.deleting and snapshot.unit.spec.zone.protection is not None:  # these may go with the zone
@@ -81,8 +78,12 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
         exempt,
         frozenset(leaving),
         _doomed(snapshot, work),
-        frozenset(item.short_hash for item in snapshot.restless.values() if item.is_unconfirmed),
+        frozenset(item.short_hash for item in matching(snapshot.restless, is_restored) if item.is_unconfirmed),
     )
+
+
+def _is_asked(item: Item) -> bool:
+    return item.leaving or item.waiting or item.revoked  # a revocation alone must not end a hold
 
 
 def _doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:

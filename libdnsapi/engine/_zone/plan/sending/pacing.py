@@ -23,8 +23,9 @@ from libdnsapi.engine._pacing_limits import (
 )
 from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.changes import ChangeGroup
-from libdnsapi.engine._zone.model.items import LedgerObject
+from libdnsapi.engine._zone.model.items import Item, LedgerObject
 from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.restless import matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import Answer, Stage, UnitState
 from libdnsapi.engine._zone.model.work import zone_condition
@@ -134,14 +135,16 @@ def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:
     Writing "pending" into a slice costs the API server as much as ten RecordSets, and core would not pass it on during
     a bulk. Ownership does not depend on it: the stored change is the proof until the result is written.
     """
-    new = [item for item in snapshot.restless.values() if item.facts.accepted is None or item.is_edited]
+    new = list(matching(snapshot.restless, _is_unreported))
     if not new:
         return Unreported(frozenset(), frozenset())
     pending: set[bytes] = set()
     for change in snapshot.state.pending_record_set_changes:
         if change.id and change.ref not in observation.settled and abs(snapshot.now - change.submitted_at) < OVERDUE:
             pending.update(change.contents)
-    sizes = Counter([key.namespace for key, item in snapshot.restless.items() if item.hash in pending])
+    sizes = Counter(
+        [key.namespace for key, item in snapshot.restless.items() if item.hash in pending] if pending else ()
+    )
     in_bulk, due = [], []
     for item in new:
         is_awaited = item.needs_observed_generation if item.is_edited else item.leaving
@@ -150,3 +153,7 @@ def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:
         else:
             due.append(item.name)
     return Unreported(frozenset(in_bulk), frozenset(due))
+
+
+def _is_unreported(item: Item) -> bool:
+    return item.facts.accepted is None or item.is_edited

@@ -10,9 +10,10 @@ from dataclasses import replace
 from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import Seen
+from libdnsapi.engine._zone.model.restless import matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import DeletionGuard
-from libdnsapi.engine._zone.model.work import ZoneWork, is_deleted
+from libdnsapi.engine._zone.model.work import ZoneWork, undeleted
 from libdnsapi.engine._zone.plan.sending import zone_size
 from libdnsapi.engine._zone.plan.sending.deletions import GuardCase
 from libdnsapi.ledger._zone_size import record_hash, short_hash
@@ -23,14 +24,14 @@ def with_protection(
 ) -> GuardCase:
     """Return the deletion guard's input for a protected Zone. `removed` are the items with planned deletions."""
     guard = work.state.deletion_guard
-    ending = [item for item in snapshot.restless.values() if _ends(item, snapshot)]
+    ending, waiting = _ending(snapshot), waiting_deletions(snapshot, work)
     sent, confirmed = snapshot.state.deleting if ending else (), frozenset(guard.confirmed)
-    waiting = waiting_deletions(snapshot, work)
-    going = {item.short_hash: item for item in (*ending, *removed)}
+    only_waits = guard.held_since is not None and not any(item.skips_delay for item in (*ending, *removed))
+    going = {} if only_waits else {item.short_hash: item for item in (*ending, *removed)}
     unstoppable = (item for key, item in going.items() if item.skips_delay or item.hash in sent or key in confirmed)
     urgent = _hashes(_urgent(list(unstoppable), records))
     challenges = _hashes(item for item in removed if item.is_challenge) - case.restored
-    asked = [going[key] for key in _hashes((*waiting, *removed)) - confirmed - urgent - challenges]
+    asked = [] if only_waits else [going[key] for key in (waiting | _hashes(removed)) - confirmed - urgent - challenges]
     doomed = [snapshot.items[key] for key in snapshot.doomed if short_hash(key) in case.doomed]
     doomed = [item for item in doomed if not (item.is_challenge or item.yields_to)]
     return replace(
@@ -38,26 +39,41 @@ def with_protection(
         exempt=False,
         protected=True,
         doomed=_hashes(doomed),
-        waiting=_hashes(waiting),
+        waiting=waiting,
         urgent=urgent,
         uncounted=challenges,
         endangered=guard.held_since is None and _is_endangered(asked, (*going.values(), *doomed), snapshot, guard),
     )
 
 
-def waiting_deletions(snapshot: ZoneSnapshot, work: ZoneWork) -> list[Item]:
-    """Return the items with a delay whose deletion was not sent yet. They count for the guard at once."""
-    ending = [item for item in snapshot.restless.values() if item.due_at and _ends(item, snapshot)]
-    sent = snapshot.state.deleting if ending else ()
-    return [item for item in ending if item.hash not in sent and not is_deleted(item, work)]
+def waiting_deletions(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
+    """Return the short hashes of the delayed items whose deletion was not sent yet. The guard counts them at once."""
+    found = undeleted(snapshot, work, _ends_later)
+    sent = snapshot.state.deleting if found else ()
+    for item in matching(snapshot.restless, _ends_later):
+        if item.hash in sent or (item.moved_from and _is_copy(item, snapshot)):
+            found.pop(item.key, None)
+    return frozenset(found.values())
 
 
-def _ends(item: Item, snapshot: ZoneSnapshot) -> bool:
-    """Return True if the item's record set is going to be deleted without a successor."""
+def _ends_later(item: Item) -> bool:
+    return item.due_at is not None and _ends(item)
+
+
+def _ending(snapshot: ZoneSnapshot) -> list[Item]:
+    """Return the items whose record sets are going to be deleted without a successor. A moving one counts once."""
+    return [item for item in matching(snapshot.restless, _ends) if not (item.moved_from and _is_copy(item, snapshot))]
+
+
+def _ends(item: Item) -> bool:
     if item.facts.mark is None or not (item.leaving or item.waiting) or item.successor or item.yields_to:
         return False
+    return not item.is_challenge
+
+
+def _is_copy(item: Item, snapshot: ZoneSnapshot) -> bool:
     original = snapshot.items.get(item.moved_from) if item.moved_from else None
-    return not item.is_challenge and (original is None or original.record_hash != item.record_hash)
+    return original is not None and original.record_hash == item.record_hash
 
 
 def _urgent(unstoppable: Collection[Item], records: Seen) -> Iterator[Item]:

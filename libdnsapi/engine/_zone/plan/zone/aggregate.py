@@ -12,6 +12,7 @@ from libdnsapi.api.reasons import ZONE_UNIT_REASONS, Reason, is_known
 from libdnsapi.engine._zone.model.actions import ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
+from libdnsapi.engine._zone.model.restless import is_served
 
 _TRUE = ConditionStatus.TRUE.value
 _ZONE = ObjectKey("", "")
@@ -65,7 +66,7 @@ def _record_targets(
         if fact is not None and fact.status == _TRUE:
             continue
         accepted = result.accepted if result is not None else facts.accepted
-        if item.leaving or item.preview or not item.allowed or accepted is None or accepted.status != _TRUE:
+        if not is_served(item) or accepted is None or accepted.status != _TRUE:
             continue
         yield key, fact or _OPEN
 

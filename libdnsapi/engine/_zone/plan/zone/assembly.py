@@ -11,6 +11,7 @@ from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import LASTING, Observation, RetryAfter
+from libdnsapi.engine._zone.model.restless import is_served
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, zone_condition
 from libdnsapi.engine._zone.plan.zone.aggregate import aggregate
@@ -80,7 +81,8 @@ def assemble(
         apex=apex_report(snapshot, work),
     )
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
-    total = aggregate(zone, programmed, snapshot.unsteady(news), news, snapshot.unit.metadata.generation, work.in_bulk)
+    served = snapshot.unsteady(news, is_served)
+    total = aggregate(zone, programmed, served, news, snapshot.unit.metadata.generation, work.in_bulk)
     return Plan(
         status=StatusPlan(
             work.state,

@@ -1,0 +1,71 @@
+"""Searches the ledger items that need attention, once for each version of a ledger object. Pure.
+
+Thousands of previews or delayed deletions can wait while a bulk takes hundreds of rounds. If each round looked at all
+of them, the work would grow with the square of their number.
+
+Results are stored by function. So pass a function of a module, never a lambda, and let it depend only on the items.
+"""
+
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping
+from itertools import chain
+from typing import TypeVar, cast
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.items import Item, LedgerObject
+
+T = TypeVar("T")
+Items = Mapping[ObjectKey, Item]
+ItemTest = Callable[[Item], bool]
+
+
+class RestlessItems(dict[ObjectKey, Item]):
+    """The items that need attention, with their ledger objects. No item may be in two of these."""
+
+    def __init__(self, objects: Iterable[LedgerObject]) -> None:
+        """Collect the items in the order of their objects."""
+        self.objects = [each for each in objects if each.restless]
+        for each in self.objects:
+            self.update(each.restless_by_key)
+
+
+def summaries(restless: Items, summarise: Callable[[Collection[Item]], T]) -> Iterator[T]:
+    """Split the items into parts, and yield a summary of each. The caller must not change it."""
+    return _once(restless, summarise, summarise)
+
+
+def matching(restless: Items, test: ItemTest) -> Iterator[Item]:
+    """Yield the items that pass a test, in their order."""
+    return chain.from_iterable(_once(restless, test, lambda items: tuple(filter(test, items))))
+
+
+def short_hashes(restless: Items, test: ItemTest) -> dict[ObjectKey, str]:
+    """Return the short hashes of the items that pass a test."""
+    found: dict[ObjectKey, str] = {}
+    for part in _once(restless, (test, str), lambda items: {one.key: one.short_hash for one in items if test(one)}):
+        found.update(part)
+    return found
+
+
+def _once(restless: Items, key: Hashable, compute: Callable[[Collection[Item]], T]) -> Iterator[T]:
+    if not isinstance(restless, RestlessItems):
+        yield compute(restless.values())
+        return
+    for each in restless.objects:
+        if key not in each.findings:
+            each.findings[key] = compute(each.restless_by_key.values())
+        yield cast("T", each.findings[key])
+
+
+def is_leaving(item: Item) -> bool:
+    """Return True if core asks for the item's deletion."""
+    return item.leaving
+
+
+def is_restored(item: Item) -> bool:
+    """Return True if the item comes from a backup."""
+    return item.restored is not None
+
+
+def is_served(item: Item) -> bool:
+    """Return True if the item asks for a record now."""
+    return item.allowed and not item.leaving and not item.preview
