@@ -59,6 +59,8 @@ _SIGNING_CONTROLLER = "dnssec"
 _SIGNING_WORKERS = 4
 PARSED_LEDGERS = 2
 """The number of parsed ledger objects in the cache. Each takes half a MiB, and planning keeps its own short form."""
+_PARSED_SLICES = 8
+"""In a bulk, one page of a read answers items of several slices. Those that do not fit are parsed three times."""
 LEDGERS_PER_PAGE = 10
 """Ledger objects in one page of a list. Each has a hundred items and is a hundred times larger than other objects."""
 IDENTITY_WORKERS = 4
@@ -241,7 +243,7 @@ def unit_caches(manager: Manager, shared: SharedCaches) -> UnitCaches:
             ZONE_UNITS, ZoneUnit, indexers=UNIT_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_PER_PAGE
         ),
         slices=manager.informer(
-            ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_PER_PAGE
+            ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=_PARSED_SLICES, page=LEDGERS_PER_PAGE
         ),
         namespaces=manager.informer(NAMESPACES, Namespace),
         zones=claims_informer(manager, ZONES),
