@@ -84,7 +84,7 @@ def _if_it_goes(name: NamePair, copy: RecordSet) -> Decision | None:
     if not any(one is None or one.ends for one in entries):  # its successor was taken back
         return Decision(under_way(copy.spec), writes.unannotate(copy, YIELDS_TO_ANNOTATION))
     policy = IMMEDIATE if copy.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE else None
-    return Decision(under_way(copy.spec), writes.delete(copy, policy=policy, yields_to=namespace))
+    return Decision(under_way(copy.spec), writes.delete(copy, policy=policy, successor_in=namespace))
 
 
 def _rescue(name: NamePair, original: Entry) -> writes.Write | None:
@@ -153,7 +153,7 @@ def _deletion(name: NamePair, copy: RecordSet, *, is_replaced: bool) -> writes.W
     ending = name.facts.endings.get(set_key(copy.spec))
     match ending.outcome if ending is not None and ending.original == copy.original_key else None:
         case Outcome.DELETED if is_replaced:
-            return writes.delete(copy, policy=IMMEDIATE, yields_to=name.follower.namespace)
+            return writes.delete(copy, policy=IMMEDIATE, successor_in=name.follower.namespace)
         case Outcome.DELETED:
             return writes.delete(copy, policy=IMMEDIATE)
         case Outcome.RETAINED:

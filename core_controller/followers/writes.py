@@ -70,9 +70,9 @@ def put(
     return Patch(stored.key, {"metadata": _metadata(stored, annotations) | {"labels": new_labels}, "spec": content})
 
 
-def delete(copy: RecordSet, *, policy: str | None = None, yields_to: str | None = None) -> Write:
+def delete(copy: RecordSet, *, policy: str | None = None, successor_in: str | None = None) -> Write:
     """Return the deletion of a copy. Without a policy or a successor, its record gets the Zone's delay."""
-    annotations = {DELETION_POLICY_ANNOTATION: policy, YIELDS_TO_ANNOTATION: yields_to}
+    annotations = {DELETION_POLICY_ANNOTATION: policy, YIELDS_TO_ANNOTATION: successor_in}
     return Delete(copy.key, {"metadata": _metadata(copy, annotations)})
 
 
