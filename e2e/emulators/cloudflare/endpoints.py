@@ -136,7 +136,17 @@ def _change_records(world: World, call: Call) -> Reply:
 
 def _get_settings(world: World, call: Call) -> Reply:
     """Source: the SDK's `dns.settings.zone`."""
-    return {"multi_provider": _zone(world, call).multi_provider, "ns_ttl": world.apex_ttl or 86_400}, None
+    settings = {
+        "multi_provider": _zone(world, call).multi_provider,
+        "ns_ttl": world.apex_ttl or 86_400,
+        "flatten_all_cnames": False,
+        "internal_dns": {},
+        "nameservers": {"type": "cloudflare.standard"},
+        "secondary_overrides": False,
+        "soa": {},
+        "zone_mode": "standard",
+    }
+    return settings, None
 
 
 def _edit_settings(world: World, call: Call) -> Reply:

@@ -61,6 +61,8 @@ async def test_every_endpoint_answers_as_the_schema_says(here: Session) -> None:
     assert (await sdk.dns.dnssec.edit(zone_id=created.id, status="disabled")).modified_on
     await sdk.dns.dnssec.delete(zone_id=created.id)
     assert (await sdk.dns.dnssec.get(zone_id=created.id)).modified_on is None
+    assert not (await sdk.dns.settings.zone.get(zone_id=created.id)).multi_provider
+    assert (await sdk.dns.settings.zone.edit(zone_id=created.id, multi_provider=True)).multi_provider
     assert (await sdk.zones.delete(zone_id=created.id)).id == created.id
 
     assert (await here.batch(posts=[A])).posts == await here.records(name={"exact": WWW})
