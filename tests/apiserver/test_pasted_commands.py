@@ -36,6 +36,8 @@ ON_THE_STACK = frozenset([*commands(HOW_TO / "migrate.md", "From ExternalDNS"), 
 ON_THE_STACK |= frozenset(commands(first_zone.PAGE, "Check it as the team"))
 ON_THE_STACK |= frozenset(commands(HOW_TO / "dnsendpoints.md"))
 """The end-to-end suite and the tutorial's test type these."""
+WITH_FOLLOWERS = {HOW_TO / "followers.md", HOW_TO / "change-providers.md"}
+"""These pages need controllers. `e2e/followers/test_guides.py` types them, and compares the output."""
 NAMED_FILE = re.compile(r"```yaml\n(# (\S+\.yaml)\n.*?)```", re.DOTALL)
 LISTED = {"ResourceRecordSets": [{"Name": "a.example.com.", "Type": "TXT", "TTL": 60, "ResourceRecords": []}]}
 LISTED["ResourceRecordSets"][0]["ResourceRecords"] = [{"Value": '"x"'}]
@@ -48,7 +50,7 @@ def runnable(page: Path) -> list[str]:
     return [line for line in mine if words(line)[0] == "jq" or not runs_on_an_api_server(line) or "www" in line]
 
 
-PAGES = [page for page in (ROOT / "README.md", *sorted(HOW_TO.glob("*.md"))) if runnable(page)]
+PAGES = [page for page in (ROOT / "README.md", *sorted({*HOW_TO.glob("*.md")} - WITH_FOLLOWERS)) if runnable(page)]
 
 
 def programmed(kube: Kube) -> None:

@@ -72,8 +72,8 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
 
 
 ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
-    (Zone, "spec"): {"protection", "dnssec"},
-    (ZoneUnit, "spec.zone"): {"protection", "dnssec"},
+    (Zone, "spec"): {"protection", "dnssec", "follows"},
+    (ZoneUnit, "spec.zone"): {"protection", "dnssec", "followed", "servingZones", "additionalNameServers"},
     (Zone, "status"): {
         "waitingDeletions",
         "paused",
@@ -82,6 +82,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "markers",
         "childZones",
         "dnssec",
+        "following",
         "warnings",
         "visibility",
         "waitsFor",
@@ -94,6 +95,8 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "markers",
         "childZones",
         "dnssec",
+        "unmanaged",
+        "apexServers",
         "visibility",
         "shared",
         "waitsFor",
