@@ -76,7 +76,10 @@ def test_a_restore_from_an_old_backup_costs_no_answer(site: Site, controllers: C
             _lose_objects(site)
         operator.run("kubectl dns restore ledger.json")
         site.apply(leader.zone, follower.zone, *records)
-        operator.run(f"kubectl dns restore --namespace {site.name} --adopt-matching --yes")
+        finish = f"kubectl dns restore --namespace {site.name} --adopt-matching --yes"
+        assert "comes first" in operator.type(finish).stdout
+        eventually(lambda: site.kube.list(DNS, "RecordSet", site.name), lambda copies: len(copies) == len(today))
+        operator.run(finish)
 
         site.reaches(follower.zone, "Serving", equal=len(today))
         assert [one.server.serial(site.domain) for one in (leader, follower)] == serials
