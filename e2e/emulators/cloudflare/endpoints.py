@@ -136,7 +136,7 @@ def _change_records(world: World, call: Call) -> Reply:
 
 def _get_settings(world: World, call: Call) -> Reply:
     """Source: the SDK's `dns.settings.zone`."""
-    settings = {
+    return {
         "multi_provider": _zone(world, call).multi_provider,
         "ns_ttl": world.apex_ttl or 86_400,
         "flatten_all_cnames": False,
@@ -145,8 +145,7 @@ def _get_settings(world: World, call: Call) -> Reply:
         "secondary_overrides": False,
         "soa": {},
         "zone_mode": "standard",
-    }
-    return settings, None
+    }, None
 
 
 def _edit_settings(world: World, call: Call) -> Reply:
