@@ -56,8 +56,16 @@ class NamePair:
         """Return the follower's own items that rightly stand in the place of an original's copy."""
         allowed = (original.key.namespace, self.follower.namespace)
         own = (one for one in self.own_entries if one.item.key.namespace in allowed and not one.ends)
-        as_copy = ItemOwner(original.model_copy(update={"record_set_namespace": self.follower.namespace}))
-        return [one for one in own if conflict(as_copy, [ItemOwner(one.item)], self.zones.rules)]
+        return [one for one in own if conflict(self._as_copy(original), [ItemOwner(one.item)], self.zones.rules)]
+
+    def replaces(self, new: RecordSetKey, copy: RecordSet) -> bool:
+        """Return True if a record set has a copy that the follower's provider cannot have beside this one."""
+        if new not in self.copies or (old := self.facts.entries.get(copy.key)) is None:
+            return new in self.copies and set_key(copy.spec).conflicts_with(new)
+        return conflict(self._as_copy(self.published[new].item), [ItemOwner(old.item)], self.zones.rules) is not None
+
+    def _as_copy(self, original: RecordSetItem) -> ItemOwner:
+        return ItemOwner(original.model_copy(update={"record_set_namespace": self.follower.namespace}))
 
     def has_record(self, copy: RecordSet | None) -> bool:
         """Return True if a copy exists, and owns a record at the follower."""

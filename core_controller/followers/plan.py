@@ -130,7 +130,7 @@ def _without_original(name: NamePair, copy: RecordSet, decided: dict[RecordSetKe
     if awaited := next((one for one in name.related(key) if set_key(one.item) not in decided), None):
         return Decision(unpublished(awaited, copy.spec))
     lacking = dict(_lacking(name, key, decided))
-    is_replaced = any(key.conflicts_with(new) and new in name.copies for new in lacking)
+    is_replaced = any(name.replaces(new, copy) for new in lacking)
     pending = (new for new, kind in lacking.items() if kind is DifferenceKind.UNDER_WAY)
     if any(new not in name.copies or not is_replaced for new in pending):
         return Decision(waiting)
@@ -144,7 +144,9 @@ def _lacking(
     name: NamePair, old: RecordSetKey, decided: dict[RecordSetKey, Decision]
 ) -> Iterator[tuple[RecordSetKey, DifferenceKind]]:
     """Yield the leader's record sets that get an old one's clients, and that the follower does not have yet."""
-    for key in (set_key(one.item) for one in name.related(old) if not one.ends):
+    for key in (
+        set_key(one.item) for one in name.related(old) if not one.ends or old.conflicts_with(set_key(one.item))
+    ):
         if (difference := decided[key].difference) and not name.has_record(name.copies.get(key)):
             yield key, difference.kind
 

@@ -141,7 +141,8 @@ class FollowerReconciler:
             memory.warned[name] = None
         if any(one.key not in facts.entries and not one.has_copy_key for one in facts.claims):
             self.queue_names(pair.follower.key, [name])  # the leader may have freed the name for it
-        if not (differences or facts.completed) and name not in memory.changed:
+        is_ending = facts.completed or any(one.ends for one in facts.originals)
+        if not (differences or is_ending) and name not in memory.changed:
             memory.endings.pop(name, None)
             memory.released.pop(name, None)
         results.put(name, len(decisions) - len(differences), tuple(differences), now)

@@ -7,6 +7,7 @@ import pytest
 from core_controller.followers.apply import CopyApplier
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from tests.simulation.followers.helpers import FIRST, SECOND, equal_pair, state
+from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.world.terminal import Terminal
 from tests.simulation.world.world import ZONE
@@ -193,3 +194,37 @@ def test_a_replaced_copy_skips_the_delay_if_its_successor_goes_before_it_is_publ
         s.tenants.delete("team-a/www-cname")
         s.time.wait(120)
         assert (answers(s.follower), state(s)) == ([], ("Equal", 0, 0))
+
+
+def test_a_copy_waits_for_a_successor_that_its_provider_could_have_beside_it() -> None:
+    with PairSimulation("google", protected=True, most_deletions=100, follower="cloudflare") as s:
+        s.follower.follow()
+        s.time.wait(0.5)
+        s.follower.stranger.write("put", "mail", "A", series=1)
+        s.tenants.create("team-a", "mail", "TXT", series=1, size=2, twin="")
+        s.time.wait(60)
+        s.tenants.replace("team-a/mail-txt", "CNAME", series=1)
+
+
+def test_a_record_that_is_handed_over_and_retained_at_once_stays_at_the_follower() -> None:
+    with PairSimulation("cloudflare", most_deletions=1, follower="cloudflare", other_domain=True) as s:
+        s.follower.follow()
+        s.time.wait(0.5)
+        s.machine.kill_at("core", after=False, skip=2)
+        s.time.wait(1)
+        s.owner.allow_adoption(allowed=True)
+        s.tenants.create("team-a", "mail", "A", series=1, size=1, twin="")
+        s.tenants.set_options("team-a/mail-a", proxied=True)
+        s.tenants.create("team-a", "shop", "CNAME", series=1, size=1, twin="")
+        s.time.wait(400)
+        s.tenants.replace("team-a/mail-a", "A", series=2)
+        s.tenants.delete("team-a/mail-a-b")
+        s.tenants.replace("team-a/shop-cname", "A", series=2)
+        s.time.wait(45)
+        s.owner.pause()
+        s.tenants.apply_again("team-a/mail-a-b")
+        s.tenants.replace("team-a/shop-a", "A", series=1)
+        s.time.wait(40)
+        s.owner.resume()
+        s.tenants.abandon("team-a/shop-a-b")
+        s.time.wait(800)

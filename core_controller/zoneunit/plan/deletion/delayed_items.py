@@ -16,10 +16,16 @@ from core_controller.zoneunit.plan.ownership.items import live_place
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.readiness import ready_successor, refused_successor
 from core_controller.zoneunit.plan.ownership.returns import free_key, is_copy
-from core_controller.zoneunit.plan.ownership.successors import are_standbys, foreign_successors, own_successors
+from core_controller.zoneunit.plan.ownership.successors import (
+    are_standbys,
+    foreign_successors,
+    own_successors,
+    provider_refuses,
+)
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._deletion_delay import WITHDRAWAL
+from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 
@@ -39,11 +45,20 @@ def _next(name: NameState, place: PlacedItem, item: RecordSetItem) -> RecordSetI
         return item  # a new RecordSet needs its key, so it moves to another one first
     if item.skips_delay == WITHDRAWAL or any(delegates_to(item, one, name.snapshot.key) for one in name.group.ending):
         return withdrawn(name.snapshot, item)
-    if successors := _successors(name, item):
-        return for_successors(name, place, item, successors)
-    # Only the request shows that the provider refuses this successor. A pause would revoke and repeat it for ever.
-    is_offered = item.successor_namespace != item.key.namespace and name.snapshot.has_no_delay(item)
-    return item if is_offered and is_paused(name.snapshot) else _without_successor(name, place, item)
+    successors = _successors(name, item)
+    wanted = for_successors(name, place, item, successors) if successors else _without_successor(name, place, item)
+    # Only the request shows that the provider refuses this successor. If it were revoked, it would be made again.
+    return item if not wanted.is_leaving and _is_offered_in_vain(name, item) else wanted
+
+
+def _is_offered_in_vain(name: NameState, item: RecordSetItem) -> bool:
+    """Return True if a record without a delay goes to another namespace, whose RecordSet the provider refuses."""
+    if item.successor_namespace == item.key.namespace or not name.snapshot.has_no_delay(item):
+        return False
+    live = {one.claim.key: one for one in name.group.claims if not one.claim.metadata.deleting}
+    return item.key not in live and any(
+        tuple(key) == successor_of(item) and provider_refuses(one) for key, one in live.items()
+    )
 
 
 def _has_no_record(place: PlacedItem) -> bool:

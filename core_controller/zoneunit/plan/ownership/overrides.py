@@ -30,6 +30,9 @@ def displace_copies(name: NameState, item: RecordSetItem) -> Verdict | None:
     in_the_way = [one.item for one in copies if name_conflict(snapshot, item, [one])]
     if any(copy.is_delayed for copy in in_the_way):
         return None  # it was deleted before, so its delay and the guard count
+    unnamed = {one.claim.key for one in name.group.claims if one.claim.original_key is None}
+    if item.key.namespace != snapshot.key.namespace and any(copy.key in unnamed for copy in in_the_way):
+        return None  # a copy from before `follows` was removed no longer says whose it is
     if missing := _missing_member(name, item, in_the_way):
         message = f"The copied routing group is replaced as a whole. Also apply the member {missing} to this Zone."
         return undecided(Reason.OWNER_STATE_NOT_RESOLVED, message)
