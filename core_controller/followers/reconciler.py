@@ -67,6 +67,9 @@ class FollowerReconciler:
             await self._make_ordinary(key, zone)
             return Result()
         zones = pair_facts(self.caches, self.payloads, zone, leader)
+        if isinstance(zones, str):  # no name is compared, but the leader may have freed one for another namespace
+            self.queue_names(key, memory.changed)
+            memory.changed.clear()
         comparison = self._comparison(zone, zones, memory)
         memory.report_at = memory.report_at or self.clock.now() + REPORT_DELAY
         if isinstance(zones, PairFacts):

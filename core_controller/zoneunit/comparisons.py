@@ -115,5 +115,7 @@ class Comparisons:
         found = [self.by_follower.get(key) or Comparison() for key in followers]
         if self.is_enabled and not all(each.is_complete or each.progress for each in found):
             return None
-        differences = (one for each in found for one in each.at(claim.spec.name))
+        # Results from before a freeze are not renewed, and a restart would lose them.
+        compared = (each for each in found if each.is_complete or not (each.progress and each.progress.frozen))
+        differences = (one for each in compared for one in each.at(claim.spec.name))
         return tuple(one.warning for one in differences if one.warning and one.original == claim.key)

@@ -19,3 +19,15 @@ def test_a_copy_that_no_longer_names_its_original_yields_to_no_team() -> None:
 
 def test_core_rests_while_successors_of_two_namespaces_are_refused() -> None:
     assert search("followers", [491634570]).failure is None
+
+
+def test_a_conflict_ends_when_the_leader_frees_the_name_during_a_freeze() -> None:
+    assert search("followers-short", [971202405]).failure is None
+
+
+def test_a_restart_during_a_freeze_changes_no_warning() -> None:
+    with PairSimulation("route53", follower="rfc2136") as s:
+        s.tenants.join("team-a/www-a-blue", series=1, weight=0)
+        s.follower.follow()
+        s.time.wait(90)
+        s.owner.delete_zone(with_ledger=False)
