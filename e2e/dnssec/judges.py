@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from itertools import product
 from pathlib import Path
-from threading import Event, Thread
+from threading import Event, Lock, Thread
 
 import dns.dnssec
 import dns.flags
@@ -52,7 +52,7 @@ class Tree:
         text = f"{zone_text('root.example.net', 3600)}root.example.net. A 127.0.0.1\n"
         text += f"{PARENT}. NS {name}.\n{PARENT}. DS {ds_at(self.parent, PARENT)[0]}\n"
         root = self._start(Knot(folder / "root", zones=["."], signed=True, first_version=text))
-        referrals = started.enter_context(Referrals(root.port))
+        self.referrals = referrals = started.enter_context(Referrals(root.port))
         Thread(target=referrals.serve_forever).start()
         started.callback(referrals.shutdown)
         self.ports = referrals.ports
@@ -95,6 +95,8 @@ class Judges:
     domain: str
     counts: Counter[str] = field(default_factory=Counter)
     failures: list[str] = field(default_factory=list)
+    pause: Lock = field(default_factory=Lock)
+    """No round is asked while a scenario holds it."""
     _rounds: list[set[str]] = field(default_factory=list)
 
     def answers(self, name: str, type_: str) -> list[dns.message.Message]:
@@ -119,7 +121,8 @@ class Judges:
         def keep_asking() -> None:
             while not done.wait(1):
                 questions = product(self.tree.validators, ("www", "missing"))
-                self._rounds.append({_verdict(self._ask(*one)) for one in questions})
+                with self.pause:
+                    self._rounds.append({_verdict(self._ask(*one)) for one in questions})
 
         client = Thread(target=keep_asking)
         client.start()

@@ -43,13 +43,17 @@ class Referrals(ThreadingUDPServer):
         """The port of each name server, by its name without the final dot."""
         self._cuts = {dns.name.root: (root, float("inf"))}
 
+    def remembers(self, domain: str) -> bool:
+        """Return True while the delegation of a domain is cached."""
+        return self._cuts.get(dns.name.from_text(domain), (0, 0))[1] >= time.monotonic()
+
     def answer(self, query: bytes) -> bytes:
         """Return the authoritative answer, with the flags of a recursive one."""
         question = dns.message.from_wire(query, question_only=True).question[0]
         zone = question.name
         if question.rdtype == RdataType.DS and zone != dns.name.root:
             zone = zone.parent()
-        while self._cuts.get(zone, (0, 0))[1] < time.monotonic():
+        while not self.remembers(zone.to_text()):
             zone = zone.parent()
         answer = self._follow(query, zone)
         flags = flags_of(answer) & ~int(dns.flags.AA) | dns.flags.RA

@@ -140,6 +140,17 @@ class Site:
         for one in documents:
             eventually(partial(self.kube.find, *address_of(one)), lambda found: not found, pause=1, what="deletion")
 
+    def delete_delegated(self, zone: Document) -> None:
+        """Delete a delegated Zone with its record. The judges do not ask until its delegation has expired.
+
+        A validator that still has the delegation gets an answer from the child, and NXDOMAIN for its DS. It then fails,
+        and Unbound remembers that for a minute. No order of deletions avoids this, even for an unsigned child.
+        """
+        with self.judges.pause:
+            self.delete(www(zone), zone)
+            assert self.published("DS") == self.published("NS") == []
+            eventually(lambda: not self.judges.tree.referrals.remembers(self.domain), what="an expired delegation")
+
     def get(self, document: Document) -> Document:
         """Read an object, without what would clutter a failure's message."""
         found = self.kube.get(*address_of(document))

@@ -10,7 +10,7 @@ import pytest
 
 from e2e.claims import is_true
 from e2e.dnssec.judges import FAILED, INSECURE, PARENT, SECURE, TTL, ds_at
-from e2e.dnssec.site import SIGNED, UNSIGNED, Site, with_dnssec, www
+from e2e.dnssec.site import SIGNED, UNSIGNED, Site, with_dnssec
 from e2e.kube import KubeError
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.knot import Knot
@@ -75,7 +75,7 @@ def test_a_pasted_ds_does_not_return_above_a_child_with_other_keys(site: Site) -
     site.program(ds)
     site.judges.agree(SECURE, rounds=1)
 
-    site.delete(www(zone), zone)
+    site.delete_delegated(zone)
     site.on_server(new, None)
 
     site.judges.agree(INSECURE)
