@@ -142,8 +142,16 @@ class Rfc2136Service(Service):
         del known, priority
         if not goes_on():
             return {}
-        content = await self._read(self._domain(zone_id))
+        domain = self._domain(zone_id)
+        content = await self._unchanged(domain) or await self._read(domain)
         return await asyncio.to_thread(content.of_names, names)
+
+    async def _unchanged(self, domain: str) -> ZoneContent | None:
+        """Return the copy if the serial shows that it is current. Adopting a large zone asks hundreds of times."""
+        copy = self.copies.get(domain)
+        # A secondary that signs has serials of its own.
+        content = copy.quiet_content() if copy is not None and self.source == self.server else None
+        return content if content is not None and content.soa.serial == await self._serial(domain) else None
 
     async def _read(self, domain: str, *, whole: bool = False) -> ZoneContent:
         """Return the zone with every change that `server` had before this call."""
@@ -163,7 +171,11 @@ class Rfc2136Service(Service):
         """Apply all changes, or none if any name has changed since it was read."""
         domain = self._domain(zone_id)
         read, check_zone = partial(self._read, domain), partial(self._serial, domain)
-        await ZoneUpdate(domain, self.server.key, batch, self._send, read, check_zone).run()
+        try:
+            await ZoneUpdate(domain, self.server.key, batch, self._send, read, check_zone).run()
+        finally:
+            if copy := self.copies.get(domain):
+                copy.expect_change()
         return ""
 
     async def _send(self, update: dns.update.UpdateMessage) -> Rcode:

@@ -7,6 +7,7 @@ import asyncio
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
+from math import inf
 
 import dns.exception
 import dns.message
@@ -24,6 +25,11 @@ from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, ServerConnection, connected, failure
 
 BROKEN_OFF = "the DNS server aborted a zone transfer"
+QUIET_SECONDS = 10.0
+"""For this long after a transfer without news, a query for the serial can replace the next one.
+
+It is short, because PowerDNS answers queries from a cache that may miss a direct change of its database.
+"""
 _SIGNATURES = frozenset({RdataType.RRSIG, RdataType.NSEC, RdataType.NSEC3})
 """These are dropped as they arrive, so only the limit of time applies to them."""
 _RECORD_HEADER = 12
@@ -60,6 +66,18 @@ class ZoneCopy:
     records: int = 0
     octets: int = 0
     """The octets of all transfers since the copy was empty, so that many IXFRs cannot exceed the limits."""
+    quiet_until: float = -inf
+    """In the event loop's time. See `QUIET_SECONDS`."""
+
+    def quiet_content(self) -> ZoneContent | None:
+        """Return the copy if a recent transfer found it unchanged, else None."""
+        if self.zone is None or asyncio.get_running_loop().time() >= self.quiet_until:
+            return None
+        return ZoneContent(self.zone.get_soa(), self.zone.nodes)
+
+    def expect_change(self) -> None:
+        """Make the next read a transfer, whatever the serial says."""
+        self.quiet_until = -inf
 
     async def refresh(self, server: Server, *, whole: bool = False) -> ZoneContent:
         """Bring the copy up to date and return it; with `whole`, transfer everything again.
@@ -67,10 +85,15 @@ class ZoneCopy:
         Raises ServiceError, and RefusedError if the server refuses the transfer.
         """
         async with worker_released(), self.lock:
+            self.expect_change()
             if self.zone is not None and not whole:
                 # Without IXFR, with an older serial than ours, or with a journal that does not fit, everything is read.
                 with suppress(RefusedError, TooLargeError, dns.exception.DNSException):
-                    return await self._transfer(server, self.zone)
+                    serial = self.zone.get_soa().serial
+                    content = await self._transfer(server, self.zone)
+                    if content.soa.serial == serial:
+                        self.quiet_until = asyncio.get_running_loop().time() + QUIET_SECONDS
+                    return content
             zone = dns.zone.Zone(self.domain, relativize=False)
             self.zone, self.records, self.octets = None, 0, 0
             try:

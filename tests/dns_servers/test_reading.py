@@ -62,10 +62,28 @@ async def test_serials_of_the_two_servers_are_compared_as_sequence_numbers(tmp_p
         assert not await is_read(2**32 - 1)
 
 
-async def test_each_read_of_an_unchanged_zone_transfers_only_its_soa(server: NameServer) -> None:
+@pytest.mark.parametrize(("quiet_seconds", "transfers"), [(3600, 1), (0, 3)])
+async def test_reads_of_an_unchanged_zone_transfer_only_its_soa_and_that_seldom(
+    server: NameServer, monkeypatch: pytest.MonkeyPatch, quiet_seconds: float, transfers: int
+) -> None:
+    monkeypatch.setattr("rfc2136_controller.transfers.QUIET_SECONDS", quiet_seconds)
     client = service(server)
     await client.page(zone_id(server))
     before = client.copies[DOMAIN].records
     for _ in range(3):
         assert await look(client, server, DOMAIN)
-    assert client.copies[DOMAIN].records == before + 3
+    assert client.copies[DOMAIN].records == before + transfers
+
+
+@pytest.mark.parametrize("writer", ["stranger", "dnsapi"])
+async def test_a_change_between_reads_of_an_unchanged_zone_shows_at_once(server: NameServer, writer: str) -> None:
+    client, new = service(server), record_set(f"by-{writer}", "A", "198.51.100.1", ttl=60)
+    for _ in range(3):
+        assert await look(client, server, new.key.name) == ()
+
+    if writer == "stranger":
+        stranger(server, new.key.name, "A", "198.51.100.1")
+    else:
+        await client.submit(zone_id(server), [create(new)])
+
+    assert await look(client, server, new.key.name) == (new,)
