@@ -82,6 +82,7 @@ class Failover:
             "control_plane_cpu_seconds": round(sum(cpu[name] for name in CONTROL_PLANE), 1),
             "cpu_seconds_by_process": dict(cpu),
             "rss_mib": round(sum(after[name].rss_mib for name in program.processes)),
+            "rss_of_files_mib": round(sum(after[name].files_mib for name in program.processes)),
             "rss_mib_by_process": {name: round(after[name].rss_mib) for name in program.processes},
         }
 

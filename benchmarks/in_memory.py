@@ -1,6 +1,6 @@
 """One Zone with the real core and engine in virtual time. The API server and Route 53 are in memory.
 
-Each size has one process, so memory and CPU are those of all four together.
+Each run has one process, so memory and CPU are those of all four together.
 """
 
 import argparse
@@ -21,7 +21,7 @@ from structlog.testing import capture_logs
 from benchmarks.machine import facts
 from benchmarks.objects import platform, record, zone_of
 from benchmarks.rig import NAMESPACE, emit
-from benchmarks.runs import growth
+from benchmarks.runs import growth, summary
 from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
 from e2e.claims import verdict
@@ -50,6 +50,8 @@ PER_SECOND = 50
 """About the pace of the sources controller."""
 CALLS_PER_SECOND = 5
 PATIENCE_SECONDS = 600
+REST_SECONDS = 15
+"""Before each step, so that core does not take it for more of the last one."""
 GONE = "gone"
 FIGURES = ("provider_calls", "object_writes", "cpu_seconds", "added_mib")
 Step = Callable[[], Awaitable[JsonObject]]
@@ -122,6 +124,8 @@ class ZoneInMemory(ABC):
             )
 
     async def _measure(self, step: str, act: Callable[[Document], Awaitable[object]], wanted: str) -> JsonObject:
+        for _ in range(REST_SECONDS):
+            await self._second()
         calls, batches = self.route53.calls.copy(), len(self.route53.batches)
         cpu, began, writes = time.process_time(), self.clock.monotonic(), 0
         for start in range(0, len(self.documents), PER_SECOND):
@@ -194,11 +198,13 @@ def main(kind: type[ZoneInMemory], description: str) -> None:
     """Read the options and run."""
     parser = argparse.ArgumentParser(description=description)
     parser.add_argument("--records", type=int, nargs="+", default=[1250, 5000])
-    sizes = parser.parse_args().records
+    parser.add_argument("--runs", type=int, choices=range(1, 10), default=3)
+    options = parser.parse_args()
     emit(facts())
     with multiprocessing.get_context("spawn").Pool(1, initializer=ease_collection, maxtasksperchild=1) as pool:
-        runs = pool.map(partial(measure, kind), sizes, chunksize=1)
-    for rows in zip(*runs, strict=True):
+        by_size = [pool.map(partial(measure, kind), [size] * options.runs, chunksize=1) for size in options.records]
+    medians = [[summary(step) for step in zip(*runs, strict=True)] for runs in by_size]
+    for rows in zip(*medians, strict=True):
         for row in rows:
             emit(row)
         if len(rows) > 1:

@@ -124,6 +124,8 @@ class Usage:
     cpu_seconds: float
     rss_mib: float
     peak_mib: float
+    files_mib: float = 0.0
+    """The part of the resident memory that maps files, such as libraries."""
 
 
 def usage(name: str, pids: Path) -> Usage:
@@ -138,8 +140,8 @@ def usage_of(pid: int) -> Usage:
     stat = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     status = Path(f"/proc/{pid}/status").read_text()
     peak = re.search(r"VmHWM:\s+(\d+) kB", status)
-    rss = int(Path(f"/proc/{pid}/statm").read_text().split()[1]) * PAGE
-    return Usage((int(stat[11]) + int(stat[12])) / TICKS, rss / MIB, int(peak.group(1)) / 1024 if peak else 0.0)
+    rss, files = (int(pages) * PAGE / MIB for pages in Path(f"/proc/{pid}/statm").read_text().split()[1:3])
+    return Usage((int(stat[11]) + int(stat[12])) / TICKS, rss, int(peak.group(1)) / 1024 if peak else 0.0, files)
 
 
 def usages(found: Stack, among: Sequence[Service] = SERVICES) -> dict[str, Usage]:

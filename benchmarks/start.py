@@ -44,8 +44,8 @@ async def start(cluster: Cluster, runner: Runner) -> JsonObject:
     return row | {"first_edit_seconds": await _edit(cluster)}
 
 
-async def take_over(cluster: Cluster, runner: Runner) -> JsonObject:
-    """Start standbys, stop the leaders as a rollout does, and edit a record once they have ended."""
+async def take_over(cluster: Cluster, runner: Runner, *, crash: bool) -> JsonObject:
+    """Start standbys, stop the leaders as a rollout does or kill them, and edit a record once they have ended."""
     health, arguments, variables = dict(runner.ports.health), dict(runner.chart_arguments), {}
     for leader, standby, port in zip(SERVICES, STANDBYS, free_ports(len(SERVICES)), strict=True):
         health[standby.name], arguments[standby.name] = port, arguments[leader.name]
@@ -53,7 +53,7 @@ async def take_over(cluster: Cluster, runner: Runner) -> JsonObject:
     ports = replace(runner.ports, health=health)
     await _run(replace(runner, ports=ports, chart_arguments=arguments, variables=variables), STANDBYS)
     began = time.monotonic()
-    _stop(runner, SERVICES)
+    _stop(runner, SERVICES, crash=crash)
     await _edit(cluster)
     return {"takeover_seconds": round(time.monotonic() - began, 1)}
 
@@ -64,10 +64,10 @@ async def _run(runner: Runner, services: Sequence[Service]) -> None:
     await until(lambda: all(map(runner.is_ready, services)), LIMIT, 0.2)
 
 
-def _stop(runner: Runner, services: Sequence[Service]) -> None:
+def _stop(runner: Runner, services: Sequence[Service], *, crash: bool = False) -> None:
     running = [found for each in services if (found := daemons.running(each.name, runner.layout.pids))]
     for each in running:
-        daemons.ask(each)
+        (daemons.kill if crash else daemons.ask)(each)
     for each in running:
         if not daemons.ended(each, daemons.STOP_GRACE_SECONDS):
             daemons.kill(each)
@@ -108,7 +108,9 @@ async def measure(cluster: Cluster, options: argparse.Namespace) -> None:
             rows = []
             for _ in range(options.runs):
                 row = await start(cluster, runner)
-                rows.append(row | (await take_over(cluster, runner) if records == options.records[-1] else {}))
+                if records == options.records[-1]:
+                    row |= await take_over(cluster, runner, crash=options.crash)
+                rows.append(row)
                 _stop(runner, (*SERVICES, *STANDBYS))
             cluster.row("start", version=version, **summary(rows))
 
@@ -132,6 +134,7 @@ def main() -> None:
     parser.add_argument("--records", type=int, nargs="+", default=[25_000, 100_000], help="sizes, the smallest first")
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--beside", nargs="*", default=[], metavar="COMMIT")
+    parser.add_argument("--crash", action="store_true", help="kill the leaders, so that their Leases must expire")
     make_orderly()
     asyncio.run(run(parser.parse_args()))
 
