@@ -43,6 +43,7 @@ CONTROLLER = "zoneunit"
 STATUS_CONTROLLER = "recordset-status"
 COLLECTOR = "recordset-collector"
 EDIT_COLLECTOR = "recordset-edits"
+DELETION_COLLECTOR = "recordset-deletions"
 GRANT_CONTROLLER = "zonegrant"
 FOLLOWER_CONTROLLER = "follower"
 LEDGERS_A_PAGE = 10
@@ -64,8 +65,8 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     statuses = ClaimStatuses(
         manager.client, caches.record_sets, caches.own_statuses, status_queue, manager.recorder, manager.clock
     )
-    collector_queue, edit_queue = manager.queue(COLLECTOR), manager.queue(EDIT_COLLECTOR)
-    mappers = Mappers(caches, dirty, queue.add, collector_queue.add, edit_queue.add, manager.clock)
+    collector_queue, edit_queue, deletion_queue = map(manager.queue, (COLLECTOR, EDIT_COLLECTOR, DELETION_COLLECTOR))
+    mappers = Mappers(caches, dirty, queue.add, collector_queue.add, edit_queue.add, deletion_queue.add, manager.clock)
     mappers.attach()
     metrics = CoreMetrics(manager.metrics.registry)
     caches.record_sets.add_listener(metrics.record_set)
@@ -80,6 +81,7 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     manager.controller(STATUS_CONTROLLER, statuses, status_queue, workers=settings.status_workers)
     manager.controller(COLLECTOR, mappers.collector, collector_queue)
     manager.controller(EDIT_COLLECTOR, mappers.edits, edit_queue)
+    manager.controller(DELETION_COLLECTOR, mappers.deletions, deletion_queue)
     own = settings.lease_of(manager.name)
     manager.runnable("other-cores", lambda: warn_of_other_cores(manager.client, NAME, own, manager.clock), leading=True)
     manager.runnable("webhook-probe", probe.run, leading=True)

@@ -20,8 +20,11 @@ from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Neighbours
 from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.pacing.edits import EditCollector
+from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES
 from core_controller.zoneunit.reconciler import DirtyNames
+from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.annotations import ours
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.recordset import RecordSet
@@ -33,6 +36,7 @@ from libdnsapi.api.meta import KubernetesObject, Namespace, ObjectKey
 from libdnsapi.api.names import (
     ALLOW_ADOPTION_ANNOTATION,
     ALLOW_RETAIN_ANNOTATION,
+    DELETION_POLICY_ANNOTATION,
     KEEP_RECORDS_ANNOTATION,
     RECORDSET_FINALIZER,
 )
@@ -46,22 +50,25 @@ from libdnsapi.runtime.store import Change
 class Mappers:
     """The listeners of all stores."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913, PLR0917 — the parts of the controller
         self,
         caches: CoreCaches,
         dirty: DirtyNames,
         enqueue: Callable[[ObjectKey], None],
         collect: Callable[[ObjectKey], None],
         collect_edits: Callable[[ObjectKey], None],
+        collect_deletions: Callable[[ObjectKey], None],
         clock: Clock,
     ) -> None:
         """Store the caches, the dirty names, and the functions that queue a unit or a collector."""
         self.collector = Collector(self.queue_names, collect, clock)
         self.edits = EditCollector(self.queue_names, collect_edits, clock)
+        self.deletions = Collector(self.queue_names, collect_deletions, clock, after=LONG_SERIES)
         self.delays = DelayWatches(caches, self.queue_names, self._all)
         self._caches = caches
         self._dirty = dirty
         self._enqueue = enqueue
+        self._clock = clock
 
     def attach(self) -> None:
         """Listen to every store; call it before the informers run, so that every object is seen."""
@@ -87,10 +94,15 @@ class Mappers:
         if old is None and new is not None and RECORDSET_FINALIZER not in new.metadata.finalizers:
             self.collector.add(new.key.namespace, new.zone_key, new.spec.name)
         elif old is not None and new is not None and _is_edit(old, new) and not self._may_shift(new):
-            self.edits.add(new.key.namespace, new.zone_key, new.spec.name)
+            # A preview has published nothing that its edit could outdate.
+            collector = self.collector if is_preview(old.spec.adoption) else self.edits
+            collector.add(new.key.namespace, new.zone_key, new.spec.name)
+        elif old is not None and new is not None and _is_ordinary_deletion(old, new) and not self._is_due_soon(new):
+            self.edits.flush(new.key.namespace, new.zone_key)  # a deletion must not overtake an earlier edit
+            self.deletions.add(new.key.namespace, new.zone_key, new.spec.name)
         else:
             for claim in filter(None, (old, new)):
-                self.edits.flush(claim.key.namespace, claim.zone_key)  # a deletion must not overtake an earlier edit
+                self.edits.flush(claim.key.namespace, claim.zone_key)
                 self.queue_names(claim.zone_key, (claim.spec.name,))
         if new is not None and (old is None or old.metadata.uid != new.metadata.uid):
             self._replaced(new)
@@ -103,6 +115,12 @@ class Mappers:
         keys = claims.by_index(BY_ZONE_AND_NAME, unit_and_name(claim.zone_key, claim.spec.name))
         others = (claims.fitting(key) for key in keys if key != claim.key)
         return any(other is not None and other.spec.type == claim.spec.type for other in others)
+
+    def _is_due_soon(self, claim: RecordSet) -> bool:
+        """Return True if a claim's Zone is about to delete waiting records. Its guard must count all others by then."""
+        zone = self._caches.zones.fitting(claim.zone_key)
+        waiting = zone.status.waiting_deletions if zone is not None and zone.status.held_deletions is None else None
+        return waiting is not None and waiting.next_due_at < self._clock.now() + DUE_SOON
 
     def _replaced(self, claim: RecordSet) -> None:
         """Queue other ZoneUnits' items that have a new RecordSet's key. Their own RecordSet must have been deleted."""
@@ -202,6 +220,13 @@ class Mappers:
 def _is_edit(old: RecordSet, new: RecordSet) -> bool:
     stays = (old.zone_key, old.spec.name) == (new.zone_key, new.spec.name) and not new.metadata.deleting
     return stays and old.metadata.generation != new.metadata.generation and _same_metadata(old, new)
+
+
+def _is_ordinary_deletion(old: RecordSet, new: RecordSet) -> bool:
+    """Return True if a RecordSet was just deleted, unless that moves traffic or its owner is in a hurry."""
+    is_immediate = new.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE
+    begins = old.metadata.uid == new.metadata.uid and new.metadata.deleting and not old.metadata.deleting
+    return begins and new.spec.set_identifier is None and not is_immediate
 
 
 def _only_status_differs(old: RecordSet, new: RecordSet) -> bool:

@@ -4,6 +4,7 @@ import sys
 from dataclasses import dataclass
 
 from core_controller.settings import CoreSettings
+from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONG_SERIES, LONGEST_COLLECTING
 from kubectl_dns.inputs import limits as files
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_GRANTS
@@ -127,6 +128,16 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             "one more slice",
         ),
         Limit("items of one ledger object", f"{MAX_ITEMS:,}", "refused by its schema"),
+        Limit(
+            "new RecordSets of a namespace that enter the ledger at once",
+            f"{AT_ONCE} in {COLLECTING_WINDOW.seconds} s",
+            f"further ones are collected while more arrive, for at most {LONGEST_COLLECTING.seconds} s",
+        ),
+        Limit(
+            "deletions in a row of a namespace that enter the ledger at once",
+            f"{LONG_SERIES:,}",
+            "likewise, except members of groups, `Immediate`, and shortly before a waiting deletion is due",
+        ),
         Limit("waiting deletions of one namespace in a protected Zone", f"{MAX_WAITING:,}", "its new names wait"),
         Limit(
             "waiting deletions that one ZoneGrant lists",

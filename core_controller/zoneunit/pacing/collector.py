@@ -1,7 +1,8 @@
 """Collects new RecordSets while a namespace creates many, so that they enter the ledger in few writes.
 
 A write of a ledger object costs the API server as much as ten RecordSets, however little it changes. Edits, deletions
-and the RecordSets of other namespaces do not wait for them.
+and the RecordSets of other namespaces do not wait for them. A second collector does the same for a long series of
+deletions.
 """
 
 from collections import deque
@@ -15,6 +16,8 @@ from core_controller.zoneunit.pacing.limits import (
     AT_ONCE,
     COLLECTING_END,
     COLLECTING_WINDOW,
+    FULL_TURN,
+    LONG_SERIES,
     LONGEST_COLLECTING,
     SHARED_TURN,
     TURN,
@@ -26,41 +29,47 @@ from libdnsapi.runtime.reconciler import Result
 
 @dataclass(slots=True)
 class _Series:
-    """The new RecordSets of one namespace. Times are monotonic seconds."""
+    """The RecordSets of one namespace. Times are monotonic seconds."""
 
     latest: deque[float] = field(default_factory=lambda: deque(maxlen=AT_ONCE))
     waiting: dict[ObjectKey, tuple[float, set[str]]] = field(default_factory=dict)
     """For each waiting ZoneUnit, oldest first: when its wait began, and the collected DNS names."""
     shared_at: float = -inf
     """When one ZoneUnit's names were last passed on while other ZoneUnits kept waiting."""
+    count: int = 0
 
 
 class Collector:
-    """Queues the DNS names of new RecordSets: a few at once, many in batches for one ZoneUnit at a time.
+    """Queues the DNS names of RecordSets: a few at once, many in batches for one ZoneUnit at a time.
 
     It is a reconciler, keyed by Namespace. Its state is lost at a restart, which is safe: every unit starts with a full
     pass.
     """
 
-    def __init__(self, mark: Mark, look: Callable[[ObjectKey], None], clock: Clock) -> None:
-        """Start with no collected DNS names. `look` schedules a call of `reconcile`."""
+    def __init__(self, mark: Mark, look: Callable[[ObjectKey], None], clock: Clock, *, after: int = 0) -> None:
+        """Start with no collected DNS names. `look` schedules a call of `reconcile`.
+
+        The first `after` names of a series never wait.
+        """
+        self._after = max(after, AT_ONCE)
         self._mark = mark
         self._look = look
         self._clock = clock
         self._series: dict[str, _Series] = {}
 
     def add(self, namespace: str, unit: ObjectKey, name: str) -> None:
-        """Add the owner name of a new RecordSet."""
+        """Add the owner name of a RecordSet."""
         if namespace not in self._series:
             self._series[namespace] = _Series()
             self._look(ObjectKey("", namespace))
         series, now = self._series[namespace], self._clock.monotonic()
-        if len(series.latest) < AT_ONCE or self._is_over(series.latest[0], COLLECTING_WINDOW):
+        if series.count < self._after or self._is_over(series.latest[0], COLLECTING_WINDOW):
             self._mark(unit, (name,))
         else:
             _, names = series.waiting.setdefault(unit, (now, set()))
             names.add(name)
         series.latest.append(now)
+        series.count += 1
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Queue the collected DNS names of the ZoneUnit that has waited longest, or of all if no more names arrive."""
@@ -68,7 +77,7 @@ class Collector:
         if series is None:
             return Result()
         ended = self._is_over(series.latest[-1], COLLECTING_END)
-        is_due = self._is_over(series.shared_at, SHARED_TURN)
+        is_due = self._is_over(series.shared_at, SHARED_TURN) and not self._fills_a_pass(series)
         for place, (unit, (since, names)) in enumerate(list(series.waiting.items())):
             if (place == 0 and is_due) or ended or self._is_over(since, LONGEST_COLLECTING):
                 del series.waiting[unit]
@@ -78,6 +87,13 @@ class Collector:
             del self._series[key.name]
             return Result()
         return Result(requeue_after=TURN)
+
+    def _fills_a_pass(self, series: _Series) -> bool:
+        """Return True if a long series for one unit still grows quickly, and the next pass has room."""
+        if series.count <= LONG_SERIES or len(series.waiting) != 1 or self._is_over(series.latest[0], COLLECTING_END):
+            return False
+        ((_, names),) = series.waiting.values()
+        return len(names) < FULL_TURN
 
     def _is_over(self, since: float, time: timedelta) -> bool:
         return self._clock.monotonic() - since >= time.total_seconds()

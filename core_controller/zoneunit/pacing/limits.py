@@ -19,21 +19,32 @@ EDITS_END = timedelta(seconds=0.15)
 """How often collected edits are checked. Those of a unit are passed on if none was added in between."""
 LONGEST_EDIT_DELAY = timedelta(seconds=2)
 """If a namespace edits more than `AT_ONCE` names in this time, its further edits are collected, at most this long."""
+FIRST_EDIT_DELAY = timedelta(seconds=0.5)
+"""The first collected edits wait less. Until they are sent, the provider's rate limit is unused."""
 SLOWED_EDITS = timedelta(seconds=10)
 """Core keeps collecting edits while more than `AT_ONCE` arrive in this time, to spare a busy API server."""
 
-# New RecordSets
+# New and deleted RecordSets
 
 COLLECTING_WINDOW = timedelta(seconds=10)
 """If a namespace creates more than `AT_ONCE` RecordSets in this time, its further ones are collected."""
 TURN = timedelta(seconds=0.5)
 """How long new RecordSets are collected before they are passed on."""
+LONG_SERIES = 1000
+"""After so many new or deleted RecordSets in a row, a turn waits for `FULL_TURN` names while more arrive quickly.
+
+Some costs of a turn grow with the zone: an adoption reads most of it, and the guard stores all held deletions again.
+"""
+FULL_TURN = 400
+"""It is below `NAMES_A_PASS`, so that the names that arrive until the next look fit into the same pass."""
 SHARED_TURN = timedelta(seconds=2)
 """The time between turns of different units. Each costs a batch, about four ledger writes and one of the history."""
 COLLECTING_END = timedelta(seconds=1.5)
 """If a namespace has created nothing for this long, no unit waits for its turn any longer."""
 LONGEST_COLLECTING = timedelta(seconds=20)
 """The longest that a unit waits for its turn."""
+DUE_SOON = 2 * LONGEST_COLLECTING
+"""No deletion is collected from this time before a protected Zone's first waiting deletion is due."""
 
 # Passes and their writes
 

@@ -10,6 +10,7 @@ from core_controller.zoneunit.caches import RECORD_SET_INDEXES, OwnStatuses
 from core_controller.zoneunit.pacing.bulks import Bulks
 from core_controller.zoneunit.pacing.limits import UNTOLD
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
+from core_controller.zoneunit.plan.status.writes import _is_under_way
 from core_controller.zoneunit.statuses import BULK_REASON, ClaimStatuses
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.meta import ObjectKey, ObjectReference
@@ -20,7 +21,7 @@ from libdnsapi.runtime.workqueue import WorkQueue
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.faults import WRITES
 from libdnsapi.testing.kubernetes import FakeKubernetes
-from tests.core_controller.zoneunit.objects import ZONE, platform, record_set, zone
+from tests.core_controller.zoneunit.objects import ZONE, condition, platform, record_set, zone
 from tests.core_controller.zoneunit.world import Recorder, World
 
 MANY = 200
@@ -249,3 +250,17 @@ def test_a_zone_is_forgotten_when_its_bulk_is_over(has_results: bool, later: int
     bulks.joined(ObjectKey("dns", "other"), ObjectKey("app", "www"), later)
 
     assert len(bulks) == remembered + 1  # and the namespace of the last change
+
+
+@pytest.mark.parametrize(
+    ("reason", "generation", "waits"),
+    [("WouldAdopt", 1, True), ("WouldAdopt", 2, False), ("ProviderConflict", 1, False)],
+)
+def test_the_end_of_a_preview_waits_for_its_result_but_the_end_of_a_conflict_does_not(
+    reason: str, generation: int, waits: bool
+) -> None:
+    before, after = (
+        RecordSetStatus.model_validate({"conditions": [condition("Programmed", "False", *said)]})
+        for said in ((reason, generation), ("ProviderChangeDeferred", 2))
+    )
+    assert _is_under_way(before, after) == waits

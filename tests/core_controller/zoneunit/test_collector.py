@@ -12,12 +12,16 @@ from core_controller.zoneunit.pacing.limits import (
     AT_ONCE,
     COLLECTING_END,
     COLLECTING_WINDOW,
+    FULL_TURN,
+    LONG_SERIES,
     LONGEST_COLLECTING,
+    NAMES_A_PASS,
     SHARED_TURN,
     TURN,
 )
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.workqueue import WorkQueue
 from libdnsapi.testing.clock import FakeClock
@@ -76,6 +80,77 @@ async def test_no_zone_waits_for_its_turn_after_the_bulk_has_ended(arrivals: Arr
     await arrivals.create(count, 0.02, zones=10)
     await arrivals.clock.advance(COLLECTING_END + TURN)
     assert len(arrivals.waits) == count
+
+
+async def test_a_long_series_fills_its_passes_and_its_rest_follows_soon(arrivals: Arrivals) -> None:
+    await arrivals.create(LONG_SERIES, 0.02)
+    before = arrivals.turns
+    await arrivals.create(2 * NAMES_A_PASS, 0.02)
+    assert arrivals.turns - before == 2
+    assert 0 < len(arrivals.created) - len(arrivals.waits) < FULL_TURN
+    await arrivals.clock.advance(COLLECTING_END + TURN)
+    assert len(arrivals.waits) == len(arrivals.created)
+
+
+@pytest.mark.parametrize(("pause", "longest"), [(0.2, COLLECTING_END + TURN), (0.06, LONGEST_COLLECTING + TURN)])
+async def test_a_long_series_that_is_too_slow_to_fill_a_pass_still_goes_on(
+    arrivals: Arrivals, pause: float, longest: timedelta
+) -> None:
+    await arrivals.create(LONG_SERIES, 0)
+    await arrivals.create(NAMES_A_PASS, pause)
+    await arrivals.clock.advance(SHARED_TURN)
+    assert len(arrivals.waits) == len(arrivals.created)
+    assert max(arrivals.waits.values()) <= longest.total_seconds()
+
+
+@pytest.mark.parametrize(
+    ("earlier", "spec", "policy", "waits"),
+    [
+        (LONG_SERIES - 1, {}, "Delete", False),
+        (LONG_SERIES, {}, "Delete", True),
+        (LONG_SERIES, {}, "Immediate", False),
+        (LONG_SERIES, {"setIdentifier": "blue"}, "Delete", False),
+    ],
+)
+async def test_only_an_ordinary_deletion_in_a_long_series_waits(
+    earlier: int, spec: dict[str, str], policy: str, waits: bool
+) -> None:
+    world, key = World(), ObjectKey(ZONE.namespace, "www")
+    world.put(*platform(), zone(), record_set("www", **spec))
+    await world.edit(RECORD_SETS, key, {"metadata": {"annotations": {DELETION_POLICY_ANNOTATION: policy}}})
+    await world.settle()
+    for _ in range(earlier):
+        world.mappers.deletions.add(key.namespace, ZONE, "other")
+
+    await world.api.delete(RECORD_SETS, key)
+    await world.sync()
+
+    names = world.dirty.take(ZONE).names
+    assert ("www" not in names) == waits
+    world.mappers.queue_names(ZONE, names)
+    world.clock.jump(COLLECTING_END)
+    await world.settle()
+    assert world.api.read(RECORD_SETS, key) is None
+
+
+@pytest.mark.parametrize(("seconds_left", "waits"), [(60, True), (30, False)])
+async def test_the_guard_hears_of_each_deletion_at_once_when_an_earlier_one_is_almost_due(
+    seconds_left: int, waits: bool
+) -> None:
+    world = World()
+    world.queue.add_after = world.later.__setitem__  # the delay's timer waits
+    world.put(*platform(), zone(protection={"deletionDelay": "5m"}), record_set("first"), record_set("www"))
+    await world.settle()
+    await world.api.delete(RECORD_SETS, ObjectKey(ZONE.namespace, "first"))
+    await world.settle()
+    world.clock.jump(timedelta(minutes=5, seconds=-seconds_left))
+    for _ in range(LONG_SERIES):
+        world.mappers.deletions.add(ZONE.namespace, ZONE, "other")
+
+    await world.api.delete(RECORD_SETS, ObjectKey(ZONE.namespace, "www"))
+    await world.sync()
+
+    assert ("www" not in world.dirty.take(ZONE).names) == waits
 
 
 async def test_another_namespace_does_not_wait_for_a_bulk(arrivals: Arrivals) -> None:

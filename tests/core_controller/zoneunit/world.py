@@ -127,9 +127,7 @@ class World:
         self.later: dict[ObjectKey, timedelta] = {}
         patient = PatientConversions(self.conversions, self.clock)
         self.collecting = Queue()
-        self.mappers = Mappers(
-            self.caches, self.dirty, self.queue.add, self.collecting.add, self.collecting.add, self.clock
-        )
+        self.mappers = Mappers(self.caches, self.dirty, self.queue.add, *[self.collecting.add] * 3, self.clock)
         self.mappers.attach()
         recorder: EventRecorder = self.recorder  # type: ignore[assignment] - the recorder's one method
         self.statuses = ClaimStatuses(
@@ -174,6 +172,7 @@ class World:
         """Reconcile what is queued, once each; say whether there was anything."""
         for namespace in self.collecting.keys:
             await self.mappers.collector.reconcile(namespace)
+            await self.mappers.deletions.reconcile(namespace)
             for _ in range(2):  # the second look finds that no more edits came
                 await self.mappers.edits.reconcile(namespace)
         keys = list(self.queue.keys)

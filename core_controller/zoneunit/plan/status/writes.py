@@ -19,12 +19,12 @@ from core_controller.zoneunit.plan.status.projection import (
 from core_controller.zoneunit.plan.unit import waiting_verdict
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.conditions import ConditionType, Verdict, changed_conditions, find_condition
+from libdnsapi.api.conditions import Condition, ConditionType, Verdict, changed_conditions, find_condition
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
 from libdnsapi.api.meta import reference_to
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 
 NO_RESULT = UNDER_WAY | {Reason.PROVIDER_CHANGE_DEFERRED}
 """The reasons that mean that a claim is still in progress."""
@@ -114,8 +114,14 @@ def _is_under_way(before: RecordSetStatus, after: RecordSetStatus) -> bool:
     accepted, programmed = new[ConditionType.ACCEPTED], new[ConditionType.PROGRAMMED]
     if programmed is None:
         return False
-    untrue = [one for one in (*old.values(), accepted) if one is not None and not one.is_true]
+    earlier = (one for one in old.values() if one is not None and not _is_older_preview(one, programmed))
+    untrue = [one for one in (*earlier, accepted) if one is not None and not one.is_true]
     return all(one.reason in NO_RESULT for one in (programmed, *untrue))
+
+
+def _is_older_preview(old: Condition, new: Condition) -> bool:
+    """Return True for a preview's result from before an edit. It is False, but no refusal."""
+    return old.reason in PREVIEW_REASONS and old.observed_generation != new.observed_generation
 
 
 def _waits_for_a_person(claim: RecordSet, after: RecordSetStatus) -> bool:
