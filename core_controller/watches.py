@@ -61,8 +61,8 @@ class Mappers:
         clock: Clock,
     ) -> None:
         """Store the caches, the dirty names, and the functions that queue a unit or a collector."""
-        self.collector = Collector(self.queue_names, collect, clock)
-        self.edits = EditCollector(self.queue_names, collect_edits, clock)
+        self.collector = Collector(self._queue_changes, collect, clock)
+        self.edits = EditCollector(self._queue_changes, collect_edits, clock)
         self.deletions = Collector(self.queue_names, collect_deletions, clock, after=LONG_SERIES)
         self.delays = DelayWatches(caches, self.queue_names, self._all)
         self._caches = caches
@@ -93,19 +93,35 @@ class Mappers:
             return
         if old is None and new is not None and RECORDSET_FINALIZER not in new.metadata.finalizers:
             self.collector.add(new.key.namespace, new.zone_key, new.spec.name)
-        elif old is not None and new is not None and _is_edit(old, new) and not self._may_shift(new):
-            # A preview has published nothing that its edit could outdate.
-            collector = self.collector if is_preview(old.spec.adoption) else self.edits
-            collector.add(new.key.namespace, new.zone_key, new.spec.name)
-        elif old is not None and new is not None and _is_ordinary_deletion(old, new) and not self._is_due_soon(new):
-            self.edits.flush(new.key.namespace, new.zone_key)  # a deletion must not overtake an earlier edit
-            self.deletions.add(new.key.namespace, new.zone_key, new.spec.name)
+        elif old is not None and new is not None and _is_edit(old, new):
+            self._edited(old, new)
+        elif old is not None and new is not None and _is_deletion(old, new):
+            self._deleted(new)
         else:
             for claim in filter(None, (old, new)):
                 self.edits.flush(claim.key.namespace, claim.zone_key)
                 self.queue_names(claim.zone_key, (claim.spec.name,))
         if new is not None and (old is None or old.metadata.uid != new.metadata.uid):
             self._replaced(new)
+
+    def _edited(self, old: RecordSet, new: RecordSet) -> None:
+        namespace, unit, name = new.key.namespace, new.zone_key, new.spec.name
+        if self._may_shift(new):
+            self.edits.flush(namespace, unit)
+            self._queue_changes(unit, (name,))
+        elif is_preview(old.spec.adoption):  # like a new RecordSet, it has no record that could be outdated
+            self.collector.add(namespace, unit, name)
+        else:
+            self.edits.add(namespace, unit, name)
+
+    def _deleted(self, claim: RecordSet) -> None:
+        namespace, unit, name = claim.key.namespace, claim.zone_key, claim.spec.name
+        self.edits.flush(namespace, unit)  # a deletion must not overtake an earlier edit
+        is_immediate = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE
+        if is_immediate or claim.spec.set_identifier is not None or self._is_due_soon(claim):
+            self.queue_names(unit, (name,))
+        else:
+            self.deletions.add(namespace, unit, name)
 
     def _may_shift(self, claim: RecordSet) -> bool:
         """Return whether a claim's group has other members. The provider waits only briefly for their edits."""
@@ -212,6 +228,13 @@ class Mappers:
         self._dirty.mark(unit, names)
         self._enqueue(unit)
 
+    def _queue_changes(self, unit: ObjectKey, names: Iterable[str]) -> None:
+        """Queue new or edited RecordSets. One that comes alone does not wait for the finalizers of a bulk."""
+        names = tuple(names)
+        if len(names) == 1:
+            self._dirty.mark_urgent(unit)
+        self.queue_names(unit, names)
+
     def _all(self, unit: ObjectKey) -> None:
         self._dirty.mark_all(unit)
         self._enqueue(unit)
@@ -222,11 +245,8 @@ def _is_edit(old: RecordSet, new: RecordSet) -> bool:
     return stays and old.metadata.generation != new.metadata.generation and _same_metadata(old, new)
 
 
-def _is_ordinary_deletion(old: RecordSet, new: RecordSet) -> bool:
-    """Return True if a RecordSet was just deleted, unless that moves traffic or its owner is in a hurry."""
-    is_immediate = new.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE
-    begins = old.metadata.uid == new.metadata.uid and new.metadata.deleting and not old.metadata.deleting
-    return begins and new.spec.set_identifier is None and not is_immediate
+def _is_deletion(old: RecordSet, new: RecordSet) -> bool:
+    return old.metadata.uid == new.metadata.uid and new.metadata.deleting and not old.metadata.deleting
 
 
 def _only_status_differs(old: RecordSet, new: RecordSet) -> bool:

@@ -15,7 +15,7 @@ from core_controller.zoneunit.caches import CoreCaches, observe_claim
 from core_controller.zoneunit.delay_checks import DelayChecks
 from core_controller.zoneunit.delegation_checks import DelegationChecks
 from core_controller.zoneunit.namespace_checks import confirm_namespaces
-from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES, FEW_WRITES
+from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES, FEW_WRITES, FINALIZERS_IN_A_ROW
 from core_controller.zoneunit.plan.actions import (
     Action,
     CreateUnit,
@@ -66,8 +66,10 @@ class CoreApplier:
         self._few = asyncio.Semaphore(CONCURRENT_WRITES)
         self._many = asyncio.Semaphore(CONCURRENT_WRITES)
 
-    async def apply(self, unit: ObjectKey, plan: UnitPlan) -> None:
+    async def apply(self, unit: ObjectKey, plan: UnitPlan, postpone: Callable[[], bool] = lambda: False) -> None:
         """Execute a plan. Statuses of RecordSets are only queued. Objects that no longer exist are skipped.
+
+        Between groups of finalizers it calls `postpone`. If that returns True, the others are left to the next pass.
 
         Raises PartlyFailedError for finalizers, ledger objects and statuses that could not be written, or
         LedgerRefusedError if the API server refused them. After a ConflictError the cache has the live object, so the
@@ -81,7 +83,9 @@ class CoreApplier:
         finalizers = [a for a in plan.actions if isinstance(a, SetFinalizers) and a not in unsafe]
         # These are the finalizers of other claims than those that enter the ledger now.
         with self._expecting(plan):
-            failures, unset = await asyncio.gather(self._write_ledger(unit, plan), self._stage(unit, finalizers))
+            failures, unset = await asyncio.gather(
+                self._write_ledger(unit, plan), self._write_finalizers(unit, finalizers, postpone)
+            )
         late.extend(unset)
         if failures:
             raise ledger_failed(unit, [*failures, *late])
@@ -123,6 +127,17 @@ class CoreApplier:
         return tuple(
             action for action in releases if (action.key in in_ledger if action.resource is RECORD_SETS else exists)
         )
+
+    async def _write_finalizers(
+        self, unit: ObjectKey, finalizers: Sequence[SetFinalizers], postpone: Callable[[], bool]
+    ) -> list[Failure]:
+        failures: list[Failure] = []
+        for start in range(0, len(finalizers), FINALIZERS_IN_A_ROW):
+            # Some must have succeeded, or failing ones could keep all others waiting.
+            if start > len(failures) and postpone():
+                break
+            failures += await self._stage(unit, finalizers[start : start + FINALIZERS_IN_A_ROW])
+        return failures
 
     async def _write_ledger(self, unit: ObjectKey, plan: UnitPlan) -> list[Failure]:
         """Write the ledger in its stages; return the failures of the first stage that had any."""

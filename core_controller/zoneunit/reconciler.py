@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
+from functools import partial
 
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
@@ -36,6 +37,8 @@ class ChangedNames:
     everything: bool = False
     is_rest: bool = False
     """True if these names did not fit into the last pass, and nothing has changed since."""
+    is_urgent: bool = False
+    """True if one of them is a single change, which should not wait for the end of the running pass."""
 
 
 class DirtyNames:
@@ -55,6 +58,17 @@ class DirtyNames:
         changed = self._units.setdefault(unit, ChangedNames())
         changed.names.update(dict.fromkeys(names))
         changed.is_rest = False
+
+    def mark_urgent(self, unit: ObjectKey) -> None:
+        """Ask the running pass of a unit to end early."""
+        self._units.setdefault(unit, ChangedNames()).is_urgent = True
+
+    def postpone(self, unit: ObjectKey, names: Iterable[str]) -> bool:
+        """If an urgent change waits, mark the names of the running pass again and return True."""
+        is_urgent = unit in self._units and self._units[unit].is_urgent
+        if is_urgent:
+            self.mark(unit, names)
+        return is_urgent
 
     def mark_rest(self, unit: ObjectKey, names: Iterable[str]) -> None:
         """Keep the changed DNS names that do not fit into this reconcile for the next one."""
@@ -153,8 +167,9 @@ class CoreReconciler:
 
     async def _carry_out(self, key: ObjectKey, snapshot: UnitSnapshot, decided: UnitPlan) -> PartlyFailedError | None:
         """Apply the plan and return its failures. They delay only the statuses of the affected claims."""
+        postpone = partial(self._dirty.postpone, key, [group.name for group in snapshot.groups])
         try:
-            await self._applier.apply(key, decided)
+            await self._applier.apply(key, decided, postpone)
         except LedgerRefusedError as refused:
             await self._applier.tell(key, plan(replace(snapshot, refusals=refused.refusals)))
             return refused

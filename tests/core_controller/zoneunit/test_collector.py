@@ -12,6 +12,7 @@ from core_controller.zoneunit.pacing.limits import (
     AT_ONCE,
     COLLECTING_END,
     COLLECTING_WINDOW,
+    FINALIZERS_IN_A_ROW,
     FULL_TURN,
     LONG_SERIES,
     LONGEST_COLLECTING,
@@ -20,7 +21,7 @@ from core_controller.zoneunit.pacing.limits import (
     TURN,
 )
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.workqueue import WorkQueue
@@ -196,3 +197,32 @@ async def test_an_edit_does_not_wait_for_the_finalizers_of_another_zone(
         await world.reconciler.reconcile(ZONE)
         bulk.cancel()
     assert [item.ttl for item in world.unit(ZONE).spec.record_sets] == [61] * edits
+
+
+@pytest.mark.parametrize("deletes", [False, True])
+async def test_an_edit_interrupts_the_finalizers_of_a_bulk_in_its_zone_and_none_is_forgotten(
+    monkeypatch: pytest.MonkeyPatch, deletes: bool
+) -> None:
+    world, names = World(), [f"bulk-{number}" for number in range(2 * FINALIZERS_IN_A_ROW)]
+    world.put(*platform(), zone(), record_set("www"))
+    await world.settle()
+    world.put(*map(record_set, names))
+    if deletes:
+        await world.settle()
+        for name in names:
+            await world.api.delete(RECORD_SETS, ObjectKey(ZONE.namespace, name))
+    patch, ttls = world.api.merge_patch, []
+
+    async def edit_during_the_first(resource: ResourceType, key: ObjectKey, body: JsonObject) -> bytes:
+        if key.name in names:
+            ttls.append(next(item.ttl for item in world.unit(ZONE).spec.record_sets if item.name == "www"))
+            if len(ttls) == 1:
+                edited = await patch(RECORD_SETS, ObjectKey(ZONE.namespace, "www"), {"spec": {"ttl": 61}})
+                world.caches.record_sets.observe(edited)
+        return await patch(resource, key, body)
+
+    monkeypatch.setattr(world.api, "merge_patch", edit_during_the_first)
+    await world.settle()
+
+    assert len(ttls) == len(names)
+    assert ttls[-1] == 61
