@@ -7,6 +7,7 @@ from core_controller.followers.snapshot import Entry, owner_of, set_key
 from core_controller.zoneunit.comparisons import Difference, DifferenceKind
 from libdnsapi.api._followers import TOGETHER
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
@@ -50,6 +51,8 @@ def copy_difference(name: NamePair, item: RecordSetItem, copy: RecordSet) -> Dif
         if entry.is_live:
             return None
         if not entry.place.is_refused:
+            if _lacks_delegation(name, item):
+                return differs(DifferenceKind.OTHER, item, "its NS is not copied")
             return under_way(item, entry.place.reason if entry.place.is_reported else "")
         reason = entry.place.reason
     else:
@@ -62,6 +65,12 @@ def copy_difference(name: NamePair, item: RecordSetItem, copy: RecordSet) -> Dif
         return differs(DifferenceKind.OTHER, item, "an earlier copy is in its way")
     failure = NotCopied(f"{reason} in RecordSet {copy.key}", "The Zone's owner can see the cause in its status.")
     return not_copied(name, item, copy, failure)
+
+
+def _lacks_delegation(name: NamePair, item: RecordSetItem) -> bool:
+    """Return True for a DS whose NS the follower's provider refuses. Its wait does not end by itself."""
+    delegations = (one.place for one in name.facts.entries.values() if one.item.type is RecordType.NS)
+    return item.type is RecordType.DS and any(one.is_refused and not one.is_marked for one in delegations)
 
 
 def not_copied(name: NamePair, item: RecordSetItem, copy: RecordSet | None, why: NotCopied) -> Difference:

@@ -31,3 +31,12 @@ def test_a_restart_during_a_freeze_changes_no_warning() -> None:
         s.follower.follow()
         s.time.wait(90)
         s.owner.delete_zone(with_ledger=False)
+
+
+def test_filling_ends_although_a_ds_waits_for_a_delegation_that_a_stranger_blocks() -> None:
+    with PairSimulation("rfc2136", follower="cloudflare") as s:
+        s.follower.follow()
+        s.time.wait(0.5)
+        s.follower.stranger.write("put", "api", "A")
+        s.tenants.create("team-a", "api", "DS")
+        s.tenants.create("team-b", "api", "NS")
