@@ -5,16 +5,9 @@ DNS is outdated while an edit waits. So unlike new RecordSets, edits wait only w
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from datetime import timedelta
 
 from core_controller.zoneunit.neighbours import Mark
-from core_controller.zoneunit.pacing.limits import (
-    AT_ONCE,
-    EDITS_END,
-    FIRST_EDIT_DELAY,
-    LONGEST_EDIT_DELAY,
-    SLOWED_EDITS,
-)
+from core_controller.zoneunit.pacing.limits import AT_ONCE, EDITS_END, LONGEST_EDIT_DELAY, SLOWED_EDITS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.reconciler import Result
@@ -36,7 +29,6 @@ class _Series:
     """When the most recent names were edited, the oldest first."""
     waiting: dict[ObjectKey, _Edits] = field(default_factory=dict)
     is_bulk: bool = False
-    delay: timedelta = FIRST_EDIT_DELAY
 
     def note(self, unit: ObjectKey, name: str, now: float) -> None:
         """Count an edit, and decide whether it belongs to a bulk."""
@@ -82,14 +74,13 @@ class EditCollector:
         if series is None:
             return Result()
         for unit, edits in list(series.waiting.items()):
-            if not edits.grows or self._is_old(edits.since, series.delay):
+            if not edits.grows or self._is_old(edits.since):
                 self.flush(key.name, unit)
-                series.delay = LONGEST_EDIT_DELAY
             edits.grows = False
-        if self._is_old(max(series.latest.values()), LONGEST_EDIT_DELAY) and not series.waiting:
+        if self._is_old(max(series.latest.values())) and not series.waiting:
             del self._series[key.name]
             return Result()
         return Result(requeue_after=EDITS_END)
 
-    def _is_old(self, time: float, age: timedelta) -> bool:
-        return self._clock.monotonic() - time >= age.total_seconds()
+    def _is_old(self, time: float) -> bool:
+        return self._clock.monotonic() - time >= LONGEST_EDIT_DELAY.total_seconds()

@@ -19,8 +19,6 @@ EDITS_END = timedelta(seconds=0.15)
 """How often collected edits are checked. Those of a unit are passed on if none was added in between."""
 LONGEST_EDIT_DELAY = timedelta(seconds=2)
 """If a namespace edits more than `AT_ONCE` names in this time, its further edits are collected, at most this long."""
-FIRST_EDIT_DELAY = timedelta(seconds=0.5)
-"""The first collected edits wait less. Until they are sent, the provider's rate limit is unused."""
 SLOWED_EDITS = timedelta(seconds=10)
 """Core keeps collecting edits while more than `AT_ONCE` arrive in this time, to spare a busy API server."""
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from core_controller.zoneunit.pacing.edits import EditCollector
-from core_controller.zoneunit.pacing.limits import AT_ONCE, EDITS_END, FIRST_EDIT_DELAY, LONGEST_EDIT_DELAY
+from core_controller.zoneunit.pacing.limits import AT_ONCE, EDITS_END, LONGEST_EDIT_DELAY
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.reconciler import Result
@@ -68,12 +68,11 @@ def test_a_bulk_that_a_busy_server_slows_down_is_still_collected(begun: bool, pa
 
 async def test_edits_without_end_are_passed_on_in_time() -> None:
     edits = Edits()
-    edits.add(*FEW, "first")
-    await edits.look(FIRST_EDIT_DELAY)
+    edits.add(*FEW)
     for name in "ab":
         edits.add(name)
         await edits.look(LONGEST_EDIT_DELAY / 2)
-    assert edits.passed[AT_ONCE:] == [["first"], ["a", "b"]]
+    assert edits.passed[AT_ONCE:] == [["a", "b"]]
 
 
 @pytest.mark.parametrize("is_deletion", [True, False], ids=["a deletion", "an edit in a group"])
