@@ -122,7 +122,8 @@ def test_a_child_that_is_deleted_and_created_again_gets_its_new_ds(site: Site) -
     site.secure(zone, ds_ttl=LONG)
     old = site.published("DS")
 
-    site.delete_delegated(zone)
+    site.delete(www(zone), zone)
+    assert site.published("DS") == site.published("NS") == []
     site.at_route53(SIGNED)
 
     new = eventually(partial(site.published, "DS"), pause=1, what="a new DS")
