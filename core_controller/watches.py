@@ -118,6 +118,8 @@ class Mappers:
         namespace, unit, name = claim.key.namespace, claim.zone_key, claim.spec.name
         self.edits.flush(namespace, unit)  # a deletion must not overtake an earlier edit
         is_immediate = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE
+        if is_immediate or not self.deletions.has_many(namespace):
+            self._dirty.mark_urgent(unit)
         if is_immediate or claim.spec.set_identifier is not None or self._is_due_soon(claim):
             self.queue_names(unit, (name,))
         else:

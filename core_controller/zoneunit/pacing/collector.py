@@ -51,7 +51,7 @@ class Collector:
 
         The first `after` names of a series never wait.
         """
-        self._after = max(after, AT_ONCE)
+        self._after = after
         self._mark = mark
         self._look = look
         self._clock = clock
@@ -63,13 +63,18 @@ class Collector:
             self._series[namespace] = _Series()
             self._look(ObjectKey("", namespace))
         series, now = self._series[namespace], self._clock.monotonic()
-        if series.count < self._after or self._is_over(series.latest[0], COLLECTING_WINDOW):
+        if series.count < self._after or not self.has_many(namespace):
             self._mark(unit, (name,))
         else:
             _, names = series.waiting.setdefault(unit, (now, set()))
             names.add(name)
         series.latest.append(now)
         series.count += 1
+
+    def has_many(self, namespace: str) -> bool:
+        """Return True if a namespace has just added so many names that the next one is part of a bulk."""
+        latest = self._series[namespace].latest if namespace in self._series else ()
+        return len(latest) == AT_ONCE and not self._is_over(min(latest), COLLECTING_WINDOW)
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Queue the collected DNS names of the ZoneUnit that has waited longest, or of all if no more names arrive."""

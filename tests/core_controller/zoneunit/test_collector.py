@@ -134,6 +134,31 @@ async def test_only_an_ordinary_deletion_in_a_long_series_waits(
     assert world.api.read(RECORD_SETS, key) is None
 
 
+@pytest.mark.parametrize(
+    ("namespace", "earlier", "policy", "interrupts"),
+    [
+        (ZONE.namespace, AT_ONCE - 1, "Delete", True),
+        (ZONE.namespace, AT_ONCE, "Delete", False),
+        (ZONE.namespace, AT_ONCE, "Immediate", True),
+        ("other", AT_ONCE, "Delete", True),
+    ],
+)
+async def test_a_deletion_interrupts_a_pass_unless_it_is_an_ordinary_one_of_many(
+    namespace: str, earlier: int, policy: str, interrupts: bool
+) -> None:
+    world, key = World(), ObjectKey(ZONE.namespace, "www")
+    world.put(*platform(), zone(), record_set("www"))
+    await world.edit(RECORD_SETS, key, {"metadata": {"annotations": {DELETION_POLICY_ANNOTATION: policy}}})
+    await world.settle()
+    for _ in range(earlier):
+        world.mappers.deletions.add(namespace, ZONE, "other")
+
+    await world.api.delete(RECORD_SETS, key)
+    await world.sync()
+
+    assert world.dirty.postpone(ZONE, ["running"]) == interrupts
+
+
 @pytest.mark.parametrize(("seconds_left", "waits"), [(60, True), (30, False)])
 async def test_the_guard_hears_of_each_deletion_at_once_when_an_earlier_one_is_almost_due(
     seconds_left: int, waits: bool
