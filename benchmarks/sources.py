@@ -18,6 +18,7 @@ import orjson
 from benchmarks import sources_server
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.runtime import logging
 from libdnsapi.runtime.clock import SystemClock
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
@@ -88,6 +89,7 @@ def main() -> int:
     parser.add_argument("--server", action="store_true")
     parser.add_argument("--sizes", default=",".join(map(str, sources_server.SIZES)))
     options = parser.parse_args()
+    logging.configure("warning", stream=sys.stderr)
     if options.server:
         asyncio.run(sources_server.run(tuple(map(int, options.sizes.split(",")))))
     else:
