@@ -170,3 +170,22 @@ def test_core_rests_if_a_zone_is_paused_while_a_handover_waits_for_the_missing_z
         s.owner.pause()
         s.time.wait(3)
         assert s.world.judge.last_write < s.world.zone.now - 0.5
+
+
+@pytest.mark.parametrize("obstacle", ["a stranger's value", "a refusal"])
+def test_a_blocked_hand_over_comes_to_rest_although_the_old_record_set_is_back(obstacle: str) -> None:
+    with Simulation("cloudflare", protected=True) as s:
+        contest(s)
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        if obstacle == "a refusal":
+            s.provider.refuse("www", 900)
+        else:
+            s.stranger.write("add", "www", "A")
+        s.time.wait(400)
+        s.tenants.apply_again(WWW)
+        s.time.wait(30)
+        s.owner.end_wait()
+        s.time.wait(10)
+        assert s.world.judge.last_write < s.world.zone.now - 5
+        assert OLD[0] in answers(s)

@@ -55,10 +55,8 @@ def _is_offered_in_vain(name: NameState, item: RecordSetItem) -> bool:
     """Return True if a record without a delay goes to another namespace, whose RecordSet the provider refuses."""
     if item.successor_namespace == item.key.namespace or not name.snapshot.has_no_delay(item):
         return False
-    live = {one.claim.key: one for one in name.group.claims if not one.claim.metadata.deleting}
-    return item.key not in live and any(
-        tuple(key) == successor_of(item) and provider_refuses(one) for key, one in live.items()
-    )
+    live = (one for one in name.group.claims if not one.claim.metadata.deleting)
+    return any(tuple(one.claim.key) == successor_of(item) and provider_refuses(one) for one in live)
 
 
 def _has_no_record(place: PlacedItem) -> bool:
