@@ -15,6 +15,12 @@
   new: placed.item.kept
   provider: route53
   story: test_a_ledger_that_is_deleted_without_protection_ends_no_delay
+- rule: An interrupted pass forgets no name
+  function: core.reconciler:DirtyNames.postpone
+  old: self.mark(unit, names)
+  new: pass
+  provider: bulks
+  story: test_all_records_of_a_bulk_are_published_although_another_team_interrupts_it
 - rule: A takeover needs the owner's confirmation
   function: engine.plan.names.confirmations:unless_confirmed
   old: refusal.adoptable.token not in context.adoption.confirmed

@@ -54,7 +54,7 @@ class Simulation(Cluster):
     """Begins with a new Zone. Each step raises BrokenPromiseError, and so does the end of a `with` block.
 
     A second cluster, `green`, has no Zone at first, and can only adopt. `tags` and `vpcs` belong to the first class.
-    The guard holds more than `most_deletions` deletions in ten minutes.
+    The guard holds more than `most_deletions` deletions in ten minutes. With `bulks`, two RecordSets count as many.
     """
 
     def __init__(  # noqa: PLR0913 — the options of a story
@@ -67,8 +67,9 @@ class Simulation(Cluster):
         vpcs: Sequence[str] = (),
         protected: bool = False,
         most_deletions: int = MOST_DELETIONS,
+        bulks: bool = False,
     ) -> None:
-        stage = Stage(PROVIDERS[provider], most_deletions)
+        stage = Stage(PROVIDERS[provider], most_deletions, bulks=bulks)
         deletion = {"zoneDeletionPolicy": "Delete" if deletes_zones else "Retain"}
         private = {"zoneType": "Private", "vpcs": listed(*vpcs)} if vpcs else {}
         super().__init__(

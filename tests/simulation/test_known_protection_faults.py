@@ -41,3 +41,36 @@ def test_a_record_that_a_stranger_edits_after_a_lost_deletion_stays() -> None:
         s.time.wait(0.3)
         s.stranger.write("edit", "www", "A", series=9, new_version=True)
         s.time.wait(15)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a record is handed over to only one namespace")
+def test_another_namespace_gets_its_txt_without_a_gap_when_an_address_replaces_a_waiting_cname() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        s.tenants.create("dns", "api", "CNAME")
+        s.tenants.create("dns", "shop", "A")
+        s.tenants.create("team-a", "api", "TXT")
+        s.time.wait(90)
+        s.tenants.recreate("dns/shop-a", "api")
+        s.tenants.delete("dns/api-cname")
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the AAAA wins the name, but is no successor of an A")
+def test_a_name_keeps_an_answer_when_another_namespace_asks_for_both_an_aaaa_and_a_cname() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.create("team-b", "www", "AAAA")
+        s.tenants.create("team-b", "www", "CNAME")
+        s.time.wait(40)
+        s.tenants.delete(WWW)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the returned item still has the stored refusal")
+def test_a_refused_record_set_is_tried_again_if_it_is_recreated_while_the_controller_is_down() -> None:
+    with Simulation("cloudflare", protected=True) as s:
+        s.provider.refuse("www", 100)
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(60)
+        s.machine.kill("engine", down_for=700)
+        s.tenants.delete(WWW)
+        s.time.wait(60)
+        s.tenants.apply_again(WWW)

@@ -5,6 +5,7 @@ from tests.simulation.authors.author import Author
 from tests.simulation.authors.azure import AzureAuthor
 from tests.simulation.authors.bridge import BridgeAuthor
 from tests.simulation.authors.budget import BudgetAuthor
+from tests.simulation.authors.bulks import BulksAuthor, ProtectedBulksAuthor
 from tests.simulation.authors.delegation import DelegationAuthor
 from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
@@ -65,6 +66,8 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     **{f"{each}-unseen": (each, SightAuthor) for each in ("route53", "cloudflare", "rfc2136", "google", "azure")},
     "bridge-unseen": ("bridge", BridgeSightAuthor),
     **{f"{each}-budget": (each, BudgetAuthor) for each in ("route53", "cloudflare")},
+    "bulks": (("route53", "rfc2136", "cloudflare"), BulksAuthor),
+    "protected-bulks": (("route53", "rfc2136", "cloudflare"), ProtectedBulksAuthor),
     "protected": (("cloudflare", "rfc2136", "google", "ids-only", "no-promises"), protection.ProtectionAuthor),
     "protected-route53": ("route53", protection.ProtectionAuthor),
     "protected-azure": ("azure", protection.ProtectedAzureAuthor),

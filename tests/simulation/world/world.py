@@ -20,6 +20,7 @@ from tests.simulation.judge.bridge import BridgeJudge
 from tests.simulation.judge.judge import Judge
 from tests.simulation.judge.lifecycle import check_ledger
 from tests.simulation.judge.replacements import ReplacementJudge
+from tests.simulation.world.bulks import small_bulks
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.cluster import ApiServer
@@ -45,7 +46,9 @@ LONGEST_RUN = 200
 class Stage:
     """What all clusters have in common: the time, and the zone at the provider."""
 
-    def __init__(self, provider: SimulatedProvider, most_deletions: int = MOST_DELETIONS) -> None:
+    def __init__(
+        self, provider: SimulatedProvider, most_deletions: int = MOST_DELETIONS, *, bulks: bool = False
+    ) -> None:
         random.seed(0)  # the services spread their timers with it
         self.provider, self.clock, self.counts = provider, VirtualClock(), Counter[str]()
         self.zone = Zone(self.clock, self.counts, provider.excludes, provider.id_form, provider.removes_orphans)
@@ -53,6 +56,8 @@ class Stage:
         self.most_deletions = most_deletions
         self.judges: list[Judge] = []
         self._closing = ExitStack()
+        if bulks:
+            self._closing.enter_context(small_bulks())
         self._log = self._closing.enter_context(capture_logs())
         self._closing.callback(self.clock.close)
 

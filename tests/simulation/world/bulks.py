@@ -1,0 +1,22 @@
+"""Lowers core's thresholds, so that a story's few RecordSets are treated like thousands."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from unittest.mock import patch
+
+from core_controller import watches
+from core_controller.zoneunit import apply, reconciler
+from core_controller.zoneunit.pacing import collector, edits
+
+
+@contextmanager
+def small_bulks() -> Iterator[None]:
+    """The second change in a row is collected, a pass has three names, and it can end after each finalizer."""
+    with (
+        patch.multiple(watches, LONG_SERIES=1),
+        patch.multiple(collector, AT_ONCE=1, LONG_SERIES=1, FULL_TURN=2),
+        patch.multiple(edits, AT_ONCE=1),
+        patch.multiple(reconciler, NAMES_A_PASS=3),
+        patch.multiple(apply, FINALIZERS_IN_A_ROW=1),
+    ):
+        yield
