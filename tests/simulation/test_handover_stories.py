@@ -189,3 +189,23 @@ def test_a_blocked_hand_over_comes_to_rest_although_the_old_record_set_is_back(o
         s.time.wait(10)
         assert s.world.judge.last_write < s.world.zone.now - 5
         assert OLD[0] in answers(s)
+
+
+@pytest.mark.parametrize("ends_wait", [False, True])
+def test_a_record_that_is_kept_during_a_blocked_hand_over_stays_when_the_successor_goes(ends_wait: bool) -> None:
+    with Simulation("route53", protected=True, most_deletions=100) as s:
+        contest(s)
+        publish(s, "api")
+        s.provider.refuse("www", 900)
+        s.tenants.delete(WWW)
+        s.time.wait(400)
+        s.tenants.delete("team-a/api-a")
+        s.time.wait(10)
+        s.owner.keep()
+        s.time.wait(60)
+        s.machine.kill_at("core", after=True, down_for=40)
+        if ends_wait:
+            s.owner.end_wait()
+        s.tenants.delete("team-b/www-a")
+        s.time.wait(400)
+        assert answers(s) == OLD

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.plan.deletion.due import after_outage, is_due, is_paused
+from core_controller.zoneunit.plan.deletion.reservations import is_to_keep
 from core_controller.zoneunit.plan.deletion.withdrawals import delegates_to, withdrawn
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import live_place
@@ -101,7 +102,10 @@ def for_successors(
 def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem) -> RecordSetItem:
     """Restart an item's delay, request its deletion, or wait."""
     snapshot, is_awaited = name.snapshot, _is_awaited(name, place, item)
-    if item.successor_namespace != item.key.namespace and snapshot.has_no_delay(item):
+    is_offered = item.successor_namespace != item.key.namespace
+    if is_offered and is_to_keep(snapshot, item):
+        return transitions.revoke(item, snapshot.now)  # the request to keep it would not cover a new delay
+    if is_offered and snapshot.has_no_delay(item):
         item = transitions.forget_successor(item)
     if item.replaced_by:
         return delayed(snapshot, _waiting(name, place, item))

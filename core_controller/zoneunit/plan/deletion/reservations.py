@@ -27,7 +27,7 @@ def reserve_delayed_items(name: NameState) -> None:
         item = place.item
         if item is None or place.foreign or place.is_clean:
             continue
-        if item.is_delayed and place.is_marked and _is_asked(name.snapshot, item) and _is_idle(name, item):
+        if item.is_delayed and place.is_marked and is_to_keep(name.snapshot, item) and _is_idle(name, item):
             name.kept.add(key)
             _keep(name, place, item)
         elif is_reserved(item) and _has_successor(name, item):
@@ -63,7 +63,8 @@ def _request(snapshot: UnitSnapshot) -> str:
     return "" if snapshot.zone is None else snapshot.zone.metadata.annotations.get(KEEP_RECORDS_ANNOTATION, "")
 
 
-def _is_asked(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+def is_to_keep(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    """Return True if the Zone's owner has asked to keep the record of a delayed item."""
     until, since = ended_until(_request(snapshot), item.name), item.waiting_since
     is_listed = until is not None and since is not None and since <= until
     return item.skips_delay != WITHDRAWAL and (is_listed or bool(item.reserved))
