@@ -74,3 +74,39 @@ def test_a_refused_record_set_is_tried_again_if_it_is_recreated_while_the_contro
         s.tenants.delete(WWW)
         s.time.wait(60)
         s.tenants.apply_again(WWW)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the waiting A keeps the other namespace out")
+def test_an_aaaa_that_must_go_at_once_leaves_no_gap_for_another_namespace_while_its_a_waits() -> None:
+    with Simulation("route53", protected=True) as s:
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.create("team-a", "www", "AAAA")
+        s.time.wait(5)
+        s.tenants.create("team-b", "www", "AAAA", series=3)
+        s.tenants.delete(WWW)
+        s.tenants.delete_at_once("team-a/www-aaaa")
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="what follows an edit that no read showed seems ours")
+def test_a_strangers_value_stays_in_a_replaced_record_whose_last_edit_was_never_seen() -> None:
+    with Simulation("cloudflare", protected=True) as s:
+        publish(s, "www")
+        s.stranger.write_at_call("delete-one", "write", after=True, type_="", series=9)
+        s.tenants.edit(WWW, series=1, size=12, ttl=300)
+        s.time.wait(40)
+        s.stranger.write("edit", "www", "A", series=9, new_version=True)
+        s.tenants.replace(WWW, "CNAME", series=1, pause=1)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the returned RecordSet waits for its old item to go")
+def test_a_record_goes_back_without_a_gap_if_its_new_owner_leaves_before_reads_show_the_hand_over() -> None:
+    with Simulation("cloudflare", protected=True) as s:
+        s.owner.protect("1m")
+        publish(s, "api", "www")
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.tenants.delete(WWW)
+        s.provider.lag(200)
+        s.time.wait(62)
+        s.tenants.apply_again(WWW)
+        s.time.wait(1)
+        s.tenants.recreate("team-b/www-a", "shop")

@@ -126,3 +126,17 @@ def test_in_an_old_zone_young_records_go_and_old_ones_are_held_even_after_a_take
         s.tenants.delete(*s.claims)
         s.time.wait(OVERDUE)
         assert (held(s), len(s.world.zone.records)) == (6, 6)
+
+
+def test_records_are_held_at_once_if_they_are_deleted_again_after_a_crash_during_their_first_deletion() -> None:
+    with protected("rfc2136", most_deletions=2) as s:
+        publish(s, "www", "api", "mail")
+        s.tenants.delete(*s.claims)
+        s.time.wait(400)
+        s.machine.kill_at("write", after=False, down_for=1)
+        s.owner.confirm()
+        s.time.wait(5)
+        publish(s, "www", "api", "mail")
+        s.tenants.delete(*s.claims)
+        s.time.wait(10)
+        assert held(s) == 3

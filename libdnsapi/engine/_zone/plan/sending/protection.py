@@ -28,7 +28,7 @@ def with_protection(
     sent, confirmed = snapshot.state.deleting if ending else (), frozenset(guard.confirmed)
     only_waits = guard.held_since is not None and not any(item.skips_delay for item in (*ending, *removed))
     going = {} if only_waits else {item.short_hash: item for item in (*ending, *removed)}
-    unstoppable = (item for key, item in going.items() if item.skips_delay or item.hash in sent or key in confirmed)
+    unstoppable = (item for key, item in going.items() if item.skips_delay or _was_sent(item, sent) or key in confirmed)
     urgent = _hashes(_urgent(list(unstoppable), records))
     challenges = _hashes(item for item in removed if item.is_challenge) - case.restored
     asked = [] if only_waits else [going[key] for key in (waiting | _hashes(removed)) - confirmed - urgent - challenges]
@@ -51,9 +51,14 @@ def waiting_deletions(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
     found = undeleted(snapshot, work, _ends_later)
     sent = snapshot.state.deleting if found else ()
     for item in matching(snapshot.restless, _ends_later):
-        if item.hash in sent or (item.moved_from and _is_copy(item, snapshot)):
+        if _was_sent(item, sent) or (item.moved_from and _is_copy(item, snapshot)):
             found.pop(item.key, None)
     return frozenset(found.values())
+
+
+def _was_sent(item: Item, deleting: Collection[bytes]) -> bool:
+    """Return True if an item's deletion was sent. Before core asks for it, a stored one is an earlier RecordSet's."""
+    return (item.leaving or item.revoked) and item.hash in deleting
 
 
 def _ends_later(item: Item) -> bool:
