@@ -52,7 +52,7 @@ DIGESTED_SHARE = 0.1
 CHANGES = 12
 TEMPLATE_LIMIT = 600.0
 REST_SECONDS = 20.0
-MINUTES = 15.0
+MINUTES = 25.0
 SCHEDULED = frozenset({"PUT route53identities/status"})
 """The write that every start makes: the identity is checked."""
 SERVICES = (CORE, ROUTE53)
@@ -137,19 +137,26 @@ class Cluster:
     async def changes(self) -> JsonObject:
         """Measure single changes, one after the other."""
         samples = [await self._change(i) for i in range(CHANGES)]
-        await quiet(self.found)  # else the next start ends what the last change left undone
+        # Otherwise the next start finishes these changes. Route 53 gets no calls for a while before they are in sync.
+        await until(lambda: all(self._is_programmed(self._edited(i)) for i in range(CHANGES)), TEMPLATE_LIMIT, 1)
+        await quiet(self.found)
         return self.row("change-idle", samples=len(samples), **percentiles(samples))
 
-    async def _change(self, index: int) -> float:
-        """Change one record's TTL, in the first zone and in the last copy by turns.
-
-        Return the seconds until Route 53 has it.
-        """
+    def _edited(self, index: int) -> ObjectKey:
+        """Return a RecordSet of the first zone and of the last copy by turns."""
         zone = TEMPLATE if index % 2 else f"z{self.zones - 1}x"
+        return ObjectKey(NAMESPACE, f"{zone}-r{index}")
+
+    def _is_programmed(self, key: ObjectKey) -> bool:
+        found = self.kube.get("dns.appthrust.io/v1alpha1", "RecordSet", *key)
+        is_current = found["status"]["observedGeneration"] == found["metadata"]["generation"]
+        return is_current and has_condition(found, "Programmed")
+
+    async def _change(self, index: int) -> float:
+        """Change one record's TTL, and return the seconds until Route 53 has it."""
         last = max((batch.sequence for batch in self.found.emulator.log()), default=0)
         started = time.monotonic()
-        key = ObjectKey(NAMESPACE, f"{zone}-r{index}")
-        await self.client.merge_patch(RECORD_SETS, key, {"spec": {"ttl": 500 + index + self.zones}})
+        await self.client.merge_patch(RECORD_SETS, self._edited(index), {"spec": {"ttl": 500 + index + self.zones}})
         await until(lambda: bool(self.found.emulator.log(last)), 60, 0.01)
         seconds = time.monotonic() - started
         await asyncio.sleep(1.5)
