@@ -53,7 +53,10 @@ def command(
     if found.hidden and found.events is None and not (found.writes or found.deletions):
         return ExitCode.UNKNOWN
     if name and not found.is_known:
-        output.say(f"Nothing was found for {name}. Write a full name such as www.example.com, or NAMESPACE/OBJECT.")
+        hint = "Write a full name such as www.example.com, or NAMESPACE/OBJECT."
+        if found.hidden and "." in name:
+            hint = "If the name is right, ask the Zone's owner, who can read the whole history."
+        output.say(f"Nothing was found for {name}. {hint}")
         return ExitCode.NO
     return ExitCode.DONE
 

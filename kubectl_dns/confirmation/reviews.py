@@ -63,6 +63,11 @@ def resumption(cluster: Cluster, key: ZoneKey) -> Resumption:
 
 def _notes(going: Deletions, zone: Document) -> Iterator[str]:
     yield from going.notes
+    if len(going.record_sets) > going.count:
+        yield (
+            f"The list has {len(going.record_sets)} RecordSets, and the token covers only {going.count} of them. "
+            "If they were deleted just now, repeat this command in a few seconds."
+        )
     if going.since and (zone["status"].get("markers") or {}).get("removing"):
         yield "The held deletions include the TXT markers of ExternalDNS that are to be removed from this Zone."
     if zone_facts.is_paused(zone):

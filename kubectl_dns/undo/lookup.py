@@ -98,7 +98,7 @@ def _nothing_waits(read: reading.Histories, name: str) -> CommandError:
         read.own.doubt or "If you deleted a RecordSet in the last seconds, repeat this command.",
         f"After an edit or a finished deletion, `{history}` shows the old values for about an hour.",
         "It reads them from Events, which cut long values.",
-        "Apply them again, or revert the change in Git. The Zone's owner can undo older changes too.",
+        "Apply them again, or revert the change in Git. The Zone's owner can undo older and larger changes too.",
     )
     return CommandError(
         f"found no waiting deletion {f'of {name}' if name else f'in {read.home}'}, and {unread}", *hints

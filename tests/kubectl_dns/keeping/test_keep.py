@@ -360,3 +360,12 @@ def test_resume_warns_of_a_policy_that_does_not_save_a_record_and_asks_on_a_term
     assert (ended.status, PAUSED_ANNOTATION in annotations(cluster)) == ((0, False) if resumes else (1, True))
     assert ("  team-a/a\n" in ended.err) == bool(asking)
     assert ("resuming may delete" in ended.err) == bool(asking)
+
+
+@pytest.mark.parametrize(("held", "warns"), [(1, True), (2, False)])
+def test_confirm_says_if_its_list_is_ahead_of_the_token(
+    monkeypatch: pytest.MonkeyPatch, held: int, warns: bool
+) -> None:
+    MemoryCluster(monkeypatch, holding(held), deleted("a"), deleted("b"))
+
+    assert ("the token covers only" in called("confirm", "dns/public", "--dry-run").err) == warns

@@ -94,6 +94,12 @@ def test_only_a_cut_list_or_missing_grants_raise_a_doubt(monkeypatch: pytest.Mon
     assert "in Zone dns/public leaves out the oldest 7. The Zone's owner sees all" in cut
 
 
+def test_a_team_without_events_of_a_name_is_sent_to_the_zones_owner(monkeypatch: pytest.MonkeyPatch) -> None:
+    TeamCluster(monkeypatch, grant())
+
+    assert "If the name is right, ask the Zone's owner" in dns("history www.example.com").err
+
+
 def test_a_grant_that_only_lists_deletions_allows_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
     TeamCluster(monkeypatch, grant(deletion(), allows=False))
 
