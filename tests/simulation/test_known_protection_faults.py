@@ -110,3 +110,12 @@ def test_a_record_goes_back_without_a_gap_if_its_new_owner_leaves_before_reads_s
         s.tenants.apply_again(WWW)
         s.time.wait(1)
         s.tenants.recreate("team-b/www-a", "shop")
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the remaining values match neither version")
+def test_a_record_goes_although_a_stranger_removed_a_value_while_its_edit_was_paused() -> None:
+    with Simulation("ids-only", protected=True) as s:
+        publish(s, "www", size=3)
+        s.owner.pause()
+        s.tenants.edit(WWW, series=3, size=2, ttl=300)
+        s.stranger.write("delete-one", "www", "A", series=9, new_version=True)
