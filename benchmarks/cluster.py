@@ -32,6 +32,7 @@ from benchmarks.rig import (
     usages,
 )
 from benchmarks.runs import growth
+from e2e.claims import DNS, is_true
 from e2e.conditions import has_condition
 from e2e.emulators.route53.profiles import AWS
 from e2e.stack.bringup import await_service
@@ -52,7 +53,7 @@ DIGESTED_SHARE = 0.1
 CHANGES = 12
 TEMPLATE_LIMIT = 600.0
 REST_SECONDS = 20.0
-MINUTES = 25.0
+MINUTES = 15.0
 SCHEDULED = frozenset({"PUT route53identities/status"})
 """The write that every start makes: the identity is checked."""
 SERVICES = (CORE, ROUTE53)
@@ -94,7 +95,7 @@ class Cluster:
         return await Template.read(self.etcd, self.found.emulator, TEMPLATE)
 
     def _all_programmed(self) -> bool:
-        items = self.kube.list("dns.appthrust.io/v1alpha1", "RecordSet", NAMESPACE)
+        items = self.kube.list(DNS, "RecordSet", NAMESPACE)
         return len(items) == self.per_zone and all(has_condition(item, "Programmed") for item in items)
 
     async def grow(self, template: Template, zones: int) -> None:
@@ -148,9 +149,7 @@ class Cluster:
         return ObjectKey(NAMESPACE, f"{zone}-r{index}")
 
     def _is_programmed(self, key: ObjectKey) -> bool:
-        found = self.kube.get("dns.appthrust.io/v1alpha1", "RecordSet", *key)
-        is_current = found["status"]["observedGeneration"] == found["metadata"]["generation"]
-        return is_current and has_condition(found, "Programmed")
+        return is_true(self.kube.get(DNS, "RecordSet", *key), "Programmed")
 
     async def _change(self, index: int) -> float:
         """Change one record's TTL, and return the seconds until Route 53 has it."""
