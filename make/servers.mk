@@ -72,7 +72,8 @@ dnssec-short: $(VENV)
 shared-stack: $(VENV)
 	$(call say,the console$(COMMA) GitOps and the short scenarios of DNSSEC)
 	@unset KUSTOMIZE_CONTROLLER ARGO_SYNC; mkdir -p .local && $(GUARDED) $(PY) -m e2e.stack run --directory .local/$@ -- \
-	  sh -c "$(PYTEST) e2e/browser && $(PYTEST) e2e/gitops && $(PYTEST) e2e/dnssec/test_short.py"
+	  sh -c "failed=0; $(PYTEST) e2e/browser || failed=1; $(PYTEST) e2e/gitops || failed=1; \
+	    $(PYTEST) e2e/dnssec/test_short.py || failed=1; exit \$$failed"
 
 FOLLOWERS = mkdir -p .local && $(GUARDED) $(PY) -m e2e.followers.port53 \
   $(PY) -m e2e.stack run --directory .local/$@ -- $(PYTEST) $(E2E_ARGS)

@@ -63,7 +63,7 @@ def parts(*targets: str) -> list[str]:
 
 
 def runs(*targets: str) -> Iterator[Run]:
-    for line in re.findall(r'-m pytest -q ([^&"\n]*)', recipe(*targets)):
+    for line in re.findall(r'-m pytest -q ([^&|"\n]*)', recipe(*targets)):
         words = shlex.split(line)
         assert "-k" not in words, "nobody can tell what a name leaves out; use a marker"
         yield Run(

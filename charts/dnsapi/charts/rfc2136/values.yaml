@@ -34,7 +34,7 @@ terminationGracePeriodSeconds: 30
 # Port of /healthz, /readyz and /metrics.
 healthPort: 8080
 
-# CPU and memory. The need grows with the number of RecordSets. Measured memory: 85 MiB, plus 2.5 KB for each RecordSet
+# CPU and memory. The need grows with the number of RecordSets. Measured memory: 89 MiB, plus 2.5 KB for each RecordSet
 # in the cluster; 320 MiB with 100,000 of them.
 resources:
   requests:

@@ -34,7 +34,7 @@ terminationGracePeriodSeconds: 30
 # Port of /healthz, /readyz and /metrics.
 healthPort: 8080
 
-# CPU and memory. The need grows with the number of RecordSets. Measured memory: 85 MiB, plus 2.5 KB for each RecordSet
+# CPU and memory. The need grows with the number of RecordSets. Measured memory: 89 MiB, plus 2.5 KB for each RecordSet
 # in the cluster.
 resources:
   requests:
