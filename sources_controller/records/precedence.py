@@ -5,9 +5,10 @@ from dataclasses import replace
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from sources_controller.objects.annotations import SourceFinding
+from libdnsapi.api.externaldns._differences import Difference
+from sources_controller.objects.annotations import SourceFinding, Subject
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
-from sources_controller.records.published import comes_from, target_of
+from sources_controller.records.published import comes_from, has_record, target_of
 
 Findings = list[tuple[SourceKey, SourceFinding]]
 
@@ -63,7 +64,10 @@ def _written_first(
 def _without_newcomers(
     name: str, endpoints: tuple[SourceEndpoint, ...], live: tuple[RecordSet, ...]
 ) -> tuple[tuple[SourceEndpoint, ...], Findings]:
-    """Drop the records of other objects that would replace a live CNAME or alias."""
+    """Drop the records that would replace a live CNAME or alias while an object still asks for it.
+
+    Only an address from that object's own status replaces it: no person has asked for both.
+    """
     leads = [one for one in live if target_of(one) is not None]
     hosts = {one.source for one in endpoints if one.type is RecordType.CNAME}
     holders = {source for source in hosts if any(comes_from(one, source) for one in leads)}
@@ -71,10 +75,25 @@ def _without_newcomers(
         return endpoints, []
     has_cname = any(one.spec.type is RecordType.CNAME for one in leads)
     taken = {*RecordType} if has_cname else {one.spec.type for one in leads}
-    newcomers = [
-        one for one in endpoints if one.type is not RecordType.CNAME and one.type in taken and one.source not in holders
-    ]
-    holder = min(map(str, holders))
-    note = f"{name} is a CNAME or alias of {holder}, so this object's records are not published"
-    findings = [(one.source, SourceFinding("RecordTypesConflict", note)) for one in newcomers]
-    return tuple(one for one in endpoints if one not in newcomers), findings
+    is_published, holder = any(map(has_record, leads)), min(map(str, holders))
+    staying: list[SourceEndpoint] = []
+    findings: Findings = []
+    for endpoint in endpoints:
+        may_replace = endpoint.source in holders and (endpoint.written is False or not is_published)
+        if endpoint.type is RecordType.CNAME or endpoint.type not in taken or may_replace:
+            staying.append(endpoint)
+        elif endpoint.source in holders:
+            findings.append((endpoint.source, _contradiction(name, endpoint.type)))
+        else:
+            note = f"{name} is a CNAME or alias of {holder}, so this object's records are not published"
+            findings.append((endpoint.source, SourceFinding("RecordTypesConflict", note)))
+    return tuple(staying), findings
+
+
+def _contradiction(name: str, type_: RecordType) -> SourceFinding:
+    note = (
+        f"{name} {type_} is not published: this object also asks for the CNAME or alias that is live there."
+        " Remove one of the two"
+    )
+    subject = Subject(type=type_)
+    return SourceFinding("RecordTypesConflict", note, difference=Difference.LIVE_CNAME, subject=subject)

@@ -275,3 +275,49 @@ async def test_a_successor_that_only_the_cache_still_has_does_not_count(name: On
     await world.settle(30)
 
     assert "A" in name.types()
+
+
+def entries(*parts: Document) -> Document:
+    """Return one DNSEndpoint with the entries of several."""
+    return parts[0] | {"spec": {"endpoints": [entry for part in parts for entry in part["spec"]["endpoints"]]}}
+
+
+BESIDE_A_CNAME = {"TXT": "verify=1", "MX": "10 mail.example.net", "A": "192.0.2.7", "CAA": '0 issue "ca.example.net"'}
+
+
+@pytest.mark.parametrize("type_", BESIDE_A_CNAME)
+@pytest.mark.parametrize("target", [CDN, "new.example.net"])
+async def test_an_entry_beside_a_live_cname_is_refused_and_deletes_nothing(
+    name: OneName, type_: str, target: str
+) -> None:
+    await put(name, endpoint("CNAME", CDN), DNS_ENDPOINTS)
+    await put(name, entries(endpoint("CNAME", target), endpoint(type_, BESIDE_A_CNAME[type_])), DNS_ENDPOINTS)
+    await restart(name.world)
+    await name.run()
+
+    assert (sorted(name.answers), name.types(), name.types(deleting=True)) == (["CNAME"], ["CNAME"], [])
+    events = [name.world.api.read(EVENTS, key) for key in name.world.api.keys(EVENTS)]
+    notes = {event["note"] for event in events if event["reason"] == "RecordTypesConflict"}
+    assert [note.partition(":")[0] for note in notes] == ["spec.endpoints[1]"]
+
+
+async def test_an_annotated_address_beside_a_live_cname_deletes_nothing(name: OneName) -> None:
+    await put(name, HOST)
+    await put(name, service(named(target=f"{CDN},192.0.2.7")))
+
+    assert (sorted(name.answers), name.types()) == (["CNAME"], ["CNAME"])
+
+
+async def test_a_name_that_has_switched_does_not_switch_back(name: OneName) -> None:
+    await put(name, endpoint("TXT", "verify=1"), DNS_ENDPOINTS)
+    await put(name, entries(endpoint("CNAME", CDN), endpoint("TXT", "verify=1")), DNS_ENDPOINTS)
+
+    assert (sorted(name.answers), name.types()) == (["TXT"], ["TXT"])
+
+
+async def test_the_refused_entry_is_published_once_the_cname_is_removed(name: OneName) -> None:
+    await put(name, endpoint("CNAME", CDN), DNS_ENDPOINTS)
+    await put(name, entries(endpoint("CNAME", CDN), endpoint("TXT", "verify=1")), DNS_ENDPOINTS)
+    await put(name, endpoint("TXT", "verify=1"), DNS_ENDPOINTS)
+
+    assert (sorted(name.answers), name.types()) == (["TXT"], ["TXT"])

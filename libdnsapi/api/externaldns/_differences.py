@@ -36,6 +36,7 @@ class Difference(StrEnum):
     NEGATED_HOST = "negated-host"
     OWN_ANNOTATIONS = "own-annotations"
     SEVERAL_TARGETS = "several-targets"
+    LIVE_CNAME = "live-cname"
     UNEVEN_FAMILIES = "uneven-families"
     ACME_SOLVERS = "acme-solvers"
     UNUSABLE_TARGETS = "unusable-targets"
@@ -247,6 +248,12 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         "uses the first of several host names in alphabetical order",
         "sends all, which most providers refuse",
         "Give the name one host name as its target",
+        _ANY,
+    ),
+    Difference.LIVE_CNAME: Explanation(
+        "keeps a live CNAME or alias while its object asks for it, and refuses the records that would replace it",
+        "deletes the CNAME when the name also gets addresses",
+        "Remove the CNAME's entry or target from the object",
         _ANY,
     ),
     Difference.UNEVEN_FAMILIES: Explanation(
