@@ -471,7 +471,7 @@ class Service(Protocol):
     async def version(self, zone_id: str, *, priority: Priority = Priority.DRIFT) -> str:
         """Return a value that changes whenever the zone changes, with one cheap call.
 
-        Empty if the provider has none.
+        Empty if the provider has none. If it is a number that each call raises by one, our own changes cause no list.
         """
         del zone_id, priority
         return ""

@@ -149,3 +149,19 @@ async def test_a_name_can_be_used_again_while_reads_still_show_the_deleted_recor
     await while_it_lags(world, *(() if is_deleted(world, "reused") else (leaving(a("reused")),)), heir)
     await caught_up(world, lagging)
     assert (world.programmed("heir"), await addresses(lagging.primary, "reused")) == ("True Programmed", ["192.0.2.2"])
+
+
+async def test_our_own_write_hides_no_deletion_by_a_stranger(server: NameServer) -> None:
+    world = await settled(server, a("hidden"))
+    other = await zone_on(server)
+    await other.set_items(a("hidden") | {"adoption": {"enabled": True}})
+    await other.run()
+    await other.set_items(leaving(a("hidden") | {"adoption": {"enabled": True}}))
+    await other.run()
+    assert await addresses(server, "hidden") == []
+
+    await world.set_items(a("hidden"), a("hiding"))
+    await world.run()
+    await world.pass_time(2 * VERSION_INTERVAL)
+
+    assert await addresses(server, "hidden") == ["192.0.2.1"]

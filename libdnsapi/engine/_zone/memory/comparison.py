@@ -28,14 +28,28 @@ class Comparison:
     """The last reconcile request (annotation reconcile-request) that was answered."""
     compared_at: datetime | None = None
     """When the last complete list was read."""
+    _accepted: int = 0
+    """How many of our calls the provider has accepted. The next two fields are earlier values of this count."""
+    _accepted_at_version: int = 0
+    _accepted_at_list: int = 0
 
     def version_read(self, version: str) -> None:
-        """Store the zone's version after our own change, so that this change alone does not cause a complete list."""
-        self.version, self.outdated = version, False
+        """Store the zone's version after our own changes, if they alone explain it.
+
+        Otherwise the old version stays, so that the next look at the version finds the change of somebody else.
+        """
+        self.outdated = False
+        own_changes = self._accepted - self._accepted_at_version
+        if version.isdecimal() and self.version.isdecimal() and int(version) == int(self.version) + own_changes:
+            self.version, self._accepted_at_version = version, self._accepted
+
+    def batch_accepted(self) -> None:
+        """Count a call that has raised the zone's version."""
+        self._accepted += 1
 
     def list_began(self, listing: RecordListing) -> None:
         """Remember a listing of the whole zone while its pages are being read."""
-        self.listing = listing
+        self.listing, self._accepted_at_list = listing, self._accepted
 
     def list_failed(self) -> None:
         """Drop the pages that were read so far."""
@@ -53,6 +67,7 @@ class Comparison:
         """Note that the listing of the whole zone is complete."""
         self.compared_at, self.listing, self.request = now, None, listing.request
         self.version, self.list_at = listing.version, None if listing.whole else self.list_at
+        self._accepted_at_version = self._accepted_at_list
 
     def make_due(self) -> None:
         """Compare the whole zone at the next observation."""

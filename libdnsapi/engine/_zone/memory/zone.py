@@ -178,6 +178,7 @@ class ZoneMemory:
     ) -> None:
         """Note that the provider accepted a batch. Without a change id, it is complete."""
         self.content.names_changed(group.name for group in batch)
+        self.comparison.batch_accepted()
         self.polling.batch_accepted(change_id, now, settings)
         self.backoffs.writing.clear()
         self.attempts.batch_accepted(batch, now, settings)
