@@ -7,6 +7,20 @@ pipelines, Zones ─► PipelineReconciler ─► table of pipelines ──┘
 from typing import Any
 
 from libdnsapi._acme.caches import PolicyCaches
+from libdnsapi._sources.kinds.table import adapters_of
+from libdnsapi._sources.objects.adapters import Adapter, Claimants
+from libdnsapi._sources.objects.endpoints import HostKey, SourceKey
+from libdnsapi._sources.objects.evaluations import Evaluations
+from libdnsapi._sources.objects.installed import (
+    CUSTOM_RESOURCE_DEFINITIONS,
+    CustomResourceDefinition,
+    trim_definition,
+)
+from libdnsapi._sources.objects.sources import SourceWatches
+from libdnsapi._sources.objects.waits import Wait
+from libdnsapi._sources.pipelines.accounts.table import ACCOUNT_TYPES
+from libdnsapi._sources.pipelines.tables import PipelineStores, PipelineTables
+from libdnsapi._sources.records.withholding import Held
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.externaldns.dnsprovider import (
@@ -23,27 +37,14 @@ from libdnsapi.runtime.store import Change
 from libdnsapi.runtime.workqueue import WorkQueue
 from sources_controller.events import SourceEvents
 from sources_controller.filter_warning import FilterWarning
-from sources_controller.kinds.table import adapters_of
 from sources_controller.metrics import SourcesMetrics
-from sources_controller.objects.adapters import Adapter, Claimants
 from sources_controller.objects.cluster_domain import cluster_domain
 from sources_controller.objects.discovery import KindDiscovery
-from sources_controller.objects.endpoints import HostKey, SourceKey
-from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import Grace
-from sources_controller.objects.installed import (
-    CUSTOM_RESOURCE_DEFINITIONS,
-    CustomResourceDefinition,
-    trim_definition,
-)
 from sources_controller.objects.references import References
-from sources_controller.objects.sources import SourceWatches
-from sources_controller.objects.waits import Wait
-from sources_controller.objects.watches import Tasks, Watch, all_settled
-from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
+from sources_controller.objects.watches import ClusterWatch, Tasks, all_settled
 from sources_controller.pipelines.reconciler import TABLE, PipelineReconciler
 from sources_controller.pipelines.selectable import Selectable
-from sources_controller.pipelines.tables import PipelineStores, PipelineTables
 from sources_controller.reconciler import SourceReconciler
 from sources_controller.records.bulks import Bulks
 from sources_controller.records.deleted_members import DeletedMembers
@@ -54,7 +55,6 @@ from sources_controller.records.outages import Outages
 from sources_controller.records.publication import Publication
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, HostReconciler
 from sources_controller.records.waiting import WaitingHosts
-from sources_controller.records.withholding import Held
 from sources_controller.remarks import Remarks
 from sources_controller.settings import SourcesSettings
 
@@ -106,7 +106,7 @@ class Assembly:
         )
         self._sources = SourceWatches(
             evaluations=self.evaluations,
-            make=lambda kind: Watch(kind, manager, self._tasks),
+            make=lambda kind: ClusterWatch(kind, manager, self._tasks),
             claimants=Claimants(self._references, settings.rules(cluster_domain()), settings.objects()),
             namespaces=self._namespaces,
             add=self._source_queue.add,

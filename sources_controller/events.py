@@ -6,13 +6,13 @@ from dataclasses import replace
 from functools import partial
 from typing import Literal
 
+from libdnsapi._sources.objects.annotations import SourceFinding, Subject
+from libdnsapi._sources.objects.endpoints import LIVE, NOT_SELECTED, SourceKey
 from libdnsapi.api.externaldns._open_endpoints import entry_path
 from libdnsapi.api.meta import ObjectKey, ObjectReference
 from libdnsapi.dns._endpoint_entries import family
 from libdnsapi.runtime.events import Event, EventRecorder
 from sources_controller.metrics import SourcesMetrics
-from sources_controller.objects.annotations import SourceFinding, Subject
-from sources_controller.objects.endpoints import LIVE, NOT_SELECTED, SourceKey
 
 EVALUATION = "evaluation"
 ENTRIES_SHOWN = 5

@@ -5,10 +5,10 @@ from datetime import timedelta
 
 import structlog
 
+from libdnsapi._sources.objects.endpoints import LEFT_OUT_BY_FILTER, HostKey
+from libdnsapi._sources.records.withholding import Held
 from libdnsapi.runtime.clock import Clock
-from sources_controller.objects.endpoints import LEFT_OUT_BY_FILTER, HostKey
 from sources_controller.objects.grace import Grace
-from sources_controller.records.withholding import Held
 
 PERIOD = timedelta(seconds=2)
 

@@ -8,17 +8,17 @@ from typing import Any
 
 import structlog
 
+from libdnsapi._sources.objects.adapters import Adapter
+from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.objects.endpoints import HostKey, Lack, SourceEvaluation, SourceHold, SourceKey
+from libdnsapi._sources.objects.evaluations import Evaluations
+from libdnsapi._sources.objects.readings import ALL_COMPATIBLE, DEFAULT, Reading
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import UndecodableError
 from libdnsapi.runtime.reconciler import Result
-from sources_controller.objects.adapters import Adapter
-from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import HostKey, Lack, SourceEvaluation, SourceHold, SourceKey
-from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace
 from sources_controller.objects.lost_names import LostNames, Published
-from sources_controller.objects.readings import ALL_COMPATIBLE, DEFAULT, Reading
 from sources_controller.remarks import Remarks
 
 WITHDRAWAL_DELAY = timedelta(seconds=1)

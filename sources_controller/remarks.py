@@ -6,12 +6,12 @@ mistake.
 
 from collections.abc import Callable, Sequence
 
+from libdnsapi._sources.objects.annotations import UNSUPPORTED, Annotations, SourceFinding
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceKey
+from libdnsapi._sources.objects.metadata import SourceMetadata
+from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi.api.selectors import LabelSelector
 from sources_controller.events import EVALUATION, SourceEvents
-from sources_controller.objects.annotations import UNSUPPORTED, Annotations, SourceFinding
-from sources_controller.objects.endpoints import SourceEvaluation, SourceKey
-from sources_controller.objects.metadata import SourceMetadata
-from sources_controller.pipelines.model import PipelineTable
 
 Findings = Callable[[SourceEvaluation], Sequence[SourceFinding]]
 """Returns the findings of an evaluation or of one of its variants."""

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from core_controller.settings import CoreSettings
 from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONG_SERIES, LONGEST_COLLECTING
 from kubectl_dns.inputs import limits as files
+from libdnsapi._sources.pipelines.status import MAX_ZONES
+from libdnsapi._sources.templates import lexer, parser, values
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_GRANTS
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
@@ -23,8 +25,6 @@ from rfc2136_controller.transfers import TransferLimits
 from route53_controller.aws.wire import sizes
 from route53_controller.aws.wire.values import TXT_VALUE_LIMIT
 from route53_controller.settings import Route53Settings
-from sources_controller.pipelines.status import MAX_ZONES
-from sources_controller.templates import lexer, parser, values
 from tools.generated import ROOT, run
 from webhook.acme import orders
 from webhook.configuration import TIMEOUT_SECONDS

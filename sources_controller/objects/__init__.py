@@ -1,1 +1,1 @@
-"""Turns one source object into endpoints. All kinds of sources share this code."""
+"""Watches source objects and what they refer to, and times their holds."""

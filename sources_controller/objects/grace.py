@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Generic, TypeVar
 
+from libdnsapi._sources.objects.waits import Wait
 from libdnsapi.runtime.clock import Clock
-from sources_controller.objects.waits import Wait
 
 K = TypeVar("K", bound=Hashable)
 C = TypeVar("C", bound=Hashable)

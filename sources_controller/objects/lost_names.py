@@ -6,8 +6,7 @@ These are names that came from earlier settings of the controller, and names tha
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
-from libdnsapi.api.dns.bodies import RecordType
-from sources_controller.objects.endpoints import (
+from libdnsapi._sources.objects.endpoints import (
     LEFT_OUT_BY_FILTER,
     HostKey,
     SourceEndpoint,
@@ -15,6 +14,7 @@ from sources_controller.objects.endpoints import (
     SourceKey,
     WithheldCause,
 )
+from libdnsapi.api.dns.bodies import RecordType
 
 OF_OTHER_SETTINGS = WithheldCause(
     LEFT_OUT_BY_FILTER,

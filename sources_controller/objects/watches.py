@@ -4,36 +4,21 @@ A kind is *seen* if its store has a complete list and it is still served. Only a
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable, Iterator
+from collections.abc import Awaitable, Callable, Iterable
 from contextvars import Context
-from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, Generic, TypeVar
+from typing import Any, TypeVar
 
-from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType
-from libdnsapi.runtime.indexer import Indexers, Trim
+from libdnsapi._sources.objects.installed import KindTable
+from libdnsapi._sources.objects.watches import Watch, WatchedKind
+from libdnsapi.api.meta import KubernetesObject, ResourceType
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.manager import Manager
-from libdnsapi.runtime.store import Change, Store
-from sources_controller.objects.installed import KindTable
+from libdnsapi.runtime.store import Change
 from sources_controller.objects.removals import RemovalCheck
 
 T = TypeVar("T", bound=KubernetesObject)
 Listener = Callable[[Change[T]], None]
-
-
-@dataclass(frozen=True)
-class WatchedKind(Generic[T]):
-    """A kind to be watched while the cluster serves it, in the version that it prefers."""
-
-    kind: str
-    group: str
-    plural: str
-    model: type[T]
-    indexers: Indexers[T] = field(default_factory=dict)
-    trim: Trim | None = None
-    aggregated_version: str = ""
-    """The version to try if no CRD defines the kind, because an aggregated API server may serve it."""
 
 
 class Tasks:
@@ -60,13 +45,12 @@ class Tasks:
             await asyncio.gather(*self._tasks, return_exceptions=True)
 
 
-class Watch(Generic[T]):
+class ClusterWatch(Watch[T]):
     """The watch of one kind. It has no informer while the kind is not served."""
 
     def __init__(self, kind: WatchedKind[T], manager: Manager, tasks: Tasks) -> None:
         """Prepare the watch. It starts with `follow`."""
-        self.kind = kind
-        self.resource: ResourceType | None = None
+        super().__init__(kind)
         self._table = KindTable()
         self._manager = manager
         self._tasks = tasks
@@ -76,11 +60,6 @@ class Watch(Generic[T]):
         self._removals = RemovalCheck(manager.client)
         self._listeners: list[Listener[T]] = [self._removals.note]
         self._seen_listeners: list[Callable[[], None]] = []
-
-    @property
-    def store(self) -> Store[T] | None:
-        """The cache; None while the kind was never served."""
-        return self._informer.store if self._informer is not None else None
 
     @property
     def installed_at(self) -> datetime | None:
@@ -115,27 +94,6 @@ class Watch(Generic[T]):
         """Raise ConflictError if objects may be missing only because the kind's CRD was deleted."""
         if self._had_definition:
             await self._removals.confirm(f"{self.kind.plural}.{self.kind.group}", self.installed_at)
-
-    def get(self, key: ObjectKey) -> T | None:
-        """Return an object from the cache."""
-        return self.store.get(key) if self.store is not None else None
-
-    def raw(self, key: ObjectKey) -> bytes | None:
-        """Return an object's bytes, as far as they are kept."""
-        return self.store.raw(key) if self.store is not None else None
-
-    def keys(self) -> list[ObjectKey]:
-        """Return the keys of all objects in the cache."""
-        return self.store.keys() if self.store is not None else []
-
-    def objects(self, keys: Iterable[ObjectKey] | None = None) -> Iterator[T]:
-        """Yield the objects with these keys that are in the cache; without keys all, in their order."""
-        wanted = sorted(self.keys()) if keys is None else keys
-        return (found for key in wanted if (found := self.get(key)) is not None)
-
-    def by_index(self, name: str, value: str) -> list[ObjectKey]:
-        """Return the keys of the objects that have a value in an index."""
-        return self.store.by_index(name, value) if self.store is not None else []
 
     def add_listener(self, listener: Listener[T]) -> None:
         """Register a listener for all changes, also across informers. Call it before `follow`."""
@@ -174,7 +132,7 @@ class Watch(Generic[T]):
         )
         for listener in self._listeners:
             informer.add_listener(listener)
-        self._informer = informer
+        self._informer, self.store = informer, informer.store
         self._task = self._tasks.start(f"watch-{resource.plural}", self._run(informer))
 
     async def _run(self, informer: Informer[T]) -> None:

@@ -1,1 +1,1 @@
-"""DNSProviders and ClusterDNSProviders: routes endpoints to Zones, and creates the objects of managed pipelines."""
+"""Writes the statuses of pipelines, and the objects of managed ones."""

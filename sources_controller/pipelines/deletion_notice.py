@@ -1,11 +1,11 @@
 """The Event about a deleted pipeline: its records stay, and how to delete them."""
 
+from libdnsapi._sources.pipelines.model import PipelineObject
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import reference_to
 from libdnsapi.runtime.events import Event
-from sources_controller.pipelines.model import PipelineObject
 
 
 def deletion_notice(source: PipelineObject) -> Event:

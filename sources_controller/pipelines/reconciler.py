@@ -5,6 +5,23 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import timedelta
 
+from libdnsapi._sources.patches import replacing
+from libdnsapi._sources.pipelines.followers import without_followers
+from libdnsapi._sources.pipelines.inheritance import label_of
+from libdnsapi._sources.pipelines.managed import (
+    ManagedObject,
+    found_zones,
+    inherited_objects,
+    managed_objects,
+    spec_problem,
+    zone_name,
+)
+from libdnsapi._sources.pipelines.model import Pipeline, PipelineObject
+from libdnsapi._sources.pipelines.new_ids import corrections, stands_for
+from libdnsapi._sources.pipelines.odd_zones import stopped_zones
+from libdnsapi._sources.pipelines.status import PipelineState, status_of
+from libdnsapi._sources.pipelines.tables import PipelineStores, PipelineTables
+from libdnsapi._sources.pipelines.zone_filter import matching_zones, private_zones, skipped_zones
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
@@ -19,24 +36,7 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 from sources_controller.metrics import SourcesMetrics
-from sources_controller.patches import replacing
-from sources_controller.pipelines.followers import without_followers
-from sources_controller.pipelines.inheritance import label_of
-from sources_controller.pipelines.managed import (
-    ManagedObject,
-    found_zones,
-    inherited_objects,
-    managed_objects,
-    spec_problem,
-    zone_name,
-)
-from sources_controller.pipelines.model import Pipeline, PipelineObject
-from sources_controller.pipelines.new_ids import corrections, stands_for
-from sources_controller.pipelines.odd_zones import stopped_zones
 from sources_controller.pipelines.omitted import Reported, omitted_names
-from sources_controller.pipelines.status import PipelineState, status_of
-from sources_controller.pipelines.tables import PipelineStores, PipelineTables
-from sources_controller.pipelines.zone_filter import matching_zones, private_zones, skipped_zones
 
 TABLE = ObjectKey("", "")
 """The queue key that triggers a rebuild of the table."""

@@ -4,15 +4,15 @@ from collections.abc import Callable
 from datetime import timedelta
 from typing import Any, TypeVar
 
+from libdnsapi._sources.kinds.gateway.source import GATEWAYS
+from libdnsapi._sources.kinds.gateway.targets import through
+from libdnsapi._sources.kinds.ingress.source import INGRESSES
+from libdnsapi._sources.objects.addresses import Addresses
+from libdnsapi._sources.objects.endpoints import Through
+from libdnsapi._sources.objects.watches import Watch, WatchedKind
+from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.runtime.clock import Clock
-from sources_controller.kinds.gateway.source import GATEWAYS
-from sources_controller.kinds.gateway.targets import through
-from sources_controller.kinds.ingress.source import INGRESSES
-from sources_controller.objects.addresses import Addresses
-from sources_controller.objects.endpoints import Through
-from sources_controller.objects.watches import Watch, WatchedKind
-from sources_controller.pipelines.model import Pipeline, PipelineTable
 
 T = TypeVar("T", bound=KubernetesObject)
 

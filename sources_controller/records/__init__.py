@@ -1,1 +1,1 @@
-"""Turns the endpoints of a host name into RecordSets."""
+"""Writes the RecordSets of host names."""

@@ -7,10 +7,10 @@ import asyncio
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable
 
+from libdnsapi._sources.objects.endpoints import HostKey
 from libdnsapi.runtime.backoff import TokenBucket
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.workqueue import WorkQueue
-from sources_controller.objects.endpoints import HostKey
 
 AT_ONCE = 20
 """More host names that change together are a bulk."""

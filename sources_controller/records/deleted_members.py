@@ -5,12 +5,12 @@ The sources may not read ledgers. So a member is forgotten after the delay, even
 
 from datetime import datetime
 
+from libdnsapi._sources.objects.endpoints import HostKey
+from libdnsapi._sources.records.plan import Delete, HostPlan, HostSnapshot
+from libdnsapi._sources.records.published import competes, has_record, set_key
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.runtime.clock import Clock
-from sources_controller.objects.endpoints import HostKey
 from sources_controller.objects.grace import End
-from sources_controller.records.plan import Delete, HostPlan, HostSnapshot
-from sources_controller.records.published import competes, has_record, set_key
 
 
 class DeletedMembers:

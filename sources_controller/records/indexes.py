@@ -2,16 +2,16 @@
 
 from collections.abc import Iterable
 
+from libdnsapi._sources.objects.endpoints import HostKey
+from libdnsapi._sources.records.previews import is_preview_owner
+from libdnsapi._sources.records.published import contributors_of, group_of, is_ours
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, PIPELINE_LABEL, POLICY_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
-from sources_controller.objects.endpoints import HostKey
 from sources_controller.pipelines.reconciler import BY_PIPELINE, REFUSED_BY_PIPELINE
 from sources_controller.records.outcomes import is_refused
-from sources_controller.records.previews import is_preview_owner
-from sources_controller.records.published import contributors_of, group_of, is_ours
 from sources_controller.records.reconciler import (
     BY_CONTRIBUTOR,
     BY_GROUP,

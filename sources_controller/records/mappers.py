@@ -4,6 +4,22 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
+from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.objects.endpoints import LIVE, HostKey, SourceKey
+from libdnsapi._sources.objects.evaluations import Evaluations
+from libdnsapi._sources.pipelines.inheritance import has_conflict
+from libdnsapi._sources.pipelines.tables import PipelineTables
+from libdnsapi._sources.records.adjustments import becomes_adjustable
+from libdnsapi._sources.records.published import (
+    contributors_of,
+    group_of,
+    is_live,
+    is_ours,
+    leaves_alias_behind,
+    pipeline_key,
+    settings_of,
+)
+from libdnsapi._sources.records.succession import progress
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -15,29 +31,13 @@ from libdnsapi.runtime.events import EventRecorder
 from libdnsapi.runtime.store import Change, Store
 from libdnsapi.runtime.workqueue import WorkQueue
 from sources_controller.events import SourceEvents
-from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import LIVE, HostKey, SourceKey
-from sources_controller.objects.evaluations import Evaluations
 from sources_controller.pipelines.deletion_notice import deletion_notice
 from sources_controller.pipelines.differences import changed_domains
-from sources_controller.pipelines.inheritance import has_conflict
 from sources_controller.pipelines.reconciler import TABLE
-from sources_controller.pipelines.tables import PipelineTables
-from sources_controller.records.adjustments import becomes_adjustable
 from sources_controller.records.bulks import Bulks
 from sources_controller.records.indexes import host_of
 from sources_controller.records.outcomes import is_progress, is_refused, outcome_findings, still_stands
-from sources_controller.records.published import (
-    contributors_of,
-    group_of,
-    is_live,
-    is_ours,
-    leaves_alias_behind,
-    pipeline_key,
-    settings_of,
-)
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_GROUP, BY_HOST, KEPT_BY_HOSTNAME
-from sources_controller.records.succession import progress
 
 STATUS_DELAY = timedelta(seconds=2)
 SEEN_DELAY = timedelta(seconds=1)

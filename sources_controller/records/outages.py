@@ -8,6 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import timedelta
 
+from libdnsapi._sources.objects.endpoints import HostKey
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.runtime._admission import unreachable_webhook
@@ -21,7 +22,6 @@ from libdnsapi.runtime.errors import (
     TooLargeError,
 )
 from libdnsapi.runtime.kubernetes import Kubernetes
-from sources_controller.objects.endpoints import HostKey
 from sources_controller.pipelines.reconciler import WEBHOOK_RETRY
 
 TRUSTED_FOR = timedelta(seconds=1)

@@ -1,13 +1,13 @@
 """Findings for the objects of a RecordSet when its status changes: refused, failed or live. Pure."""
 
+from libdnsapi._sources.objects.annotations import SourceFinding, Subject
+from libdnsapi._sources.objects.endpoints import LIVE
+from libdnsapi._sources.pipelines.status import PASSING
+from libdnsapi._sources.records.published import set_key
 from libdnsapi.api.conditions import Condition, ConditionType, changed, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
-from sources_controller.objects.annotations import SourceFinding, Subject
-from sources_controller.objects.endpoints import LIVE
-from sources_controller.pipelines.status import PASSING
-from sources_controller.records.published import set_key
 
 _HANDOVER = (
     "If this pipeline made that RecordSet and its objects are gone, the name moves here by itself after the grace time"

@@ -1,5 +1,11 @@
 """Executes the plan of a host name, with one write for each action, in order."""
 
+from libdnsapi._sources.objects.annotations import SourceFinding, Subject
+from libdnsapi._sources.objects.endpoints import HostKey, SourceKey
+from libdnsapi._sources.pipelines.model import Pipeline
+from libdnsapi._sources.records.plan import Action, Create, Delete, HostPlan, Mark, Orphan, Update
+from libdnsapi._sources.records.published import SetKey, is_ours
+from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
@@ -27,15 +33,9 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store
 from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
-from sources_controller.objects.annotations import SourceFinding, Subject
-from sources_controller.objects.endpoints import HostKey, SourceKey
-from sources_controller.pipelines.model import Pipeline
 from sources_controller.records.bulks import Bulks
 from sources_controller.records.field_owners import has_only_our_fields
 from sources_controller.records.outages import Blocked, Outages
-from sources_controller.records.plan import Action, Create, Delete, HostPlan, Mark, Orphan, Update
-from sources_controller.records.published import SetKey, is_ours
-from sources_controller.records.recordsets import DesiredRecordSet
 
 Refusals = list[tuple[SourceKey, SourceFinding]]
 

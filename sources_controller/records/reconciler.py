@@ -5,29 +5,29 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from libdnsapi._sources.objects.adapters import Adapter
+from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.objects.endpoints import HostKey, SourceEndpoint, SourceKey, WithheldCause
+from libdnsapi._sources.objects.evaluations import Evaluations
+from libdnsapi._sources.objects.readings import DEFAULT, Reading
+from libdnsapi._sources.objects.waits import Wait
+from libdnsapi._sources.pipelines.model import PipelineTable
+from libdnsapi._sources.records.plan import HostPlan, HostSnapshot
+from libdnsapi._sources.records.previews import plan_host
+from libdnsapi._sources.records.published import comes_from, contributors_of, group_of, is_ours, pipeline_key
+from libdnsapi._sources.records.withholding import Held
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 from sources_controller.events import SourceEvents
-from sources_controller.objects.adapters import Adapter
-from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import HostKey, SourceEndpoint, SourceKey, WithheldCause
-from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace
-from sources_controller.objects.readings import DEFAULT, Reading
-from sources_controller.objects.waits import Wait
-from sources_controller.pipelines.model import PipelineTable
 from sources_controller.records.deleted_members import DeletedMembers
 from sources_controller.records.kept_names import KeptNames
 from sources_controller.records.outcomes import is_settled, live_finding
-from sources_controller.records.plan import HostPlan, HostSnapshot
-from sources_controller.records.previews import plan_host
 from sources_controller.records.publication import Publication
-from sources_controller.records.published import comes_from, contributors_of, group_of, is_ours, pipeline_key
 from sources_controller.records.spent_grace import with_spent_grace
-from sources_controller.records.withholding import Held
 
 BY_HOST = "host"
 KEPT_BY_HOSTNAME = "kept"

@@ -7,9 +7,9 @@ from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 from datetime import timedelta
 
-from sources_controller.objects.endpoints import SourceKey
-from sources_controller.records.heirs import wait_for_heirs
-from sources_controller.records.plan import Action, Delete, HostSnapshot
+from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi._sources.records.heirs import wait_for_heirs
+from libdnsapi._sources.records.plan import Action, Delete, HostSnapshot
 
 
 def with_spent_grace(

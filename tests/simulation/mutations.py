@@ -34,6 +34,7 @@ PACKAGES = {
     "runtime": "libdnsapi.runtime",
     "route53": "route53_controller",
     "sources": "sources_controller",
+    "source_rules": "libdnsapi._sources",
     "bridge": "bridge_controller",
 }
 

@@ -1198,7 +1198,7 @@
   provider: sources
 - rule: A name stays in the parent until the child is delegated
   story: test_a_name_that_gets_an_undelegated_zone_answers_all_the_time
-  function: sources.pipelines.delegation:delegates
+  function: source_rules.pipelines.delegation:delegates
   old: report.leads_to(child.name_servers)
   new: 'True'
   provider: sources-child
@@ -1210,13 +1210,13 @@
   provider: sources
 - rule: A protected Zone keeps the last address of a load balancer
   story: test_a_name_answers_for_as_long_as_only_its_address_is_missing
-  function: sources.records.plan:_keep_address
+  function: source_rules.records.plan:_keep_address
   old: not snapshot.keeps_addresses
   new: 'True'
   provider: protected-sources
 - rule: A record stays for an object that waits for its address
   story: test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address
-  function: sources.records.plan:_stays_for_heirs
+  function: source_rules.records.plan:_stays_for_heirs
   old: wait in snapshot.waited
   new: 'True'
   provider: sources
@@ -1240,24 +1240,24 @@
   provider: sources
 - rule: The sources leave a copy of their RecordSet alone
   seed: 3
-  function: sources.records.plan:_unwanted
+  function: source_rules.records.plan:_unwanted
   old: ' or not is_as_made(record_set)'
   new: ''
   provider: sources
 - rule: A narrowed domain filter deletes nothing
   seed: 1
-  function: sources.records.plan:_unwanted
+  function: source_rules.records.plan:_unwanted
   old: not still_serves(pipeline, record_set, snapshot.host.hostname)
   new: 'False'
   provider: sources-pipelines
 - rule: The policy create-only edits nothing
   seed: 4
-  function: sources.records.plan:_plan_wanted
+  function: source_rules.records.plan:_plan_wanted
   old: wanted.pipeline.policy == "create-only"
   new: 'False'
   provider: sources-pipelines
 - rule: Only the policy sync deletes
-  function: sources.records.plan:_unwanted
+  function: source_rules.records.plan:_unwanted
   old: pipeline.policy != "sync"
   new: 'False'
   provider: sources-pipelines

@@ -5,12 +5,12 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.endpoints import read_options
+from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._alias_zones import alias_zone
-from sources_controller.objects.annotations import Annotations
-from sources_controller.objects.endpoints import read_options
-from sources_controller.pipelines.routing import ZonePlacement
 from tests.sources_controller.services import ELB, named, service
 from tests.sources_controller.services import endpoint as dns_endpoint
 from tests.sources_controller.test_contents import alias, endpoint, merged

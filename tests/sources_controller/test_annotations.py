@@ -2,9 +2,9 @@
 
 import pytest
 
+from libdnsapi._sources.objects.annotations import Annotations, ttl_seconds
+from libdnsapi._sources.objects.endpoints import read_options, sort_targets
 from libdnsapi.api._selector_text import parse_selector
-from sources_controller.objects.annotations import Annotations, ttl_seconds
-from sources_controller.objects.endpoints import read_options, sort_targets
 
 GA, ALPHA = "external-dns.kubernetes.io/", "external-dns.alpha.kubernetes.io/"
 

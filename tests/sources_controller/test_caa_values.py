@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
+from libdnsapi._sources.objects.endpoints import EndpointOptions
+from libdnsapi._sources.records.plan import Create, HostSnapshot
+from libdnsapi._sources.records.previews import plan_host
 from libdnsapi.api.dns.recordset import RecordSet
-from sources_controller.objects.endpoints import EndpointOptions
-from sources_controller.records.plan import Create, HostSnapshot
-from sources_controller.records.previews import plan_host
 from tests.sources_controller.test_plan import HOST, TABLE, endpoint, existing, plan
 
 GOOD = endpoint('0 issue "ca.example"', type_="CAA", source="good")

@@ -5,13 +5,13 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.cloudflare import CloudflareWish
+from libdnsapi._sources.objects.endpoints import read_options
+from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
-from sources_controller.objects.annotations import Annotations
-from sources_controller.objects.cloudflare import CloudflareWish
-from sources_controller.objects.endpoints import read_options
-from sources_controller.pipelines.routing import ZonePlacement
 from tests.sources_controller.test_contents import PLACEMENT, endpoint, merged
 from tests.sources_controller.test_deployments import warnings
 from tests.sources_controller.test_missing_addresses import LIVE, after, ingress

@@ -6,14 +6,14 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey
+from libdnsapi._sources.pipelines.routing import ZonePlacement
+from libdnsapi._sources.records.contents import merge
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.names import RFC2136_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.dns._alias_zones import AliasZone, alias_zone
 from libdnsapi.dns._endpoint_entries import body_of
-from sources_controller.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey
-from sources_controller.pipelines.routing import ZonePlacement
-from sources_controller.records.contents import merge
 from tests.sources_controller.test_routing import pipeline, zone
 
 ELB = "lb-1.eu-west-1.elb.amazonaws.com"

@@ -2,12 +2,12 @@
 
 import pytest
 
+from libdnsapi._sources.kinds.service.model import KubernetesService
+from libdnsapi._sources.objects.claimant import template_data
+from libdnsapi._sources.objects.go_fields import go_name
+from libdnsapi._sources.templates import MissingKey, parse
+from libdnsapi._sources.templates.values import as_value
 from libdnsapi.api.meta import JsonObject
-from sources_controller.kinds.service.model import KubernetesService
-from sources_controller.objects.claimant import template_data
-from sources_controller.objects.go_fields import go_name
-from sources_controller.templates import MissingKey, parse
-from sources_controller.templates.values import as_value
 
 NAMES = [
     ("spec", "Spec"),

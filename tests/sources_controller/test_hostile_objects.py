@@ -6,6 +6,12 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.endpoints import HostKey, SourceEvaluation, SourceHold, SourceKey
+from libdnsapi._sources.objects.evaluations import Evaluations
+from libdnsapi._sources.objects.sources import SourceWatches
+from libdnsapi._sources.objects.target_from import declared_targets, parse_reference
+from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns._labels import hashed
@@ -26,12 +32,6 @@ from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
-from sources_controller.objects.annotations import Annotations
-from sources_controller.objects.endpoints import HostKey, SourceEvaluation, SourceHold, SourceKey
-from sources_controller.objects.evaluations import Evaluations
-from sources_controller.objects.sources import SourceWatches
-from sources_controller.objects.target_from import declared_targets, parse_reference
-from sources_controller.pipelines.model import PipelineTable
 from sources_controller.reconciler import SourceReconciler
 from sources_controller.remarks import Remarks
 from tests.sources_controller.test_managed import SPEC as MANAGED

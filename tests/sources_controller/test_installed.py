@@ -2,7 +2,7 @@
 
 import pytest
 
-from sources_controller.objects.installed import CustomResourceDefinition, kind_table, preference
+from libdnsapi._sources.objects.installed import CustomResourceDefinition, kind_table, preference
 
 GROUP = "gateway.networking.k8s.io"
 

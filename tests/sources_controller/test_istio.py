@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.kinds.istio.evaluation import IstioGateway, VirtualService, binds
 from libdnsapi.api.meta import ResourceType
-from sources_controller.kinds.istio.evaluation import IstioGateway, VirtualService, binds
 from sources_controller.settings import ALL_SOURCES
 from tests.sources_controller.world import INGRESSES, PREFIX, SERVICES, World
 

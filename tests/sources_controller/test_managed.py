@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.pipelines.managed import spec_problem
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider
@@ -11,7 +12,6 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.route53._account import account_id
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 from libdnsapi.testing.faults import Fault, Verb, refused
-from sources_controller.pipelines.managed import spec_problem
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
 ROLE = "arn:aws:iam::111122223333:role/external-dns"

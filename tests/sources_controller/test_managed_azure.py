@@ -3,13 +3,13 @@
 import pytest
 
 from e2e.emulators.azure.world import CLIENT, GROUP, SUBSCRIPTION, TENANT
+from libdnsapi._sources.pipelines.accounts.azure import ACCOUNT
 from libdnsapi.api.azure._identity import AZURE_IDENTITIES
 from libdnsapi.api.azure._pipeline import TYPES
 from libdnsapi.api.azure._resources import ZoneScope
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProviderSpec
-from sources_controller.pipelines.accounts.azure import ACCOUNT
 from tests.sources_controller.test_managed_providers import apply, specs, started  # noqa: F401 — a fixture
 from tests.sources_controller.world import World
 

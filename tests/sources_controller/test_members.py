@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.kinds.table import KINDS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from libdnsapi.api.reasons import WarningReason
-from sources_controller.kinds.table import KINDS
 from tests.sources_controller import test_istio, test_openshift, test_traefik
 from tests.sources_controller.one_name import OneName
 from tests.sources_controller.services import ELB, endpoint, named, service

@@ -5,14 +5,14 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.objects.endpoints import HostKey, SourceEndpoint, SourceKey
+from libdnsapi._sources.pipelines.visibility import Visibility
+from libdnsapi._sources.records.plan import Create, Delete, HostSnapshot, Mark, Orphan, Update
+from libdnsapi._sources.records.previews import plan_host
+from libdnsapi._sources.records.recordsets import desired
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import RECORDSET_FINALIZER
-from sources_controller.objects.endpoints import HostKey, SourceEndpoint, SourceKey
-from sources_controller.pipelines.visibility import Visibility
-from sources_controller.records.plan import Create, Delete, HostSnapshot, Mark, Orphan, Update
-from sources_controller.records.previews import plan_host
-from sources_controller.records.recordsets import desired
 from tests.sources_controller.test_routing import pipeline, table, zone
 
 HOST = HostKey("apps", "www.example.com")

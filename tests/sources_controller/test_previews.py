@@ -5,13 +5,13 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.objects.endpoints import SourceEndpoint
+from libdnsapi._sources.pipelines.model import Pipeline
+from libdnsapi._sources.records.plan import Create, Delete, HostSnapshot, Update
+from libdnsapi._sources.records.previews import plan_host
+from libdnsapi._sources.records.recordsets import desired
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.recordset import RecordSet
-from sources_controller.objects.endpoints import SourceEndpoint
-from sources_controller.pipelines.model import Pipeline
-from sources_controller.records.plan import Create, Delete, HostSnapshot, Update
-from sources_controller.records.previews import plan_host
-from sources_controller.records.recordsets import desired
 from tests.core_controller.zoneunit.objects import condition
 from tests.sources_controller.test_plan import HOST, MAIN, OLD, endpoint, existing, kinds, plan
 from tests.sources_controller.test_routing import pipeline, table, zone

@@ -6,12 +6,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from libdnsapi._sources.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey, Wish
+from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable, TargetZone
+from libdnsapi._sources.pipelines.routing import route
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import ObjectKey
-from sources_controller.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey, Wish
-from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone
-from sources_controller.pipelines.routing import route
 
 PROVIDER = ProviderRef(name="route53.dns.appthrust.io", version="v1alpha1")
 

@@ -2,14 +2,14 @@
 
 import pytest
 
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.endpoints import read_options
+from libdnsapi._sources.objects.routing_wish import RoutingWish, RoutingWishError
+from libdnsapi._sources.records.object_names import RecordIdentity
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.route53.payloads import RecordSetOptions
-from sources_controller.objects.annotations import Annotations
-from sources_controller.objects.endpoints import read_options
-from sources_controller.objects.routing_wish import RoutingWish, RoutingWishError
-from sources_controller.records.object_names import RecordIdentity
 from tests.sources_controller.world import PREFIX
 
 CONTINENT, COUNTRY, STATE = (f"aws-geolocation-{part}-code" for part in ("continent", "country", "subdivision"))

@@ -4,14 +4,14 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.kinds.dnsendpoint.evaluation import evaluate_dns_endpoint
+from libdnsapi._sources.kinds.ingress.evaluation import Ingress, evaluate_ingress
+from libdnsapi._sources.kinds.service.evaluation import ServiceView, evaluate_service
+from libdnsapi._sources.kinds.service.model import EndpointSlice, KubernetesNode, KubernetesService
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceKey
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint
-from sources_controller.kinds.dnsendpoint.evaluation import evaluate_dns_endpoint
-from sources_controller.kinds.ingress.evaluation import Ingress, evaluate_ingress
-from sources_controller.kinds.service.evaluation import ServiceView, evaluate_service
-from sources_controller.kinds.service.model import EndpointSlice, KubernetesNode, KubernetesService
-from sources_controller.objects.annotations import Annotations
-from sources_controller.objects.claimant import Claimant, Rules
-from sources_controller.objects.endpoints import SourceEvaluation, SourceKey
 from tests.sources_controller.world import lapsed, published_values
 
 PREFIX = "external-dns.alpha.kubernetes.io/"

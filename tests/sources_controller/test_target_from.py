@@ -4,10 +4,9 @@ from typing import Any
 
 import pytest
 
-from libdnsapi.api.meta import ResourceType
-from sources_controller.objects.annotations import Annotations
-from sources_controller.objects.endpoints import SourceHold, Targets
-from sources_controller.objects.target_from import (
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.endpoints import SourceHold, Targets
+from libdnsapi._sources.objects.target_from import (
     Gone,
     Misused,
     Reference,
@@ -17,6 +16,7 @@ from sources_controller.objects.target_from import (
     resolve,
     scope_problem,
 )
+from libdnsapi.api.meta import ResourceType
 
 GRAMMAR = [
     ("services/lb#{{ .x }}", ("services", "", "", "lb", "{{ .x }}")),

@@ -4,16 +4,16 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.pipelines.model import hashed, pipeline_of
+from libdnsapi._sources.pipelines.regex_filter import RegexFilter
+from libdnsapi._sources.pipelines.zone_filter import admits_domain
+from libdnsapi._sources.pipelines.zone_ids import ZoneIDFilter
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, ZoneDiscovery
 from libdnsapi.testing.faults import Fault, refused
-from sources_controller.pipelines.model import hashed, pipeline_of
-from sources_controller.pipelines.regex_filter import RegexFilter
-from sources_controller.pipelines.zone_filter import admits_domain
-from sources_controller.pipelines.zone_ids import ZoneIDFilter
 from tests.sources_controller.services import service
 from tests.sources_controller.test_deployments import names, ready, warnings
 from tests.sources_controller.test_managed import SPEC

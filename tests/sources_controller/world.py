@@ -7,6 +7,7 @@ from typing import Any
 
 import orjson
 
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
@@ -19,7 +20,6 @@ from libdnsapi.runtime.settings import RuntimeSettings
 from libdnsapi.testing.clock import FakeClock, settle
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from sources_controller.assembly import add_sources
-from sources_controller.objects.endpoints import SourceEvaluation, SourceHold
 from sources_controller.settings import SourcesSettings
 
 CRDS = ResourceType(

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from libdnsapi._sources.pipelines import status
 from libdnsapi.api._source_advice import SOURCES
 from libdnsapi.api.advice import Advice
 from libdnsapi.api.reasons import WarningReason
 from route53_controller.dialect import Route53Dialect
-from sources_controller.pipelines import status
 from tools.event_advice import PIPELINES, ROUTE53, WARNINGS
 
 ROOT = Path(__file__).parents[2]
@@ -49,9 +49,9 @@ def constants(modules: list[ast.Module]) -> dict[str, str]:
     }
 
 
-def reasons(package: str) -> Iterator[str]:
+def reasons(*packages: str) -> Iterator[str]:
     """Yield what stands where a reason stands, as far as it is a text or the name of one."""
-    modules = trees(package)
+    modules = [module for package in packages for module in trees(package)]
     named = constants(modules)
     for node in (one for module in modules for one in ast.walk(module) if isinstance(one, ast.Call)):
         called = node.func.attr if isinstance(node.func, ast.Attribute) else getattr(node.func, "id", "")
@@ -70,7 +70,7 @@ def reasons(package: str) -> Iterator[str]:
 
 
 def test_every_reason_of_the_sources_is_explained() -> None:
-    assert {*reasons("sources_controller"), DELETED} == set(SOURCES)
+    assert {*reasons("sources_controller", "libdnsapi/_sources"), DELETED} == set(SOURCES)
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ import pytest
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.explain.sources.entries import judged
 from kubectl_dns.objects.source_kinds import KINDS, Source, requests_of
-from sources_controller.kinds.table import KINDS as SOURCE_FLAGS
+from libdnsapi._sources.kinds.table import KINDS as SOURCE_FLAGS
 from tests.kubectl_dns.explain.team import Team, explain
 
 NAME = "new.web.shop.test"

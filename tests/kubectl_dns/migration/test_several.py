@@ -2,10 +2,10 @@
 
 import pytest
 
+from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.google._pipeline import IMPERSONATE
 from libdnsapi.api.meta import ObjectKey
-from sources_controller.pipelines.model import Pipeline
 from tests.kubectl_dns.migration.installations import AWS, BIND, CLOUDFLARE, GOOGLE, deployment, from_secret, translated
 
 ROUTES = ("--provider=cloudflare", "--source=gateway-httproute")

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from sources_controller.kinds.table import KINDS
+from libdnsapi._sources.kinds.table import KINDS
 from sources_controller.settings import KNOWN_SOURCES
 
 _REPORT = """
@@ -33,7 +33,7 @@ STARTS = {
 NEVER_USED = {"core_controller.release", "httpx", "kubernetes_asyncio.client.models", "rich"}
 CEL = {"celpy", "lark", "pendulum", "re2"}
 UNUSED = {
-    "core": {"cryptography", "libdnsapi.engine", "sources_controller.kinds"},
+    "core": {"cryptography", "libdnsapi.engine", "libdnsapi._sources.kinds"},
     "sources": {"core_controller.zoneunit", "cryptography", "jsonschema_rs", "libdnsapi.engine", *CEL},
     "route53": {"anyio", "cryptography"},
     "webhook": {"libdnsapi.engine"},

@@ -2,6 +2,7 @@
 
 import asyncio
 
+from libdnsapi._sources.objects.installed import CUSTOM_RESOURCE_DEFINITIONS as DEFINITIONS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
@@ -10,7 +11,6 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.testing.world import ACCOUNTS
-from sources_controller.objects.installed import CUSTOM_RESOURCE_DEFINITIONS as DEFINITIONS
 from tests.simulation.judge.sight import blind_to_removal, check_other_account
 from tests.simulation.world.accounts import OTHER_ACCOUNT
 from tests.simulation.world.world import CLASS, World

@@ -2,13 +2,13 @@
 
 from typing import Any
 
-from sources_controller.kinds.gateway.evaluation import evaluate_route
-from sources_controller.kinds.gateway.model import Gateway, GatewayRoute
-from sources_controller.kinds.gateway.parents import GatewayFilters, Surroundings
-from sources_controller.kinds.gateway.targets import RouteView
-from sources_controller.objects.annotations import Annotations
-from sources_controller.objects.claimant import Claimant, Rules
-from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets
+from libdnsapi._sources.kinds.gateway.evaluation import evaluate_route
+from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayRoute
+from libdnsapi._sources.kinds.gateway.parents import GatewayFilters, Surroundings
+from libdnsapi._sources.kinds.gateway.targets import RouteView
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets
 from tests.sources_controller.world import lapsed
 
 ALL = {"namespaces": {"from": "All"}}

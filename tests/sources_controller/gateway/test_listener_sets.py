@@ -4,15 +4,15 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.kinds.gateway.evaluation import evaluate_route
+from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayRoute, ListenerSet
+from libdnsapi._sources.kinds.gateway.parents import GatewayFilters, ListenerSets, Surroundings
+from libdnsapi._sources.kinds.gateway.targets import RouteView
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceKey
 from libdnsapi.api._selector_text import parse_selector
 from libdnsapi.api.meta import NAMESPACES, ResourceType
-from sources_controller.kinds.gateway.evaluation import evaluate_route
-from sources_controller.kinds.gateway.model import Gateway, GatewayRoute, ListenerSet
-from sources_controller.kinds.gateway.parents import GatewayFilters, ListenerSets, Surroundings
-from sources_controller.kinds.gateway.targets import RouteView
-from sources_controller.objects.annotations import Annotations
-from sources_controller.objects.claimant import Claimant, Rules
-from sources_controller.objects.endpoints import SourceEvaluation, SourceKey
 from tests.sources_controller.world import (
     GATEWAY_GROUP,
     GATEWAYS,

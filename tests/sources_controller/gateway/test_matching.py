@@ -4,12 +4,12 @@ from typing import Any
 
 import pytest
 
+from libdnsapi._sources.kinds.gateway.parents import GatewayFilters
+from libdnsapi._sources.objects.claimant import Rules
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceKey
+from libdnsapi._sources.templates import parse
 from libdnsapi.api._selector_text import parse_selector
 from libdnsapi.api.meta import ObjectKey
-from sources_controller.kinds.gateway.parents import GatewayFilters
-from sources_controller.objects.claimant import Rules
-from sources_controller.objects.endpoints import SourceEvaluation, SourceKey
-from sources_controller.templates import parse
 from tests.sources_controller.gateway.routes import ADDRESS, ALL, evaluate, gateway, listener, parent
 from tests.sources_controller.world import published_values
 

@@ -4,9 +4,9 @@ import ipaddress
 
 import pytest
 
-from sources_controller.kinds.gateway.model import Gateway
-from sources_controller.objects.claimant import Rules
-from sources_controller.objects.endpoints import SourceHold, TargetNets, Targets
+from libdnsapi._sources.kinds.gateway.model import Gateway
+from libdnsapi._sources.objects.claimant import Rules
+from libdnsapi._sources.objects.endpoints import SourceHold, TargetNets, Targets
 from tests.sources_controller.gateway.routes import (
     evaluate,
     gateway,

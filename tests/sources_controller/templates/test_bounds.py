@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from sources_controller.templates import LimitError, ParseError, TemplateError, parse
-from sources_controller.templates.values import MAX_OUTPUT
+from libdnsapi._sources.templates import LimitError, ParseError, TemplateError, parse
+from libdnsapi._sources.templates.values import MAX_OUTPUT
 from tests.yardstick import least_seconds
 
 DATA = {"a": ["x" * 100] * 200, "s": "y" * 60_000, "n": 7, "m": {"k": {"k": {"k": "v"}}}, "null": None}

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from sources_controller.templates import EvaluationError, MissingKey, ParseError, TemplateError, parse
+from libdnsapi._sources.templates import EvaluationError, MissingKey, ParseError, TemplateError, parse
 
 GOLDEN = Path(__file__).parent / "golden"
 DATA = json.loads((GOLDEN / "inputs.json").read_text())["data"]

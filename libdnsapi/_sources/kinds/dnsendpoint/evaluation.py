@@ -1,0 +1,232 @@
+"""Evaluates ExternalDNS's DNSEndpoint objects, which list record sets in its own format. Pure."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from libdnsapi._sources.objects.annotations import (
+    NOTE_MAX_LENGTH,
+    TTL_MAX,
+    Annotations,
+    SourceFinding,
+    Subject,
+    choice_problem,
+    spelled_out,
+    yes_or_no,
+)
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.cloudflare import COMMENT, PROXIED, TAGS, CloudflareWish
+from libdnsapi._sources.objects.endpoints import (
+    ALIAS_TYPES,
+    TARGET_TYPES,
+    EndpointOptions,
+    Lack,
+    SourceEndpoint,
+    SourceEvaluation,
+    Targets,
+    alias_wish,
+    endpoints_of,
+    legal_hostnames,
+    unpublished,
+)
+from libdnsapi._sources.objects.readings import COMPATIBLE, WITH_OPT_IN, Reading
+from libdnsapi._sources.objects.routing_wish import PROPERTY, SETTINGS, RoutingWish
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
+from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.dns._endpoint_entries import ADDRESS_TYPES, TYPES, digests, refusal, texts
+from libdnsapi.dns._hostnames import canonical
+
+NEWER, CLOUDFLARE = ANNOTATION_PREFIXES
+"""The prefixes of Cloudflare's properties. The newer one is read only with `spec.compatibility`."""
+_RENAMED = {NEWER + name: CLOUDFLARE + name for name in (PROXIED, COMMENT, TAGS)}
+OPTIONS = {
+    "alias": "alias",
+    "aws/evaluate-target-health": "aws-evaluate-target-health",
+    CLOUDFLARE + PROXIED: PROXIED,
+}
+"""Properties that have the same meaning as the annotations with these names."""
+PROPERTIES = frozenset(
+    {
+        *OPTIONS,
+        "aws/hosted-zone-id",
+        "aws/target-hosted-zone",
+        CLOUDFLARE + COMMENT,
+        CLOUDFLARE + TAGS,
+        *(PROPERTY + name for name in SETTINGS),
+    }
+)
+"""The supported names in providerSpecific."""
+
+
+def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> SourceEvaluation:
+    """Return the endpoints of all entries, with findings for those that cannot be published."""
+    if (dismissed := claimant.dismissed) is not None:
+        names, _ = legal_hostnames((entry.dns_name for entry in source.spec.endpoints), wide=True)
+        return dismissed.omitting(names, Difference.ENDPOINT_CONTROLLER)
+    if claimant.annotations.ask_for_dns:
+        claimant = claimant.differing(Difference.ENDPOINT_ANNOTATIONS)
+    options, findings = claimant.options()
+    endpoints: list[SourceEndpoint] = []
+    bad: set[Subject] = set()
+    asked = tuple(
+        Subject(canonical(one.dns_name), one.record_type, one.set_identifier) for one in source.spec.endpoints
+    )
+    for index, (entry, digest) in enumerate(zip(source.spec.endpoints, digests(source), strict=True)):
+        made, problems = _entry(entry, claimant, options, rules)
+        endpoints += (replace(one, entry_digest=digest) for one in made)
+        findings += tuple(replace(one, entry=index) for one in problems)
+        for one in made:
+            if not (one.values or one.lack) and entry.record_type.strip().upper() in ("", one.type):
+                bad.add(_subject(one))
+    endpoints = [replace(one, incomplete=True) if _subject(one) in bad else one for one in endpoints]
+    endpoints += _untold(claimant, source, endpoints, options)
+    found = claimant.evaluation(tuple(endpoints), findings=findings, withheld=_left_out(claimant, source, rules))
+    found = replace(found, entries=asked)
+    return replace(found, varies_for=(COMPATIBLE,)) if any(map(_newer, source.spec.endpoints)) else found
+
+
+def _subject(endpoint: SourceEndpoint) -> Subject:
+    return Subject(endpoint.name, endpoint.type, endpoint.options.routing.identifier)
+
+
+def _newer(entry: EndpointEntry) -> dict[str, str]:
+    """Return a DNSEndpoint entry's Cloudflare properties that use the newer prefix, under their older names."""
+    return {
+        _RENAMED[one.name]: one.value for one in entry.provider_specific if one.name in _RENAMED and one.value.strip()
+    }
+
+
+def _entry(
+    entry: EndpointEntry, claimant: Claimant, options: EndpointOptions, rules: Rules
+) -> tuple[list[SourceEndpoint], tuple[SourceFinding, ...]]:
+    names, findings = claimant.legal((entry.dns_name,))
+    if claimant.reading.is_compatible:
+        full = (one.model_copy(update={"value": spelled_out(one.name, one.value)}) for one in entry.provider_specific)
+        entry = entry.model_copy(update={"provider_specific": tuple(full)})
+    own = _options(entry, options, claimant.reading)
+    refused = refusal(entry)
+    if refused is not None:
+        kept = (one for name in names for one in unpublished(name, _types(entry), claimant.key, claimant.created, own))
+        lack = Lack.TARGET if refused.lacks_targets else None
+        finding = SourceFinding(refused.reason, refused.note, lacks_targets=refused.lacks_targets)
+        return [replace(one, lack=lack) for one in kept], (*findings, finding)
+    findings += _remarks(entry, claimant.reading)
+    made: list[SourceEndpoint] = []
+    for name in names:
+        if entry.record_type not in ADDRESS_TYPES:
+            type_ = RecordType(entry.record_type)
+            made.append(SourceEndpoint(name, type_, texts(type_, entry.targets), claimant.key, claimant.created, own))
+            continue
+        targets, problems = claimant.targets(entry.targets)
+        like = SourceEndpoint(name, RecordType.A, (), claimant.key, claimant.created, own)
+        fitting = endpoints_of(like, rules.nets.only(targets))
+        problems += _misfits(entry, [one for one in fitting if not _fits(one, entry)])
+        # One bad target refuses the entry, as with all other types: the good ones alone would withdraw what it was.
+        made += unpublished(name, _types(entry), claimant.key, claimant.created, own) if problems else fitting
+        findings += problems
+    return made, findings
+
+
+def _left_out(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> tuple[SourceEndpoint, ...]:
+    """Return the addresses that the network filters exclude, by name."""
+    wanted: dict[str, Targets] = {}
+    for entry in source.spec.endpoints:
+        if entry.record_type in ADDRESS_TYPES:
+            for name in claimant.legal((entry.dns_name,))[0]:
+                wanted[name] = wanted.get(name, Targets()) | claimant.targets(entry.targets)[0]
+    return claimant.left_out(wanted, rules)
+
+
+def _untold(
+    claimant: Claimant, source: DNSEndpoint, endpoints: list[SourceEndpoint], options: EndpointOptions
+) -> list[SourceEndpoint]:
+    """Return endpoints that keep the existing records of entries whose names are invalid."""
+    nameless = [entry for entry in source.spec.endpoints if not claimant.legal((entry.dns_name,))[0]]
+    lost = {type_ for entry in nameless for type_ in _types(entry)}
+    covered = {(one.name, one.type) for one in endpoints}
+    key, created = claimant.key, claimant.created
+    missing = (
+        (name, type_) for name in {name for name, _ in covered} for type_ in lost if (name, type_) not in covered
+    )
+    return [one for name, type_ in sorted(missing) for one in unpublished(name, (type_,), key, created, options)]
+
+
+def _types(entry: EndpointEntry) -> tuple[RecordType, ...]:
+    """Return the types that an entry may have been published as. If its type is invalid, that is any type."""
+    if entry.record_type in ADDRESS_TYPES:
+        return TARGET_TYPES
+    return (RecordType(entry.record_type),) if entry.record_type in TYPES else tuple(RecordType)
+
+
+def _fits(endpoint: SourceEndpoint, entry: EndpointEntry) -> bool:
+    """Return True if the targets match the entry's type. An address record that is an alias has a host name."""
+    if endpoint.type is RecordType.CNAME and endpoint.options.alias_types:
+        return True
+    return entry.record_type in ("", endpoint.type)
+
+
+def _remarks(entry: EndpointEntry, reading: Reading) -> tuple[SourceFinding, ...]:
+    """Report the parts of an entry that have no effect: an invalid TTL, and unsupported properties."""
+    shown = entry.dns_name[:80]
+    found = []
+    if not 0 <= entry.record_ttl <= TTL_MAX:
+        found.append(
+            SourceFinding("InvalidTTL", f"{shown}: recordTTL is {entry.record_ttl}, but must be 1 to {TTL_MAX} seconds")
+        )
+    unknown = sorted({one.name for one in entry.provider_specific} - PROPERTIES - _RENAMED.keys())
+    if _newer(entry) and not reading.is_compatible:
+        note = f"{shown}: properties that begin with {NEWER} are ignored without {WITH_OPT_IN}"
+        found.append(SourceFinding("PropertyNotSupported", note))
+    if unknown:
+        note = f"{shown}: not supported, ignored: {', '.join(unknown)}"
+        found.append(SourceFinding("PropertyNotSupported", note[:NOTE_MAX_LENGTH]))
+    options = (
+        choice_problem(f"{shown}: {one.name}", option, one.value)
+        for one in entry.provider_specific
+        if (option := OPTIONS.get(_RENAMED.get(one.name, one.name)))
+    )
+    return (*found, *(problem for problem in options if problem is not None))
+
+
+def _misfits(entry: EndpointEntry, misfits: list[SourceEndpoint]) -> tuple[SourceFinding, ...]:
+    return tuple(
+        SourceFinding(
+            "InvalidTarget", f"{entry.dns_name[:80]}: {one.values[0]} is not a valid {entry.record_type} value"
+        )
+        for one in misfits
+    )
+
+
+def _options(entry: EndpointEntry, options: EndpointOptions, reading: Reading) -> EndpointOptions:
+    """Return the object's options, overridden by the entry's own."""
+    properties = {one.name: one.value for one in entry.provider_specific}
+    if reading.is_compatible:
+        properties |= _newer(entry)
+    health = yes_or_no(properties.get("aws/evaluate-target-health"))
+    alias, typed = alias_wish(properties.get("alias"))
+    if alias is None:
+        alias, typed = options.alias, options.alias_types
+    if alias and entry.record_type in ALIAS_TYPES:
+        typed = frozenset({RecordType(entry.record_type)})
+    return replace(
+        options,
+        ttl=entry.record_ttl if 0 < entry.record_ttl <= TTL_MAX else options.ttl,
+        alias=alias,
+        alias_types=typed,
+        alias_hosted_zone_id=properties.get("aws/target-hosted-zone", "").strip() or options.alias_hosted_zone_id,
+        pinned_zone_id=properties.get("aws/hosted-zone-id", "").strip() or options.pinned_zone_id,
+        evaluate_target_health=health if health is not None else options.evaluate_target_health,
+        cloudflare=CloudflareWish.read(lambda name: properties.get(CLOUDFLARE + name)).over(options.cloudflare),
+        routing=RoutingWish.read(entry.set_identifier, PROPERTY, properties.get).over(options.routing),
+        asked=True,
+        differences=(*options.differences, *_differences(entry, reading)),
+    )
+
+
+def _differences(entry: EndpointEntry, reading: Reading) -> Iterator[Difference]:
+    if _newer(entry) and not reading.is_compatible:
+        yield Difference.PROPERTY_PREFIX
+    yield from Annotations({one.name: one.value for one in entry.provider_specific}).prefix_differences
+    if any(entry.record_type == ("NS" if target.endswith(".") else "SRV") for target in entry.targets):
+        yield Difference.FINAL_DOTS

@@ -1,0 +1,15 @@
+"""DNSEndpoints as sources."""
+
+from libdnsapi._sources.kinds.dnsendpoint.evaluation import evaluate_dns_endpoint
+from libdnsapi._sources.objects.adapters import Adapter
+from libdnsapi._sources.objects.sources import SourceWatches
+from libdnsapi._sources.objects.watches import WatchedKind
+from libdnsapi.api.externaldns._open_endpoints import OpenDNSEndpoint
+from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
+
+DNS_ENDPOINTS = WatchedKind("DNSEndpoint", EXTERNALDNS_GROUP, "dnsendpoints", OpenDNSEndpoint)
+
+
+def dns_endpoints(sources: SourceWatches) -> Adapter[OpenDNSEndpoint]:
+    """Return the source for DNSEndpoints. They depend on no other kind."""
+    return Adapter(sources.watch_sources(DNS_ENDPOINTS), sources.claimants, evaluate_dns_endpoint)

@@ -1,0 +1,216 @@
+"""Which listeners of which Gateways a route is attached to. Pure.
+
+- A parent in status counts only if `spec.parentRefs` still has the same reference, in all fields.
+- An Accepted condition older than the route's generation holds the published records. Targets of Gateways that have
+  seen this generation are added meanwhile.
+- A route that a Gateway does not accept keeps its records for the grace time. Targets of other Gateways are added
+  meanwhile.
+"""
+
+from dataclasses import dataclass
+
+from libdnsapi._sources.kinds.gateway.model import (
+    GATEWAY_GROUP,
+    PROTOCOLS,
+    TCP_ROUTE,
+    Gateway,
+    GatewayRoute,
+    Listener,
+    ParentRef,
+    RouteParent,
+)
+from libdnsapi._sources.kinds.gateway.parents import (
+    Parent,
+    Surroundings,
+    admits,
+    find_parent,
+    is_listener_set,
+    is_parent,
+    is_selected,
+    not_admitted,
+    parent_key,
+)
+from libdnsapi._sources.objects.endpoints import SourceHold, WithheldCause
+from libdnsapi._sources.objects.readings import WITH_OPT_IN
+from libdnsapi.api.meta import ObjectKey
+
+
+@dataclass(frozen=True, slots=True)
+class Attachment:
+    """One Gateway, the listeners through which it serves the route, and their ListenerSet.
+
+    With a `cause`, the route requests this attachment but does not get it.
+    """
+
+    gateway: Gateway
+    listeners: tuple[Listener, ...]
+    listener_set: ObjectKey | None = None
+    cause: WithheldCause | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Attached:
+    """The attachments of a route.
+
+    Each of `holds` keeps some or all of its published records for a while. `withheld` are attachments that the route
+    requests and that another object refuses.
+    """
+
+    attachments: tuple[Attachment, ...] = ()
+    holds: tuple[SourceHold, ...] = ()
+    withheld: tuple[Attachment, ...] = ()
+
+
+def attached(route: GatewayRoute, kind: str, around: Surroundings) -> Attached:
+    """Return a route's attachments, and the reasons to keep its published records for now."""
+    relevant = _judgements(route, around)
+    stale = [parent.parent_ref for parent in relevant if _is_outdated(parent, route, around)]
+    current = [parent for parent in relevant if not _is_outdated(parent, route, around)]
+    accepted = [parent.parent_ref for parent in current if _is_accepted(parent)]
+    if not around.sets.seen and any(is_listener_set(ref) for ref in accepted):
+        note = "ListenerSets cannot be read; published records are kept"
+        return Attached(holds=(SourceHold("ListenerSetsNotRead", note, quiet=True),))
+    parents = [(ref, find_parent(ref, route, around)) for ref in accepted]
+    hidden = [ref for ref in route.spec.parent_refs if not is_selected(ref, route, around)]
+    looked_at = (*parents, *((ref, find_parent(ref, route, around)) for ref in hidden if is_parent(ref)))
+    found = [
+        one for ref, parent in looked_at if parent is not None for one in _attach(ref, parent, route, kind, around)
+    ]
+    holds = (
+        *(_outdated(ref, route) for ref in stale),
+        *(one for ref, parent in parents for one in _missing(ref, parent, route)),
+        *_refused(route, [*accepted, *stale], around),
+    )
+    serving = tuple(one for one in found if one.cause is None)
+    return Attached(serving, holds, tuple(one for one in found if one.cause is not None))
+
+
+def _missing(ref: ParentRef, parent: Parent | None, route: GatewayRoute) -> tuple[SourceHold, ...]:
+    """Return a reason to keep a route's records for the grace time if its parent or named listener does not exist."""
+    if parent is None:
+        return (SourceHold("GatewayNotFound", f"{ref.kind} {parent_key(ref, route)} does not exist", expires=True),)
+    if parent.cause is None and not any(_names(ref, listener) for listener in parent.listeners):
+        return (SourceHold("GatewayNotFound", f"there is no listener {_shown(ref, route)}", expires=True),)
+    return ()
+
+
+def _refused(route: GatewayRoute, others: list[ParentRef], around: Surroundings) -> tuple[SourceHold, ...]:
+    """Return a reason to keep a route's records for the grace time, for each parent that does not accept the route."""
+    known = {_identity(ref, route) for ref in others}
+    refs = [ref for ref in route.spec.parent_refs if is_selected(ref, route, around)]
+    return tuple(
+        SourceHold("RouteNotAccepted", f"{_shown(ref, route)} does not accept the route", expires=True, quiet=True)
+        for ref in refs
+        if _identity(ref, route) not in known
+    )
+
+
+def _shown(ref: ParentRef, route: GatewayRoute) -> str:
+    """Return a parent's name for messages, with the listeners that the reference selects."""
+    where = "".join(f" {part}" for part in (ref.section_name, ref.port) if part)
+    return f"{ref.kind} {parent_key(ref, route)}{where}"
+
+
+def _outdated(ref: ParentRef, route: GatewayRoute) -> SourceHold:
+    """Return the reason to keep a route's records while a parent has not processed the route's current generation."""
+    return SourceHold(
+        "RouteStatusOutdated",
+        f"{_shown(ref, route)} has not seen generation {route.metadata.generation} of the route yet; published records"
+        " stay until it has",
+        patient=True,
+    )
+
+
+def _is_outdated(parent: RouteParent, route: GatewayRoute, around: Surroundings) -> bool:
+    """Whether a parent's status is older than the route and will be updated."""
+    return _is_stale(parent, route.metadata.generation) and not _is_gone(parent.parent_ref, route, around)
+
+
+def _is_gone(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> bool:
+    """Whether a parent does not exist, so that its status will never be updated."""
+    return (around.sets.seen or not is_listener_set(ref)) and find_parent(ref, route, around) is None
+
+
+def _judgements(route: GatewayRoute, around: Surroundings) -> list[RouteParent]:
+    """Return the status entries that count: those of parents that are in the spec and pass the filters.
+
+    An old entry is dropped if another controller has written a newer one for the same parent. A Gateway that changed
+    its controller keeps the old controller's entry.
+    """
+    found = [parent for parent in _current_parents(route) if is_selected(parent.parent_ref, route, around)]
+    generation = route.metadata.generation
+    fresh = {_identity(one.parent_ref, route) for one in found if _is_judged(one) and not _is_stale(one, generation)}
+    return [one for one in found if not _is_stale(one, generation) or _identity(one.parent_ref, route) not in fresh]
+
+
+def _current_parents(route: GatewayRoute) -> list[RouteParent]:
+    """Return the status entries whose reference is still in the spec."""
+    wanted = {_identity(ref, route) for ref in route.spec.parent_refs}
+    return [parent for parent in route.status.parents if _identity(parent.parent_ref, route) in wanted]
+
+
+def _identity(ref: ParentRef, route: GatewayRoute) -> tuple[object, ...]:
+    return (ref.group, ref.kind, parent_key(ref, route), ref.section_name, ref.port)
+
+
+def _accepted_generations(parent: RouteParent) -> list[tuple[str, int]]:
+    return [(c.status, c.observed_generation) for c in parent.conditions if c.type == "Accepted"]
+
+
+def _is_accepted(parent: RouteParent) -> bool:
+    return any(status == "True" for status, _ in _accepted_generations(parent))
+
+
+def _is_judged(parent: RouteParent) -> bool:
+    return bool(_accepted_generations(parent))
+
+
+def _is_stale(parent: RouteParent, generation: int) -> bool:
+    """Whether a status is older than the route; one without a generation counts as current."""
+    return any(0 < observed < generation for _, observed in _accepted_generations(parent))
+
+
+def _attach(
+    ref: ParentRef, parent: Parent, route: GatewayRoute, kind: str, around: Surroundings
+) -> tuple[Attachment, ...]:
+    """Return the listeners that a reference selects: those that serve the route, and the others grouped by cause."""
+    by_cause: dict[WithheldCause | None, list[Listener]] = {}
+    for listener in parent.listeners:
+        if _names(ref, listener):
+            cause = parent.cause or _objection(listener, parent, route, kind, around)
+            by_cause.setdefault(cause, []).append(listener)
+    return tuple(
+        Attachment(parent.gateway, tuple(listeners), parent.listener_set, cause)
+        for cause, listeners in by_cause.items()
+    )
+
+
+def _names(ref: ParentRef, listener: Listener) -> bool:
+    """Return True if a reference selects a listener: by name, by port, or because it selects all."""
+    return ref.section_name in ("", listener.name) and ref.port in (None, listener.port)
+
+
+def is_tcp_at_tls(kind: str, listener: Listener) -> bool:
+    """Return True for a TCPRoute at a TLS listener, which can terminate TLS for it."""
+    return kind == TCP_ROUTE and listener.protocol == "TLS"
+
+
+def _objection(
+    listener: Listener, parent: Parent, route: GatewayRoute, kind: str, around: Surroundings
+) -> WithheldCause | None:
+    """Say why a listener does not serve a route: its protocol, or the kinds and namespaces that it admits."""
+    where = f"listener {listener.name} of Gateway {parent.gateway.key}"
+    if listener.protocol not in PROTOCOLS[kind] and not (
+        around.reading.is_compatible and is_tcp_at_tls(kind, listener)
+    ):
+        unless = f" without {WITH_OPT_IN}" if is_tcp_at_tls(kind, listener) else ""
+        return WithheldCause(
+            "NotAdmitted", f"{where} has the protocol {listener.protocol}, which serves no {kind}{unless}"
+        )
+    kinds = listener.allowed_routes.kinds
+    if kinds and not any(allowed.kind == kind and allowed.group == GATEWAY_GROUP for allowed in kinds):
+        return WithheldCause("NotAdmitted", f"{where} does not admit {kind}s", f"{where} no longer admits {kind}s")
+    rule, namespace = listener.allowed_routes.namespaces, route.metadata.namespace
+    if admits(rule, parent.namespace, namespace, around.namespace_labels):
+        return None
+    return not_admitted(f"Gateway {parent.gateway.key}", f"namespace {namespace}", rule)

@@ -1,0 +1,85 @@
+"""Derives the DNS names and targets of a Gateway API route. Pure."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from libdnsapi._sources.kinds.gateway.attachment import Attached, Attachment, attached, is_tcp_at_tls
+from libdnsapi._sources.kinds.gateway.model import ROUTES_WITH_HOSTNAMES
+from libdnsapi._sources.kinds.gateway.names import names_by_attachment
+from libdnsapi._sources.kinds.gateway.targets import Reached, RouteView, targets_at, through
+from libdnsapi._sources.kinds.gateway.withheld import withheld
+from libdnsapi._sources.objects.claimant import PICKED, UNNAMED, Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceEndpoint, SourceEvaluation, SourceHold, Targets, Through
+from libdnsapi._sources.objects.readings import COMPATIBLE
+from libdnsapi.api.externaldns._differences import Difference
+
+HOSTNAME_SOURCE = "gateway-hostname-source"
+
+
+def evaluate_route(view: RouteView, rules: Rules) -> SourceEvaluation:
+    """Return the endpoints of a route, or the reason to leave its published records unchanged."""
+    if (dismissed := view.claimant.dismissed) is not None:
+        return dismissed
+    found = attached(view.route, view.claimant.key.kind, view.around)
+    if differences := tuple(_differences(view, found)):
+        view = replace(view, claimant=view.claimant.differing(*differences))
+    evaluation = _evaluate(view, found, rules)
+    return replace(evaluation, varies_for=(COMPATIBLE,)) if Difference.TCP_AT_TLS in differences else evaluation
+
+
+def _differences(view: RouteView, found: Attached) -> Iterator[Difference]:
+    claimant = view.claimant
+    if claimant.annotations.get("target") is not None:
+        yield Difference.ROUTE_TARGET
+    if any(one.listener_set for one in found.attachments):
+        yield Difference.LISTENER_SETS
+    refusing = (listener for one in found.withheld for listener in one.listeners)
+    if not claimant.reading.is_compatible and any(is_tcp_at_tls(claimant.key.kind, one) for one in refusing):
+        yield Difference.TCP_AT_TLS
+
+
+def _evaluate(view: RouteView, found: Attached, rules: Rules) -> SourceEvaluation:
+    claimant, kind = view.claimant, view.claimant.key.kind
+    hold = next((one for one in found.holds if not claimant.is_over(one)), None)
+    own = view.route.spec.hostnames if kind in ROUTES_WITH_HOSTNAMES else ()
+    names, findings = claimant.picked_names(HOSTNAME_SOURCE, own, rules)
+    if hold is not None and not found.attachments:
+        return claimant.evaluation(hold=hold, withheld=withheld(view, names, found, rules))
+    findings += claimant.options()[1]
+    if not names and (_picks(claimant) or any(finding.reason in UNNAMED for finding in findings)):
+        return claimant.evaluation(hold=hold, findings=findings)
+    endpoints, lacking = _given(view, names_by_attachment(names, found.attachments), rules)
+    evaluation = claimant.evaluation(endpoints, hold or lacking, findings, withheld(view, names, found, rules))
+    if names and not own and not _picks(claimant):
+        of_listeners = {name for _, some in names_by_attachment((), found.attachments) for name in some}
+        evaluation = evaluation.omitting(of_listeners - {one.name for one in endpoints}, Difference.LISTENER_NAME)
+        templated, _ = claimant.names((), replace(rules, ignore_hostname_annotation=True))
+        evaluation = evaluation.omitting(set(templated) - set(names), Difference.TEMPLATE_NAMES)
+    return replace(evaluation, borrows_names=not names)
+
+
+def _picks(claimant: Claimant) -> bool:
+    """Return True if an annotation selects the origin of the route's names, which excludes those of listeners."""
+    return (claimant.annotations.get(HOSTNAME_SOURCE) or "").lower() in PICKED
+
+
+def _given(
+    view: RouteView, served: list[tuple[Attachment, tuple[str, ...]]], rules: Rules
+) -> tuple[tuple[SourceEndpoint, ...], SourceHold | None]:
+    """Return the endpoints of each name, from the Gateways that serve it.
+
+    A Gateway with unknown targets holds the published records. The other Gateways can still publish new names.
+    """
+    given: dict[tuple[Through, bool], dict[str, Targets]] = {}
+    lacking: list[SourceHold] = []
+    for attachment, names in served:
+        found = targets_at(view, attachment, rules) if names else Reached(Targets())
+        targets = view.claimant.settled(found.targets)
+        if isinstance(targets, SourceHold):
+            lacking.append(targets)
+            continue
+        wanted = given.setdefault((through(attachment.gateway), found.written), {})
+        for name in names:
+            wanted[name] = wanted.get(name, Targets()) | targets
+    endpoints = (view.claimant.publish(wanted, rules, by, written=written) for (by, written), wanted in given.items())
+    return tuple(one for some in endpoints for one in some), next(iter(lacking), None)

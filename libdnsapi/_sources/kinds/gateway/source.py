@@ -1,0 +1,122 @@
+"""Gateway API routes as sources: which other kinds are watched, and when routes are evaluated again."""
+
+from collections.abc import Callable, Mapping
+
+from libdnsapi._sources.kinds.gateway.evaluation import evaluate_route
+from libdnsapi._sources.kinds.gateway.model import (
+    GATEWAY,
+    GATEWAY_GROUP,
+    LISTENER_SET,
+    Gateway,
+    GatewayRoute,
+    ListenerSet,
+    trim_route,
+)
+from libdnsapi._sources.kinds.gateway.parents import (
+    ListenerSets,
+    Surroundings,
+    parent_gateways,
+    parent_listener_sets,
+)
+from libdnsapi._sources.kinds.gateway.targets import RouteView
+from libdnsapi._sources.objects.adapters import Adapter
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, Targets
+from libdnsapi._sources.objects.readings import Reading
+from libdnsapi._sources.objects.sources import SourceWatches
+from libdnsapi._sources.objects.watches import Change, WatchedKind
+from libdnsapi.api.meta import KubernetesObject, ObjectKey
+
+BY_GATEWAY = "gateway"
+BY_LISTENER_SET = "listener-set"
+BY_NAMESPACE = "namespace"
+GATEWAYS = WatchedKind(GATEWAY, GATEWAY_GROUP, "gateways", Gateway)
+LISTENER_SETS = WatchedKind(
+    LISTENER_SET,
+    GATEWAY_GROUP,
+    "listenersets",
+    ListenerSet,
+    {
+        BY_GATEWAY: lambda added: (str(added.gateway_key),) if added.gateway_key is not None else (),
+        BY_NAMESPACE: lambda added: (added.metadata.namespace,),
+    },
+)
+
+
+def routes(kind: str) -> Callable[[SourceWatches], Adapter[GatewayRoute]]:
+    """Return the factory for the source of one kind of route."""
+    watched = WatchedKind(
+        kind,
+        GATEWAY_GROUP,
+        f"{kind.lower()}s",
+        GatewayRoute,
+        {
+            BY_GATEWAY: lambda route: (str(key) for key in parent_gateways(route)),
+            BY_LISTENER_SET: lambda route: (str(key) for key in parent_listener_sets(route)),
+            BY_NAMESPACE: lambda route: (route.metadata.namespace,),
+        },
+        trim_route,
+    )
+    return lambda sources: _Routes(sources, watched).adapter
+
+
+class _Routes:
+    """Watches the routes of one kind, and their Gateways and ListenerSets."""
+
+    def __init__(self, sources: SourceWatches, kind: WatchedKind[GatewayRoute]) -> None:
+        """Start the watches. ListenerSets are watched too if the cluster serves them."""
+        self._sources = sources
+        self._routes = sources.watch_sources(kind)
+        self._gateways, self._listener_sets = sources.watch(GATEWAYS), sources.watch(LISTENER_SETS)
+        self._gateways.add_listener(self._gateway_changed)
+        self._listener_sets.add_listener(lambda change: self._look(BY_LISTENER_SET, str(change.key)))
+        for watch in (self._gateways, self._listener_sets):
+            watch.on_seen(lambda: sources.evaluate_all(self._routes))
+        sources.on_relabelled(lambda namespace: self._look_behind(BY_NAMESPACE, namespace))
+        self.adapter = Adapter(self._routes, sources.claimants, self._evaluate, needs=(self._gateways,))
+
+    def _gateway_changed(self, change: Change[Gateway]) -> None:
+        """Queue a Gateway's routes if a field that we read has changed. Other status fields change with every route."""
+        old, new, unread = change.old, change.new, {"metadata": {"resource_version"}}
+        if old is None or new is None or old.model_dump(exclude=unread) != new.model_dump(exclude=unread):
+            self._look_behind(BY_GATEWAY, str(change.key))
+
+    def _look(self, index: str, value: str) -> None:
+        self._sources.evaluate(self._routes, self._routes.by_index(index, value))
+
+    def _look_behind(self, index: str, value: str) -> None:
+        """Queue the routes of a Gateway or namespace, and those of its ListenerSets."""
+        self._look(index, value)
+        for key in self._listener_sets.by_index(index, value):
+            self._look(BY_LISTENER_SET, str(key))
+
+    def _evaluate(self, claimant: Claimant, route: GatewayRoute, rules: Rules) -> SourceEvaluation:
+        around = self._around(route, rules, claimant.reading)
+        by_gateways, by_sets = (self._declared(claimant, some) for some in (around.gateways, around.sets.found))
+        return evaluate_route(RouteView(claimant, route, around, by_gateways, by_sets), rules)
+
+    def _around(self, route: GatewayRoute, rules: Rules, reading: Reading) -> Surroundings:
+        """Return the objects that decide where a route is attached."""
+        sets = {one.key: one for one in self._listener_sets.objects(parent_listener_sets(route))}
+        behind = {key for one in sets.values() if (key := one.gateway_key) is not None}
+        gateways = {one.key: one for one in self._gateways.objects(parent_gateways(route) | behind)}
+        labels = {key.namespace: self._labels(key.namespace) for key in sets}
+        found = ListenerSets(sets, labels, self._listener_sets.seen)
+        return Surroundings(gateways, self._labels(route.metadata.namespace), rules.gateways, found, reading)
+
+    def _labels(self, namespace: str) -> dict[str, str]:
+        found = self._sources.namespaces.get(ObjectKey("", namespace))
+        return found.metadata.labels if found is not None else {}
+
+    def _declared(
+        self, route: Claimant, parents: Mapping[ObjectKey, KubernetesObject]
+    ) -> dict[ObjectKey, Targets | SourceHold]:
+        """Return the targets from the annotations of a route's Gateways and ListenerSets."""
+        found = {
+            key: self._sources.claimants.declared(
+                route.key, Annotations(parent.metadata.annotations), key.namespace, route.reading
+            )
+            for key, parent in parents.items()
+        }
+        return {key: targets for key, targets in found.items() if targets is not None}

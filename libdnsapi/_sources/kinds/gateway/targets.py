@@ -1,0 +1,65 @@
+"""Finds the targets of a route: its own, or those of its Gateway or ListenerSet. Pure."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import lru_cache
+
+from libdnsapi._sources.kinds.gateway.attachment import Attachment
+from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayRoute
+from libdnsapi._sources.kinds.gateway.parents import Surroundings
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import Lack, SourceHold, Targets, Through, outside, sort_targets
+from libdnsapi.api.meta import ObjectKey
+
+REACHED_BY = frozenset({"IPAddress", "Hostname"})
+"""The address types that can be published. The others have a meaning only to the Gateway's implementation."""
+
+
+@dataclass(frozen=True, slots=True)
+class RouteView:
+    """A route and all input for its evaluation, including the annotated targets of Gateways and ListenerSets."""
+
+    claimant: Claimant
+    route: GatewayRoute
+    around: Surroundings
+    declared: Mapping[ObjectKey, Targets | SourceHold] = field(default_factory=dict)
+    declared_by_sets: Mapping[ObjectKey, Targets | SourceHold] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class Reached:
+    """Targets, and whether they come from an annotation."""
+
+    targets: Targets | SourceHold
+    written: bool = False
+
+
+def through(gateway: Gateway) -> Through:
+    """Return the facts about a Gateway that pipelines select by."""
+    labels = tuple(sorted(gateway.metadata.labels.items()))
+    return _shared(gateway.key, gateway.spec.gateway_class_name, labels)
+
+
+@lru_cache(maxsize=1024)
+def _shared(key: ObjectKey, class_name: str, labels: tuple[tuple[str, str], ...]) -> Through:
+    """Return one object for all routes of a Gateway, so that thousands of them take no more memory."""
+    return Through(key, class_name, labels)
+
+
+def gateway_targets(gateway: Gateway, rules: Rules) -> Targets | SourceHold:
+    """Return the addresses of a Gateway. If it has none, the published records stay for the grace time."""
+    found, _ = sort_targets(one.value for one in gateway.status.addresses if one.type in REACHED_BY)
+    if targets := outside(found, rules.cluster_domain):
+        return targets
+    return SourceHold("GatewayWithoutAddress", f"Gateway {gateway.key} has no address", expires=True, lack=Lack.ADDRESS)
+
+
+def targets_at(view: RouteView, attachment: Attachment, rules: Rules) -> Reached:
+    """Return the route's own targets, else its ListenerSet's, else the Gateway's annotated ones, else its addresses."""
+    if view.claimant.declared is not None:
+        return Reached(view.claimant.declared, written=True)
+    by_set = view.declared_by_sets.get(attachment.listener_set) if attachment.listener_set is not None else None
+    declared = view.declared.get(attachment.gateway.key) if by_set is None else by_set
+    if declared is None:
+        return Reached(gateway_targets(attachment.gateway, rules))
+    return Reached(declared, written=True)

@@ -1,0 +1,13 @@
+"""Ingresses as sources."""
+
+from libdnsapi._sources.kinds.ingress.evaluation import Ingress, evaluate_ingress, trim_ingress
+from libdnsapi._sources.objects.adapters import Adapter
+from libdnsapi._sources.objects.sources import SourceWatches
+from libdnsapi._sources.objects.watches import WatchedKind
+
+INGRESSES = WatchedKind("Ingress", "networking.k8s.io", "ingresses", Ingress, trim=trim_ingress)
+
+
+def ingresses(sources: SourceWatches) -> Adapter[Ingress]:
+    """Return the source for Ingresses. They depend on no other kind."""
+    return Adapter(sources.watch_sources(INGRESSES), sources.claimants, evaluate_ingress)

@@ -1,0 +1,101 @@
+"""Istio's Gateways and VirtualServices as sources: which kinds are watched, and when they are evaluated again."""
+
+from collections.abc import Iterable, Iterator
+
+from libdnsapi._sources.kinds.istio.evaluation import (
+    ISTIO_GROUP,
+    IstioGateway,
+    IstioGatewayView,
+    VirtualService,
+    VirtualServiceView,
+    evaluate_istio_gateway,
+    evaluate_virtual_service,
+    selects,
+)
+from libdnsapi._sources.kinds.service.model import KubernetesService
+from libdnsapi._sources.kinds.service.source import SERVICES
+from libdnsapi._sources.objects.adapters import Adapter
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceEvaluation
+from libdnsapi._sources.objects.sources import SourceWatches
+from libdnsapi._sources.objects.watches import Change, WatchedKind
+from libdnsapi.api.meta import JsonObject, ObjectKey
+
+BY_GATEWAY = "gateway"
+
+
+def istio_gateways(sources: SourceWatches) -> Adapter[IstioGateway]:
+    """Return the source of Istio Gateways."""
+    gateways, around = sources.watch_sources(ISTIO_GATEWAYS), _Gateways(sources)
+    around.services.add_listener(lambda change: sources.evaluate(gateways, around.selecting(change)))
+    around.services.on_seen(lambda: sources.evaluate_all(gateways))
+
+    def evaluate(claimant: Claimant, gateway: IstioGateway, rules: Rules) -> SourceEvaluation:
+        return evaluate_istio_gateway(claimant, around.view(claimant, gateway), rules)
+
+    return Adapter(gateways, sources.claimants, evaluate, needs=(around.services,), legacy_ingress=True)
+
+
+def virtual_services(sources: SourceWatches) -> Adapter[VirtualService]:
+    """Return the source of VirtualServices."""
+    routes, around = sources.watch_sources(VIRTUAL_SERVICES), _Gateways(sources)
+
+    def look(gateways: Iterable[ObjectKey]) -> None:
+        for key in gateways:
+            sources.evaluate(routes, routes.by_index(BY_GATEWAY, str(key)))
+
+    around.gateways.add_listener(lambda change: look((change.key,)))
+    around.services.add_listener(lambda change: look(around.selecting(change)))
+    for watch in (around.gateways, around.services):
+        watch.on_seen(lambda: sources.evaluate_all(routes))
+
+    def evaluate(claimant: Claimant, found: VirtualService, rules: Rules) -> SourceEvaluation:
+        gateways = {key: around.gateways.get(key) for key in found.gateway_keys}
+        views = tuple(around.view(claimant, one) for one in gateways.values() if one is not None)
+        missing = tuple(key for key, one in gateways.items() if one is None)
+        return evaluate_virtual_service(VirtualServiceView(claimant, found, views, missing), rules)
+
+    return Adapter(routes, sources.claimants, evaluate, needs=(around.gateways, around.services), legacy_ingress=True)
+
+
+class _Gateways:
+    """Istio Gateways, with the Services that provide their addresses."""
+
+    def __init__(self, sources: SourceWatches) -> None:
+        """Start to watch the Gateways and the Services that they select."""
+        self.gateways, self.services = sources.watch(ISTIO_GATEWAYS), sources.watch(SERVICES)
+        self._claimants = sources.claimants
+
+    def view(self, source: Claimant, gateway: IstioGateway) -> IstioGatewayView:
+        """Return a Gateway's view for one source object. Its references are recorded for that object."""
+        annotations = Annotations(gateway.metadata.annotations)
+        declared = self._claimants.declared(
+            source.key, annotations, gateway.metadata.namespace, source.reading, legacy_ingress=True
+        )
+        if declared is not None:
+            return IstioGatewayView(gateway, declared)
+        selected = tuple(one for one in self.services.objects() if selects(gateway, one))
+        return IstioGatewayView(gateway, None, selected, self._claimants.rules.cluster_domain)
+
+    def selecting(self, change: Change[KubernetesService]) -> Iterator[ObjectKey]:
+        """Yield the Gateways that a Service selects or selected before."""
+        states = [one for one in (change.old, change.new) if one is not None]
+        return (one.key for one in self.gateways.objects() if any(selects(one, service) for service in states))
+
+
+def _trim_virtual_service(document: JsonObject) -> None:
+    spec = document.get("spec")
+    if isinstance(spec, dict):
+        document["spec"] = {key: spec[key] for key in ("hosts", "gateways", "exportTo") if key in spec}
+
+
+ISTIO_GATEWAYS = WatchedKind("Gateway", ISTIO_GROUP, "gateways", IstioGateway)
+VIRTUAL_SERVICES = WatchedKind(
+    "VirtualService",
+    ISTIO_GROUP,
+    "virtualservices",
+    VirtualService,
+    {BY_GATEWAY: lambda one: (str(key) for key in one.gateway_keys)},
+    _trim_virtual_service,
+)

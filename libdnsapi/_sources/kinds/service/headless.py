@@ -1,0 +1,79 @@
+"""The names and targets of a headless Service's members. Pure."""
+
+from libdnsapi._sources.kinds.service.model import Pod, SliceEndpoint
+from libdnsapi._sources.kinds.service.nodes import PRIVATE, PUBLIC, node_targets
+from libdnsapi._sources.kinds.service.view import ServiceView
+from libdnsapi._sources.objects.annotations import Annotations, SourceFinding
+from libdnsapi._sources.objects.endpoints import SourceHold, Targets, sort_targets
+from libdnsapi._sources.objects.readings import NEEDS_COMPATIBILITY, WITH_OPT_IN
+
+ENDPOINTS_TYPE = "endpoints-type"
+HOST_IP = "hostip"
+_ACCESS = {HOST_IP: PRIVATE, "nodeexternalip": PUBLIC}
+"""The values of the annotation `endpoints-type`, each with the node addresses that it selects."""
+PODS_NOT_READ = SourceHold(
+    "PodsNotRead",
+    "its ready pods cannot be read or found; published records are kept. The sources must list and watch pods",
+    patient=True,
+)
+PODS_IGNORED = SourceFinding(
+    NEEDS_COMPATIBILITY,
+    f"a pod's annotation target and its spec.hostname are read only with {WITH_OPT_IN}",
+    warning=False,
+)
+
+
+def member_targets(view: ServiceView, names: tuple[str, ...]) -> dict[str, Targets] | SourceHold:
+    """Return the ready addresses for each name. Members with a host name are also published as `hostname.name`."""
+    if (mistyped := _mistyped_type(view)) is not None:
+        return mistyped
+    if (members := _with_pods(view)) is None:
+        return PODS_NOT_READ
+    wanted: dict[str, Targets] = {}
+    for member, pod in members:
+        targets = _declared(pod) or _published(view, member)
+        if isinstance(targets, SourceHold):
+            return targets
+        hostname = (pod.spec.hostname if pod else "") or member.hostname
+        own = (f"{hostname}.{name}" for name in names if hostname and not name.startswith("*"))
+        for name in (*names, *own):
+            wanted[name] = wanted.get(name, Targets()) | targets
+    return wanted
+
+
+def _with_pods(view: ServiceView) -> list[tuple[SliceEndpoint, Pod | None]] | None:
+    """Return a headless Service's ready members with their pods, or None if the pods are needed but not known.
+
+    A member waits for its pod, because the pod's own address may not be meant for the public. If all pods are
+    unknown, the cache may be stale, which must not delete the name.
+    """
+    if not view.claimant.reading.is_compatible or not view.has_pods:
+        return [(member, None) for member in view.ready()]
+    if view.pods is None:
+        return None
+    return [(one, view.pods.get(one.pod)) for one in view.ready() if not one.pod or one.pod in view.pods] or None
+
+
+def _declared(pod: Pod | None) -> Targets | SourceHold | None:
+    if pod is None:
+        return None
+    targets, findings = sort_targets(Annotations(pod.metadata.annotations).items("target"), wide=True)
+    return SourceHold(findings[0].reason, f"pod {pod.metadata.name}: {findings[0].note}") if findings else targets
+
+
+def _mistyped_type(view: ServiceView) -> SourceHold | None:
+    """Return a reason to leave records unchanged if `endpoints-type` is mistyped: pod addresses may be private."""
+    asked = view.claimant.annotations.get(ENDPOINTS_TYPE)
+    if asked is None or asked.lower() in _ACCESS:
+        return None
+    note = f"{ENDPOINTS_TYPE} is {asked[:40]!r}: use HostIP or NodeExternalIP; its published records stay until then"
+    return SourceHold("InvalidOption", note)
+
+
+def _published(view: ServiceView, member: SliceEndpoint) -> Targets:
+    """Return the addresses of a member, or those of its node that the annotation `endpoints-type` asks for."""
+    asked = view.claimant.annotations.get(ENDPOINTS_TYPE)
+    if asked is None:
+        return sort_targets(member.addresses)[0]
+    nodes = [node for node in view.nodes if node.metadata.name == member.node_name]
+    return node_targets(nodes, _ACCESS[asked.lower()], view.claimant.reading)

@@ -1,0 +1,1 @@
+"""Turns one source object into endpoints. All kinds of sources share this code."""

@@ -1,0 +1,184 @@
+"""Gathers the input for an object's evaluation from the caches, and passes it to the pure code of its kind."""
+
+from collections.abc import Callable, Container
+from dataclasses import replace
+from datetime import datetime
+from typing import Any, Generic, Protocol, TypeVar
+
+import orjson
+
+from libdnsapi._sources.objects.annotations import Annotations, spelled_out
+from libdnsapi._sources.objects.claimant import Claimant, Rules, template_data
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets, legal_hostnames
+from libdnsapi._sources.objects.metadata import SourceMetadata
+from libdnsapi._sources.objects.readings import DEFAULT, Reading
+from libdnsapi._sources.objects.target_from import Reference, View, declared_targets
+from libdnsapi._sources.objects.variants import with_variants
+from libdnsapi._sources.objects.watches import Watch
+from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
+from libdnsapi.api.selectors import LabelSelector
+
+T = TypeVar("T", bound=KubernetesObject)
+
+SOLVER_LABEL = "acme.cert-manager.io/http01-solver"
+"""The label on cert-manager's temporary Ingresses, routes and Services for an ACME HTTP-01 challenge."""
+NOT_READ = SourceHold(
+    "AddressesNotRead", "the object that provides the addresses cannot be read; published records are kept", quiet=True
+)
+
+
+class References(Protocol):
+    """Reads the objects that target-from refers to."""
+
+    def begin(self, source: SourceKey) -> None:
+        """Forget an object's references. Its next evaluation records the current ones."""
+
+    def look(self, source: SourceKey, namespace: str, reference: Reference) -> View:
+        """Return the state of the object that a reference in this namespace names."""
+
+
+class Claimants:
+    """Builds the evaluation input that all kinds of source objects share, such as annotations and annotated targets."""
+
+    def __init__(self, references: References, rules: Rules, filters: tuple[LabelSelector, LabelSelector]) -> None:
+        """Objects the naming rules, and the label and annotation filters for source objects."""
+        self.rules = rules
+        self._references = references
+        self._labels, self._annotations = filters
+        self._takes_solvers = any(one.key == SOLVER_LABEL for one in self._labels.match_expressions)
+
+    def admits(self, source: KubernetesObject) -> bool:
+        """Return True if an object passes the filters and is not being deleted."""
+        meta = source.metadata
+        return not meta.deleting and self._labels.matches(meta.labels) and self._annotations.matches(meta.annotations)
+
+    def skips_solver(self, source: KubernetesObject) -> bool:
+        """Return True for a challenge solver of cert-manager, unless the label filter mentions their label."""
+        return source.metadata.labels.get(SOLVER_LABEL) == "true" and not self._takes_solvers
+
+    def claimant(
+        self,
+        key: SourceKey,
+        source: KubernetesObject,
+        raw: bytes | None,
+        *,
+        lapsed: Container[SourceHold],
+        legacy_ingress: bool = False,
+        reading: Reading = DEFAULT,
+    ) -> Claimant:
+        """Return a source object's evaluation input that all kinds share. This resolves the object's references."""
+        written = source.metadata.annotations
+        annotations = Annotations(
+            {name: spelled_out(name, text) for name, text in written.items()} if reading.is_compatible else written
+        )
+        document = template_data(key.kind, source, orjson.loads(raw)) if self._templated and raw else {}
+        return Claimant(
+            key=key,
+            annotations=annotations,
+            created=source.metadata.creation_timestamp,
+            declared=self.declared(key, annotations, key.namespace, reading, legacy_ingress=legacy_ingress),
+            reading=reading,
+            document=document,
+            lapsed=lapsed,
+            ignored=legal_hostnames(annotations.items("hostname"))[0] if self.rules.ignore_hostname_annotation else (),
+            metadata=SourceMetadata.read(source.metadata.labels, source.metadata.annotations),
+        )
+
+    def declared(
+        self,
+        key: SourceKey,
+        annotations: Annotations,
+        namespace: str,
+        reading: Reading = DEFAULT,
+        *,
+        legacy_ingress: bool = False,
+    ) -> Targets | SourceHold | None:
+        """Return the targets from annotations. References without a namespace use `namespace`."""
+        return declared_targets(
+            annotations,
+            lambda reference: self._references.look(key, namespace, reference),
+            namespace=namespace,
+            legacy_ingress=legacy_ingress,
+            wide=reading.is_compatible,
+        )
+
+    def begin(self, key: SourceKey) -> None:
+        """Begin an evaluation. Afterwards only the references that it uses stay watched."""
+        self._references.begin(key)
+
+    @property
+    def _templated(self) -> bool:
+        return self.rules.fqdn_template is not None
+
+
+class Adapter(Generic[T]):
+    """One kind of source."""
+
+    def __init__(
+        self,
+        watch: Watch[T],
+        claimants: Claimants,
+        evaluate: Callable[[Claimant, T, Rules], SourceEvaluation],
+        needs: tuple[Watch[Any], ...] = (),
+        *,
+        legacy_ingress: bool = False,
+    ) -> None:
+        """Set up one kind of source. No object is evaluated before the kinds in `needs` are completely listed.
+
+        With `legacy_ingress`, the annotation `ingress` provides targets.
+        """
+        self.kind = watch.kind.kind
+        self._watch = watch
+        self._claimants = claimants
+        self._evaluate = evaluate
+        self._needs = needs
+        self._legacy_ingress = legacy_ingress
+
+    @property
+    def watch_seen(self) -> bool:
+        """True if this kind and the kinds that it needs are completely listed."""
+        return self._watch.seen and self._is_ready()
+
+    @property
+    def installed_at(self) -> datetime | None:
+        """When the last CRD of this kind and the kinds that it needs was created. None if they have none."""
+        return max(filter(None, (watch.installed_at for watch in (self._watch, *self._needs))), default=None)
+
+    async def confirm_installed(self) -> None:
+        """Raise ConflictError if the CRD of this kind, or of one that it needs, was deleted unnoticed."""
+        for watch in (self._watch, *self._needs):
+            await watch.confirm_installed()
+
+    def _is_ready(self) -> bool:
+        return all(watch.seen for watch in self._needs)
+
+    def find(self, key: ObjectKey) -> PartialObject | None:
+        """Return the metadata of a cached object, even if it does not fit its model."""
+        raw = self._watch.raw(key)
+        return None if raw is None else PartialObject.model_validate_json(raw)
+
+    def evaluate(self, key: ObjectKey, *, lapsed: Container[SourceHold]) -> SourceEvaluation | None:
+        """Return an object's evaluation, or None if it does not exist or is filtered out.
+
+        `lapsed` are holds whose grace time is over.
+        """
+        source = SourceKey(self.kind, *key)
+        self._claimants.begin(source)
+        found = self._watch.get(key)
+        if found is None or not self._claimants.admits(found):
+            return None
+        if not self._is_ready():
+            return SourceEvaluation(source, hold=NOT_READ)
+        raw = self._watch.raw(key)
+
+        def read(reading: Reading) -> SourceEvaluation:
+            claimant = self._claimants.claimant(
+                source, found, raw, lapsed=lapsed, legacy_ingress=self._legacy_ingress, reading=reading
+            )
+            return replace(self._evaluate(claimant, found, self._claimants.rules), metadata=claimant.metadata)
+
+        if self._claimants.skips_solver(found):
+            asked = read(DEFAULT)
+            return SourceEvaluation(source, metadata=asked.metadata).omitting(asked.names, Difference.ACME_SOLVERS)
+        return with_variants(read)

@@ -1,0 +1,37 @@
+"""Tracks the addresses of all source objects, which the network filters of pipelines select from."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+
+from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint
+
+
+class Addresses:
+    """Counts the endpoints for each address of each namespace. An update costs only as much as the change."""
+
+    def __init__(self) -> None:
+        """Start empty. `changes` increases whenever an address appears or disappears."""
+        self._counts: Counter[tuple[str, str]] = Counter()
+        self.changes = 0
+
+    def add(self, endpoints: Iterable[SourceEndpoint]) -> None:
+        """Add the addresses of an object."""
+        for one in _addresses(endpoints):
+            self.changes += one not in self._counts
+            self._counts[one] += 1
+
+    def remove(self, endpoints: Iterable[SourceEndpoint]) -> None:
+        """Remove the addresses of an object."""
+        for one in _addresses(endpoints):
+            self._counts[one] -= 1
+            if not self._counts[one]:
+                del self._counts[one]
+                self.changes += 1
+
+    def within(self, namespace: str) -> Iterator[str]:
+        """Yield the addresses of one namespace, or of all if none is given."""
+        return (address for home, address in self._counts if namespace in ("", home))
+
+
+def _addresses(endpoints: Iterable[SourceEndpoint]) -> Iterator[tuple[str, str]]:
+    return ((one.source.namespace, value) for one in endpoints if one.type in ALIAS_TYPES for value in one.values)

@@ -1,0 +1,404 @@
+"""Endpoints: the names and values that a source object asks for, before a pipeline and Zone are chosen. Pure."""
+
+import ipaddress
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from enum import Enum, auto
+from typing import Self
+
+from libdnsapi._sources.objects.annotations import Annotations, SourceFinding, Subject, ttl_seconds, yes_or_no
+from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareWish
+from libdnsapi._sources.objects.metadata import SourceMetadata
+from libdnsapi._sources.objects.readings import COMPATIBLE, Reading
+from libdnsapi._sources.objects.routing_wish import ANNOTATION, SIMPLE, RoutingWish
+from libdnsapi._sources.objects.underscores import ALLOWED_WITH, narrow_problem
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._hostnames import canonical, hostname_problem, is_host_target, is_record_name, target_address
+from libdnsapi.dns.names import is_subdomain
+
+ALIAS_TYPES = (RecordType.A, RecordType.AAAA)
+TARGET_TYPES = (*ALIAS_TYPES, RecordType.CNAME)
+"""Types that replace each other when an object's targets change."""
+INVALID_HOSTNAME = "InvalidHostname"
+INVALID_TARGET = "InvalidTarget"
+LEFT_OUT_BY_FILTER = "LeftOutByFilter"
+LIVE = "RecordSetProgrammed"
+NOT_SELECTED = "NotSelected"
+_CLUSTER_ONLY = ("svc", "localhost")
+
+
+@dataclass(frozen=True, slots=True)
+class SourceKey:
+    """Identifies a source object. Its `str` is `kind/namespace/name`, as in the contributors annotation."""
+
+    kind: str
+    namespace: str
+    name: str
+
+    def __str__(self) -> str:
+        """Return `kind/namespace/name`."""
+        return f"{self.kind}/{self.namespace}/{self.name}"
+
+    @property
+    def api_kind(self) -> str:
+        """The kind's name at the API server. `kind` also has `.group` if two groups have the same kind."""
+        return self.kind.partition(".")[0]
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Parse the result of `str`. Raises ValueError for a text with fewer than three parts."""
+        kind, namespace, name = text.split("/", 2)
+        return cls(kind, namespace, name)
+
+
+@dataclass(frozen=True, slots=True)
+class HostKey:
+    """One host name of one namespace: the unit of planning."""
+
+    namespace: str
+    hostname: str
+
+    def __str__(self) -> str:
+        """Return `namespace/hostname`."""
+        return f"{self.namespace}/{self.hostname}"
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Parse the result of `str`."""
+        namespace, _, hostname = text.partition("/")
+        return cls(namespace, hostname)
+
+
+@dataclass(frozen=True, slots=True)
+class Wish:
+    """The pipelines that an object names. If it names none, the domain filters decide."""
+
+    providers: tuple[str, ...] = ()
+    cluster_providers: tuple[str, ...] = ()
+
+    @property
+    def is_explicit(self) -> bool:
+        """Whether any pipeline is named."""
+        return bool(self.providers or self.cluster_providers)
+
+
+@dataclass(frozen=True, slots=True)
+class EndpointOptions:
+    """The options from one object's annotations. `asked` is True if it requests DNS at all.
+
+    `alias_types` are the types of the aliases for a host name target. If it is empty, the target decides. `metadata` is
+    what pipelines select the object by.
+    """
+
+    ttl: int | None = None
+    dualstack: bool = False
+    asks_for_ipv6: bool = field(default=False, kw_only=True)
+    """True if our own annotation says `dualstack`, not that of a load balancer."""
+    alias: bool | None = None
+    alias_types: frozenset[RecordType] = frozenset()
+    alias_hosted_zone_id: str | None = None
+    pinned_zone_id: str | None = field(default=None, kw_only=True)
+    """The id of the only hosted zone that may get the names."""
+    evaluate_target_health: bool | None = None
+    cloudflare: CloudflareWish = NOTHING
+    routing: RoutingWish = field(default=SIMPLE, kw_only=True)
+    wish: Wish = field(default_factory=Wish)
+    asked: bool = False
+    metadata: SourceMetadata = field(default_factory=SourceMetadata)
+    differences: tuple[Difference, ...] = ()
+    """The differences from ExternalDNS that only the code of the object's kind can see."""
+
+
+@dataclass(frozen=True, slots=True)
+class WithheldCause:
+    """Why an object does not get a name that it requests, although its owner changed nothing.
+
+    `note` names who or what is responsible. `ended` replaces it if the name was published before. With `over`, no grace
+    time is left. A quiet cause is intended, and one without `warning` may be intended.
+    """
+
+    reason: str
+    note: str
+    ended: str = ""
+    over: bool = False
+    quiet: bool = False
+    warning: bool = True
+
+
+ALREADY_REPORTED = WithheldCause("NoTarget", "the object has no target for it", over=True, quiet=True)
+"""The cause for a name without targets, if the object's hold or findings already say why."""
+
+
+class Lack(Enum):
+    """The one thing that keeps an endpoint from having values."""
+
+    ADDRESS = auto()
+    """Its load balancer reports no address."""
+    TARGET = auto()
+    """Its entry in a DNSEndpoint has no targets."""
+
+
+@dataclass(frozen=True, slots=True)
+class Through:
+    """The Gateway or the class of Ingress that serves an object: pipelines select by it.
+
+    `tls_only` says that an Ingress has the name only in `spec.tls`.
+    """
+
+    gateway: ObjectKey | None = None
+    gateway_class: str = ""
+    gateway_labels: tuple[tuple[str, str], ...] = ()
+    ingress_class: str | None = None
+    tls_only: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class SourceEndpoint:
+    """One name, one type and its values, from one object. Values are canonical: addresses, names, or raw record text.
+
+    A host name target has the type CNAME; it may become an alias once the Zone is known. An endpoint without values
+    cannot be published: the object keeps the records that it has of this name and type. A `withheld` one is not
+    published; existing records stay for the grace time. `written` says whether an annotation gives the target, None
+    where neither an annotation nor a status does.
+    """
+
+    name: str
+    type: RecordType
+    values: tuple[str, ...]
+    source: SourceKey
+    created: datetime | None = None
+    options: EndpointOptions = field(default_factory=EndpointOptions)
+    through: Through | None = None
+    written: bool | None = None
+    withheld: WithheldCause | None = None
+    reading: Reading | None = None
+    """Set if the pipelines of the name read the object differently."""
+    lack: Lack | None = None
+    entry_digest: str = ""
+    """The digest of its entries in a DNSEndpoint."""
+    incomplete: bool = False
+    """True if a bad entry of the same DNSEndpoint may have more values for this name and type."""
+
+    def is_for(self, reading: Reading) -> bool:
+        """Whether the endpoint applies to pipelines with these `spec.compatibility` settings."""
+        return self.reading is None or self.reading == reading
+
+
+@dataclass(frozen=True, slots=True)
+class SourceHold:
+    """Leave an object's records as they are: create, change and delete none.
+
+    One that `expires` ends after the grace time; then the object publishes what it has now, which may be nothing. Equal
+    holds share a grace time, all others have their own. A `quiet` hold is normal and causes no Event; a `patient` one
+    causes an Event only if it lasts. A hold of `lost_names` covers only names that the object has no endpoints for.
+    """
+
+    reason: str
+    note: str
+    expires: bool = False
+    quiet: bool = False
+    lost_names: bool = False
+    patient: bool = False
+    lack: Lack | None = None
+
+    def as_cause(self) -> WithheldCause:
+        """Return this hold as the cause for withholding a name. The hold itself tracks the grace time."""
+        return WithheldCause(self.reason, self.note, over=True)
+
+
+@dataclass(frozen=True, slots=True)
+class SourceEvaluation:
+    """The result for one object: its endpoints or a hold, and the findings to report.
+
+    `withheld` endpoints are not published, each for its cause. `borrows_names` says that the object names nothing
+    itself and has the names of its listeners. `metadata` is None where the object was not read.
+    """
+
+    source: SourceKey
+    endpoints: tuple[SourceEndpoint, ...] = ()
+    hold: SourceHold | None = None
+    findings: tuple[SourceFinding, ...] = ()
+    withheld: tuple[SourceEndpoint, ...] = ()
+    borrows_names: bool = False
+    metadata: SourceMetadata | None = None
+    has_lapsed: bool = False
+    """True if the grace time of one of its holds is over."""
+    omitted: tuple[tuple[str, Difference], ...] = ()
+    """The names that only ExternalDNS publishes for the object."""
+    varies_for: tuple[Reading, ...] = ()
+    """The compatibility readings under which the object may evaluate differently."""
+    variants: tuple[tuple[Reading, "SourceEvaluation"], ...] = ()
+    entries: tuple[Subject, ...] = ()
+    """What each entry of a DNSEndpoint asks for."""
+
+    def under(self, reading: Reading) -> "SourceEvaluation":
+        """Return a source object's evaluation for pipelines with these `spec.compatibility` settings."""
+        if not self.variants or not reading.is_compatible:
+            return self
+        variants = dict(self.variants)
+        return variants.get(reading, variants[COMPATIBLE])
+
+    @property
+    def versions(self) -> tuple["SourceEvaluation", ...]:
+        """A source object's default evaluation, and those for other `spec.compatibility` settings."""
+        return (self, *(variant for _, variant in self.variants))
+
+    @property
+    def names(self) -> set[str]:
+        """The names that the object asks any pipeline for."""
+        return {one.name for version in self.versions for one in (*version.endpoints, *version.withheld)}
+
+    def omitting(self, names: Iterable[str], difference: Difference) -> Self:
+        """Return the evaluation with these host names noted as ones that only ExternalDNS publishes."""
+        more = tuple((name, difference) for name in sorted(set(names)))
+        return replace(self, omitted=self.omitted + more) if more else self
+
+
+def interchangeable(type_: RecordType) -> tuple[RecordType, ...]:
+    """Return the record types that this type can replace when an object's targets change."""
+    return TARGET_TYPES if type_ in TARGET_TYPES else (type_,)
+
+
+def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
+    """Return the options from the annotations, and their problems."""
+    findings = [*annotations.disagreements(), *annotations.unsupported(), *annotations.meaningless()]
+    text = annotations.get("ttl")
+    ttl = ttl_seconds(text) if text is not None else None
+    if text not in (None, "0") and ttl is None:
+        findings.append(
+            SourceFinding("InvalidTTL", f"ttl {text[:40]!r} is neither seconds nor a duration such as 1m30s")
+        )
+    alias, alias_types = alias_wish(annotations.get("alias"))
+    options = EndpointOptions(
+        ttl=ttl,
+        dualstack=annotations.dualstack,
+        asks_for_ipv6=bool(annotations.flag("dualstack")),
+        alias=alias,
+        alias_types=alias_types,
+        alias_hosted_zone_id=annotations.get("alias-hosted-zone-id") or annotations.get("aws-target-hosted-zone"),
+        pinned_zone_id=annotations.get("aws-hosted-zone-id"),
+        evaluate_target_health=annotations.flag("aws-evaluate-target-health"),
+        cloudflare=CloudflareWish.read(annotations.get),
+        routing=RoutingWish.read(annotations.get("set-identifier") or "", ANNOTATION, annotations.even_blank),
+        wish=Wish(annotations.items("provider"), annotations.items("cluster-provider")),
+        asked=annotations.ask_for_dns,
+    )
+    return options, tuple(findings)
+
+
+def alias_wish(text: str | None) -> tuple[bool | None, frozenset[RecordType]]:
+    """Parse ExternalDNS's `alias` value: true, false, or the one record type to create an alias for."""
+    asked = (text or "").strip().lower()
+    types = frozenset(type_ for type_ in ALIAS_TYPES if type_.lower() == asked)
+    return True if types else yes_or_no(asked), types
+
+
+def legal_hostnames(names: Iterable[str], *, wide: bool = False) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
+    """Return the names in canonical form, each once, and a finding for each that is not a valid host name.
+
+    `wide` allows every name that a RecordSet may have.
+    """
+    legal: dict[str, None] = {}
+    findings = []
+    for name in names:
+        host = canonical(name)
+        problem = hostname_problem(host)
+        if problem is None or (wide and is_record_name(host)):
+            legal[host] = None
+        else:
+            problem += ALLOWED_WITH if is_record_name(host) else ""
+            note = f'host name "{name[:80]}" {problem}; published records stay until it is corrected'
+            findings.append(SourceFinding(INVALID_HOSTNAME, note))
+    return tuple(legal), tuple(findings)
+
+
+@dataclass(frozen=True, slots=True)
+class Targets:
+    """Targets by kind, sorted, each once."""
+
+    ipv4: tuple[str, ...] = ()
+    ipv6: tuple[str, ...] = ()
+    names: tuple[str, ...] = ()
+
+    def __bool__(self) -> bool:
+        """Whether there is any target."""
+        return bool(self.ipv4 or self.ipv6 or self.names)
+
+    def __or__(self, other: "Targets") -> "Targets":
+        """Return the union of two sets of targets."""
+        return Targets(_united(self.ipv4, other.ipv4), _united(self.ipv6, other.ipv6), _united(self.names, other.names))
+
+
+def outside(targets: Targets, cluster_domain: str) -> Targets:
+    """Return the targets without cluster-internal names, which cannot be resolved from outside."""
+    own = (cluster_domain, *_CLUSTER_ONLY)
+    return replace(targets, names=tuple(name for name in targets.names if not any(is_subdomain(name, o) for o in own)))
+
+
+def sort_targets(values: Iterable[str], *, wide: bool = False) -> tuple[Targets, tuple[SourceFinding, ...]]:
+    """Sort values into IPv4 (A), IPv6 (AAAA) and host names (CNAME), with a finding for each that is none of these."""
+    ipv4: set[str] = set()
+    ipv6: set[str] = set()
+    names: set[str] = set()
+    findings = []
+    for value in values:
+        text = canonical(value)
+        address = target_address(text)
+        if address is not None:
+            (ipv4 if address.version == 4 else ipv6).add(str(address))  # noqa: PLR2004 — the protocol's version
+        elif is_host_target(text) and (wide or narrow_problem(text, underscores=True) is None):
+            names.add(text)
+        else:
+            note = f'target "{value[:80]}" is neither an IP address nor a host name'
+            findings.append(SourceFinding(INVALID_TARGET, note + ALLOWED_WITH if is_host_target(text) else note))
+    return Targets(tuple(sorted(ipv4)), tuple(sorted(ipv6)), tuple(sorted(names))), tuple(findings)
+
+
+def unpublished(
+    name: str, types: Iterable[RecordType], source: SourceKey, created: datetime | None, options: EndpointOptions
+) -> tuple[SourceEndpoint, ...]:
+    """Return endpoints without values: they keep the records that an object has of these types."""
+    return tuple(SourceEndpoint(name, type_, (), source, created, options) for type_ in types)
+
+
+def endpoints_of(like: SourceEndpoint, targets: Targets) -> tuple[SourceEndpoint, ...]:
+    """Return one endpoint for each record type in these targets."""
+    typed = ((RecordType.A, targets.ipv4), (RecordType.AAAA, targets.ipv6), (RecordType.CNAME, targets.names))
+    return tuple(replace(like, type=type_, values=values) for type_, values in typed if values)
+
+
+@dataclass(frozen=True, slots=True)
+class TargetNets:
+    """The network filters. An address must be in one of `included`, unless that is empty, and in none of `excluded`."""
+
+    included: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...] = ()
+    excluded: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...] = ()
+
+    def without(self, targets: Targets) -> Targets:
+        """Return the addresses that may not be published."""
+        kept = self.only(targets)
+        return Targets(
+            tuple(one for one in targets.ipv4 if one not in kept.ipv4),
+            tuple(one for one in targets.ipv6 if one not in kept.ipv6),
+        )
+
+    def only(self, targets: Targets) -> Targets:
+        """Return the targets without the addresses that may not be published; host names stay."""
+        return Targets(self._kept(targets.ipv4), self._kept(targets.ipv6), targets.names)
+
+    def _kept(self, addresses: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(filter(self.admits, addresses)) if self.included or self.excluded else addresses
+
+    def admits(self, text: str) -> bool:
+        """Whether an address may be published."""
+        address = ipaddress.ip_address(text)
+        if any(address in net for net in self.excluded):
+            return False
+        return not self.included or any(address in net for net in self.included)
+
+
+def _united(one: tuple[str, ...], other: tuple[str, ...]) -> tuple[str, ...]:
+    return tuple(sorted({*one, *other}))

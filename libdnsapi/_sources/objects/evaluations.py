@@ -1,0 +1,111 @@
+"""The evaluations of all source objects, by object and by host name.
+
+Used from one event loop. After a start, nothing is deleted until every object has been evaluated.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from libdnsapi._sources.objects.addresses import Addresses
+from libdnsapi._sources.objects.annotations import Subject
+from libdnsapi._sources.objects.endpoints import HostKey, SourceEndpoint, SourceEvaluation, SourceKey
+from libdnsapi._sources.objects.readings import DEFAULT, Reading
+
+
+class Evaluations:
+    """The evaluations of all source objects."""
+
+    def __init__(self) -> None:
+        """Start with no evaluated source objects."""
+        self._evaluations: dict[SourceKey, SourceEvaluation] = {}
+        self._by_host: dict[HostKey, set[SourceKey]] = {}
+        self._fresh: set[SourceKey] = set()
+        self.addresses = Addresses()
+
+    def __iter__(self) -> Iterator[SourceEvaluation]:
+        """Iterate over a copy of the evaluations."""
+        return iter(list(self._evaluations.values()))
+
+    @property
+    def has_pending(self) -> bool:
+        """Whether there is an object that was never evaluated."""
+        return bool(self._fresh)
+
+    def expect(self, key: SourceKey) -> None:
+        """Note that an object exists and has not been evaluated yet."""
+        if key not in self._evaluations:
+            self._fresh.add(key)
+
+    def get(self, key: SourceKey) -> SourceEvaluation | None:
+        """Return the last evaluation of an object."""
+        return self._evaluations.get(key)
+
+    def entries(self, key: SourceKey) -> tuple[Subject, ...]:
+        """Return what each entry of a DNSEndpoint asks for. Other kinds have no entries."""
+        return self._evaluations[key].entries if key in self._evaluations else ()
+
+    def put(self, evaluation: SourceEvaluation) -> set[HostKey]:
+        """Store an evaluation. Return the host names that the object published before or publishes now."""
+        key = evaluation.source
+        before = self.remove(key)
+        self._evaluations[key] = evaluation
+        self.addresses.add(one for version in evaluation.versions for one in version.endpoints)
+        now = _hosts(evaluation)
+        for host in now:
+            self._by_host.setdefault(host, set()).add(key)
+        return before | now
+
+    def remove(self, key: SourceKey) -> set[HostKey]:
+        """Forget an object and return the host names that it published."""
+        self._fresh.discard(key)
+        old = self._evaluations.pop(key, None)
+        if old is None:
+            return set()
+        self.addresses.remove(one for version in old.versions for one in version.endpoints)
+        hosts = _hosts(old)
+        for host in hosts:
+            sources = self._by_host[host]
+            sources.discard(key)
+            if not sources:
+                del self._by_host[host]
+        return hosts
+
+    def sources(self, kind: str) -> list[SourceKey]:
+        """Return all evaluated objects of a kind."""
+        return [key for key in self._evaluations if key.kind == kind]
+
+    def hosts(self) -> list[HostKey]:
+        """Return all host names that any object publishes."""
+        return list(self._by_host)
+
+    def endpoints(self, host: HostKey, readings: Sequence[Reading]) -> tuple[SourceEndpoint, ...]:
+        """Return the endpoints of a host name, including withheld ones, in the order of their objects."""
+        sources = sorted(self._by_host.get(host, ()), key=str)
+        return tuple(one for source in sources for one in _as_read(self._evaluations[source], host, readings))
+
+    def lapsed(self, host: HostKey) -> set[SourceKey]:
+        """Return the source objects that ask for a host name, and whose grace time for keeping records is over."""
+        return {source for source in self._by_host.get(host, ()) if self._evaluations[source].has_lapsed}
+
+    def is_held(self, key: SourceKey, host: HostKey, reading: Reading = DEFAULT) -> bool:
+        """Whether an object must keep its records of a name: it is held, or not evaluated yet."""
+        evaluation = self._evaluations.get(key)
+        if key in self._fresh or evaluation is None or (hold := evaluation.under(reading).hold) is None:
+            return key in self._fresh
+        return not (hold.lost_names and _asked(evaluation.under(reading), host))
+
+
+def _as_read(evaluation: SourceEvaluation, host: HostKey, readings: Sequence[Reading]) -> list[SourceEndpoint]:
+    """Return a source object's endpoints for a host name, once for each `spec.compatibility` setting if they differ."""
+    first, *others = found = [_asked(evaluation.under(reading), host) for reading in readings]
+    if all(some == first for some in others):
+        return first
+    return [replace(one, reading=reading) for reading, some in zip(readings, found, strict=True) for one in some]
+
+
+def _asked(evaluation: SourceEvaluation, host: HostKey) -> list[SourceEndpoint]:
+    return [one for one in (*evaluation.endpoints, *evaluation.withheld) if one.name == host.hostname]
+
+
+def _hosts(evaluation: SourceEvaluation) -> set[HostKey]:
+    return {HostKey(evaluation.source.namespace, name) for name in evaluation.names}

@@ -1,0 +1,214 @@
+"""target-from: a field of another object as the target. Pure.
+
+An unresolved reference never falls through to other targets. If the object cannot be read, the published records stay.
+If it is gone or empty, they stay for the grace time. If the reference is invalid, they stay and an Event reports it.
+"""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from enum import Enum
+from functools import lru_cache
+
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.endpoints import Lack, SourceHold, Targets, sort_targets
+from libdnsapi._sources.templates import LimitError, ParseError, TemplateError, TextTemplate, parse
+from libdnsapi._sources.templates.values import as_value
+from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH
+from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
+from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
+from libdnsapi.dns._hostnames import is_fully_qualified
+from libdnsapi.dns.names import is_subdomain
+
+UNRESOLVED = "TargetFromUnresolved"
+REFUSED_RESOURCES = frozenset({"secrets", "namespaces"})
+"""Resources that are never read, whatever RBAC allows, because a template could publish their content.
+
+These are Secrets and what the controller reads for its own use: namespaces, and the groups below.
+"""
+REFUSED_GROUPS = ("dns.appthrust.io", EXTERNALDNS_GROUP, "apiextensions.k8s.io")
+"""Groups that are refused with all their subgroups. Identities and pipelines contain account ids and roles."""
+_RESOURCE = re.compile(r"[a-z][a-z0-9]*")
+_NAME = re.compile(r"[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?")
+_GRAMMAR = "<resource>[.<group>]/[<namespace>/]<name>#<template>"
+_PARSED = 4096
+_ADDRESSES = {
+    "services": ("loadBalancer", "ingress"),
+    "ingresses.networking.k8s.io": ("loadBalancer", "ingress"),
+    "gateways.gateway.networking.k8s.io": ("addresses",),
+}
+"""The kinds that have a load balancer, and where their status has its addresses."""
+_INGRESS_TEMPLATE = (
+    '{{ range .status.loadBalancer.ingress }}{{ with index . "ip" }}{{ . }},{{ else }}'
+    '{{ with index . "hostname" }}{{ . }},{{ end }}{{ end }}{{ end }}'
+)
+"""The template that the annotation `ingress` of Istio's kinds is equivalent to."""
+
+
+@dataclass(frozen=True, slots=True)
+class Reference:
+    """One parsed reference. `namespace` is empty if the annotation names none."""
+
+    resource: str
+    group: str
+    namespace: str
+    name: str
+    template: TextTemplate
+
+    @property
+    def kind_name(self) -> str:
+        """`resource.group`, as the annotation writes it."""
+        return f"{self.resource}.{self.group}" if self.group else self.resource
+
+
+class Unseen(Enum):
+    """Why the object cannot be read."""
+
+    UNKNOWN_KIND = "is of a kind that the cluster does not serve"
+    NOT_SYNCED = "is not read yet"
+    FORBIDDEN = "may not be read: add it to the chart's value `sources.references`"
+    FAILED = "could not be read; the controller retries"
+
+
+@dataclass(frozen=True, slots=True)
+class Gone:
+    """The object is known not to exist."""
+
+
+@dataclass(frozen=True, slots=True)
+class Misused:
+    """The reference does not fit its kind."""
+
+    hold: SourceHold
+
+
+View = JsonObject | Gone | Unseen | Misused
+"""The state of the referenced object."""
+
+
+@lru_cache(maxsize=_PARSED)
+def parse_reference(text: str) -> Reference | SourceHold:
+    """Parse an annotation value; the template is everything after the first `#`, taken verbatim."""
+    path, marker, source = text.partition("#")
+    segments = path.strip().split("/")
+    if not marker:
+        return _wrong(f"has no #: write {_GRAMMAR}")
+    if len(segments) not in (2, 3):
+        return _wrong(f"has {len(segments)} path segments: write {_GRAMMAR}")
+    resource, _, group = segments[0].partition(".")
+    problem = _path_problem(resource, group, segments[1:])
+    if problem:
+        return _wrong(problem)
+    try:
+        template = parse(source)
+    except ParseError as error:
+        return _wrong(f"has a template that cannot be used: {error}")
+    namespace = segments[1] if len(segments) == 3 else ""  # noqa: PLR2004 — resource, namespace, name
+    return Reference(resource, group, namespace, segments[-1], template)
+
+
+def scope_problem(reference: Reference, kind: ResourceType) -> Misused | None:
+    """Return a message if a namespace is given for a cluster-scoped kind."""
+    if reference.namespace and not kind.namespaced:
+        problem = f"names a namespace, but {reference.kind_name} is cluster-scoped: leave the namespace out"
+        return Misused(_wrong(problem))
+    return None
+
+
+def declared_targets(
+    annotations: Annotations,
+    dereference: Callable[[Reference], View],
+    *,
+    namespace: str = "",
+    legacy_ingress: bool = False,
+    wide: bool = False,
+) -> Targets | SourceHold | None:
+    """Return the targets from an object's own annotations, or None if the source must provide them.
+
+    The order of priority is `target`, `target-from`, then `ingress`, which only Istio's kinds have. `dereference` reads
+    an object and checks its scope. `namespace` is the default for references.
+    """
+    literal = annotations.items("target")
+    if literal:
+        targets, findings = sort_targets(literal, wide=wide)
+        return SourceHold(findings[0].reason, findings[0].note) if findings else targets
+    text = annotations.written("target-from")
+    if text is None and legacy_ingress and (name := annotations.get("ingress")) is not None:
+        text = f"ingresses.networking.k8s.io/{name.strip()}#{_INGRESS_TEMPLATE}"
+    if text is None:
+        return None
+    reference = parse_reference(text)
+    return reference if isinstance(reference, SourceHold) else resolve(reference, dereference(reference), namespace)
+
+
+def resolve(reference: Reference, view: View, namespace: str = "") -> Targets | SourceHold:
+    """Return the targets of a target-from reference or, if it is unresolved, a reason to leave records unchanged."""
+    shown = f"{reference.kind_name} {ObjectKey(reference.namespace or namespace, reference.name)}"
+    match view:
+        case Unseen():
+            note = f"target-from: {shown} {view.value}; published records are kept"
+            return SourceHold(UNRESOLVED, note, quiet=view is Unseen.NOT_SYNCED)
+        case Gone():
+            return _empty(f"{shown} does not exist")
+        case Misused():
+            return view.hold
+        case _:
+            found = _render(reference, view, shown)
+            if isinstance(found, SourceHold) and found.expires and _lacks_address(reference, view):
+                return replace(found, lack=Lack.ADDRESS)
+            return found
+
+
+def _lacks_address(reference: Reference, document: JsonObject) -> bool:
+    """Return True if a referenced object has a load balancer, and its status reports no address."""
+    if reference.kind_name == "services" and _at(document, "spec", "type") != "LoadBalancer":
+        return False
+    path = _ADDRESSES.get(reference.kind_name)
+    return path is not None and not _at(document, "status", *path)
+
+
+def _at(value: object, *path: str) -> object:
+    for name in path:
+        value = value.get(name) if isinstance(value, dict) else None
+    return value
+
+
+def _render(reference: Reference, document: JsonObject, shown: str) -> Targets | SourceHold:
+    try:
+        output = reference.template.render(as_value(document))
+    except LimitError as error:
+        return _wrong(f"has a template that exceeds a limit: {error}")
+    except TemplateError as error:
+        return _empty(f"the template does not fit {shown}: {error}")
+    values = tuple(dict.fromkeys(value for part in output.split(",") if (value := part.strip().lower())))
+    if not values:
+        return _empty(f"the template returns nothing for {shown}")
+    targets, findings = sort_targets(values)
+    if findings or not all(map(is_fully_qualified, targets.names)):
+        problem = f"returns something that is neither an IP address nor a full host name for {shown}"
+        return _wrong(f"{problem}; separate several with commas")
+    return targets
+
+
+def _path_problem(resource: str, group: str, names: list[str]) -> str:
+    if _RESOURCE.fullmatch(resource) is None or (group and _NAME.fullmatch(group) is None):
+        return f"must begin with a plural resource name and, outside the core group, its group: {_GRAMMAR}"
+    if _is_refused(resource, group):
+        return "names a Secret, a Namespace or an object of this controller's own kinds: these are never read"
+    if not all(_NAME.fullmatch(name) and len(name) <= OBJECT_NAME_MAX_LENGTH for name in names):
+        return f"has an invalid name or namespace: write {_GRAMMAR}"
+    return ""
+
+
+def _is_refused(resource: str, group: str) -> bool:
+    if not group:
+        return resource in REFUSED_RESOURCES
+    return any(is_subdomain(group, refused) for refused in REFUSED_GROUPS)
+
+
+def _wrong(problem: str) -> SourceHold:
+    return SourceHold(UNRESOLVED, f"target-from {problem}; published records are kept, nothing new is published")
+
+
+def _empty(problem: str) -> SourceHold:
+    return SourceHold(UNRESOLVED, f"target-from: {problem}", expires=True)

@@ -1,0 +1,1 @@
+"""DNSProviders and ClusterDNSProviders: routes endpoints to Zones, and plans the objects of managed pipelines."""

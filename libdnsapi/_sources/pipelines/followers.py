@@ -1,0 +1,24 @@
+"""Keeps a managed pipeline from making a second Zone for the zone of a follower. Pure."""
+
+from collections.abc import Iterable
+
+from libdnsapi._sources.pipelines.accounts.account import FoundZone
+from libdnsapi._sources.pipelines.inheritance import has_conflict, label_of
+from libdnsapi._sources.pipelines.zone_ids import zone_ids
+from libdnsapi.api.dns.zone import Zone
+
+
+def without_followers(found: Iterable[FoundZone], zones: Iterable[Zone], label: str, home: str) -> list[FoundZone]:
+    """Drop the discovered zones that a follower manages. The pipeline makes Zones with `label` in `home`."""
+    followers = [zone for zone in zones if zone.leader_key is not None]
+    return [one for one in found if not any(_manages(zone, one, label, home) for zone in followers)]
+
+
+def _manages(zone: Zone, found: FoundZone, label: str, home: str) -> bool:
+    """Anybody can write an id into a spec, so only the status counts for Zones that the pipeline did not make."""
+    if zone.spec.domain_name != found.domain:
+        return False
+    if (label_of(zone), zone.key.namespace) == (label, home):
+        return zone.spec.adoption == found.adoption
+    reported = zone.status.provider.data if zone.status.provider and not has_conflict(zone) else None
+    return bool(zone_ids(reported) & zone_ids(found.adoption))

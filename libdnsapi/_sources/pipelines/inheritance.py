@@ -1,0 +1,82 @@
+"""Which Zones a managed pipeline inherits from a deleted one: those that it would have made itself. Pure.
+
+Only one Zone can manage a zone at the provider, and its ledger knows which records are ours. So a renamed pipeline must
+go on with the old Zone. The tenant stays the same: the cluster, or one namespace.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+
+from libdnsapi._sources.pipelines.accounts.account import FoundZone
+from libdnsapi._sources.pipelines.model import PROVIDERS, PipelineObject, former_pipelines
+from libdnsapi._sources.pipelines.visibility import managed_visibility
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
+from libdnsapi.api.meta import KubernetesObject, ObjectKey
+from libdnsapi.api.names import PREVIEW_ANNOTATION
+from libdnsapi.api.reasons import Reason
+from libdnsapi.dns.ownership import seniority
+
+
+def label_of(made: KubernetesObject) -> str:
+    """Return the label of the pipeline that an object was made for, or "" if a person made it."""
+    labels = made.metadata.labels
+    return labels.get(PIPELINE_LABEL, "") if labels.get(MANAGED_BY_LABEL) == MANAGED_BY else ""
+
+
+@dataclass(frozen=True, slots=True)
+class WantedZones:
+    """The zones that a managed pipeline has found. `home` is the namespace of the Zones of ClusterDNSProviders."""
+
+    source: PipelineObject
+    label: str
+    home: str
+    by_domain: Mapping[str, Sequence[FoundZone]]
+    same_account: Mapping[str, bool]
+    """For each pipeline's label: whether that pipeline's identity uses the same account as this pipeline's."""
+
+    def served_by(self, zone: Zone) -> FoundZone | None:
+        """Return the wanted zone for which a pipeline of the same tenant has made this Zone."""
+        spec, label = zone.spec, label_of(zone)
+        # Without an id, only the identity tells two servers with the same domain apart.
+        if not label or not self.same_account.get(label, spec.adoption is not None) or not self._is_of_tenant(zone):
+            return None
+        if zone.metadata.deleting or spec.provider.name != PROVIDERS[self.source.spec.type]:
+            return None
+        found = self.by_domain.get(spec.domain_name, ())
+        return next((one for one in found if (one.adoption, one.visibility) == _identity(zone)), None)
+
+    def inherit(self, zone: Zone) -> Zone:
+        """Return an orphaned Zone with this pipeline's label, or unchanged. A preview takes only a preview's Zone."""
+        meta = zone.metadata
+        if self.served_by(zone) is None or (self.source.spec.preview and PREVIEW_ANNOTATION not in meta.annotations):
+            return zone
+        former = ",".join(sorted({*former_pipelines(zone), label_of(zone)}))
+        labels, annotations = {PIPELINE_LABEL: self.label}, {FORMER_PIPELINES_ANNOTATION: former}
+        changed = {"labels": meta.labels | labels, "annotations": meta.annotations | annotations}
+        return zone.model_copy(update={"metadata": meta.model_copy(update=changed)})
+
+    def _is_of_tenant(self, zone: Zone) -> bool:
+        """Return True if a Zone was made for a pipeline of this pipeline's namespace, or both are cluster-wide.
+
+        In `home`, only the Zones of ClusterDNSProviders admit other namespaces.
+        """
+        is_clusters = zone.metadata.namespace == self.home and zone.spec.allowed_record_sets is not None
+        return self.source.metadata.namespace == ("" if is_clusters else zone.metadata.namespace)
+
+
+def duplicates(zones: Iterable[Zone]) -> frozenset[ObjectKey]:
+    """Return a pipeline's Zones that are refused because another of its Zones manages the same provider zone."""
+    first: dict[str, Zone] = {}
+    ranked = sorted(zones, key=lambda one: (has_conflict(one), seniority(one.metadata.creation_timestamp, one.key)))
+    later = (one for one in ranked if first.setdefault(repr((one.spec.domain_name, _identity(one))), one) is not one)
+    return frozenset(one.key for one in later if has_conflict(one))
+
+
+def _identity(zone: Zone) -> tuple[object, ...]:
+    return zone.spec.adoption, managed_visibility(zone)
+
+
+def has_conflict(zone: Zone) -> bool:
+    """Return True if a Zone has a conflict at the provider."""
+    return any(one.reason == Reason.PROVIDER_CONFLICT for one in zone.status.conditions)

@@ -1,0 +1,428 @@
+"""One immutable table of all DNSProviders and ClusterDNSProviders, in the form that routing needs. Pure."""
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import Literal
+
+from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareWish
+from libdnsapi._sources.objects.endpoints import (
+    ALIAS_TYPES,
+    TARGET_TYPES,
+    Lack,
+    SourceEndpoint,
+    SourceEvaluation,
+    SourceKey,
+    Targets,
+    sort_targets,
+)
+from libdnsapi._sources.objects.metadata import SourceMetadata
+from libdnsapi._sources.objects.readings import DEFAULT, Reading
+from libdnsapi._sources.pipelines.object_filter import RunningSources
+from libdnsapi._sources.pipelines.regex_filter import RegexFilter
+from libdnsapi._sources.pipelines.selection import PipelineSelection, selection_of
+from libdnsapi._sources.pipelines.visibility import (
+    Visibility,
+    managed_visibility,
+    reported_visibility,
+    wanted_visibilities,
+)
+from libdnsapi._sources.pipelines.zone_ids import ZoneIDFilter
+from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
+from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns._child_report import ChildReport
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.references import ProviderRef
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns._labels import hashed, pipeline_name
+from libdnsapi.api.externaldns.dnsprovider import (
+    DEFAULT_TTL,
+    ClusterDNSProvider,
+    DNSProvider,
+    PipelineDefaults,
+    ZoneSelection,
+    pipeline_resource,
+)
+from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, PIPELINE_LABEL
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.dns._hostnames import WILDCARD, canonical, domains_around
+from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
+from libdnsapi.dns.names import is_subdomain
+
+PipelineObject = DNSProvider | ClusterDNSProvider
+Policy = Literal["sync", "upsert-only", "create-only"]
+Labels = Mapping[str, str]
+PROVIDERS = {type_: row.group for type_, row in PIPELINE_PROVIDERS.items()}
+"""The provider whose Zones each type of pipeline uses. Other types use any Zone."""
+ROUTING_POLICIES = "aws-routing-policies"
+
+
+@dataclass(frozen=True, slots=True)
+class TargetZone:
+    """A Zone that a pipeline publishes into. `hosted_zone_id` is its id at Route 53, or "" if it has none yet."""
+
+    key: ObjectKey
+    domain: str
+    provider: ProviderRef
+    hosted_zone_id: str = ""
+    visibility: Visibility | None = Visibility.PUBLIC
+    """Public or private. None while it is unknown."""
+    name_servers: tuple[str, ...] = ()
+    """Its own, and those of its leader and followers for the same domain. A delegation may lead to any of them."""
+    children: tuple[ChildReport, ...] = field(default=(), hash=False)
+    deletion_delay: timedelta = timedelta()
+    is_protected: bool = False
+    leader: ObjectKey | None = None
+
+    def passes(self, pin: str | None) -> bool:
+        """Return True if an object has no pin, or is pinned to this Zone's hosted zone."""
+        return pin is None or (bool(self.hosted_zone_id) and pin.removeprefix("/hostedzone/") == self.hosted_zone_id)
+
+    @property
+    def is_route53(self) -> bool:
+        """Whether the Zone's provider is Route 53, which has aliases."""
+        return self.provider.name == ROUTE53_PROVIDER
+
+    @property
+    def is_cloudflare(self) -> bool:
+        """Whether the Zone's provider is Cloudflare, which has proxied records and a CNAME at the apex."""
+        return self.provider.name == CLOUDFLARE_PROVIDER
+
+    @property
+    def adopts_by_name(self) -> bool:
+        """Whether `adoption: Matching` works at the Zone's provider."""
+        return any(row.adopts_by_name and row.group == self.provider.name for row in BUILT_IN)
+
+
+def is_one_choice(zones: Collection[TargetZone]) -> bool:
+    """Return True for one Zone of a domain, and for a leader and its followers. These all get a name."""
+    is_known = all(one.visibility is not None for one in zones)
+    return len(zones) == 1 or (is_known and len({one.leader or one.key for one in zones}) == 1)
+
+
+@dataclass(frozen=True, slots=True)
+class Pipeline:
+    """One pipeline; a cluster-scoped one has no namespace in its key.
+
+    One with a `problem` in its filters covers no name, so it publishes and deletes nothing. One that `is_starting`
+    waits for Zones that the controller is about to make.
+    """
+
+    key: ObjectKey
+    owner_id: str
+    zones: tuple[TargetZone, ...] = ()
+    include: tuple[str, ...] = ()
+    exclude: tuple[str, ...] = ()
+    policy: Policy = "sync"
+    ttl: int = DEFAULT_TTL
+    default_targets: Targets = field(default_factory=Targets, kw_only=True)
+    forces_targets: bool = field(default=False, kw_only=True)
+    adopts: bool = False
+    take_over: MarkerSettings | None = field(default=None, kw_only=True)
+    preview: bool = field(default=False, kw_only=True)
+    prefer_cname: bool = False
+    evaluate_target_health: bool = True
+    cloudflare: CloudflareWish = NOTHING
+    selection: PipelineSelection = field(default_factory=PipelineSelection)
+    rdata_types: frozenset[str] = frozenset()
+    regex: RegexFilter = field(default_factory=RegexFilter)
+    zone_ids: ZoneIDFilter = field(default_factory=ZoneIDFilter)
+    problem: str | None = None
+    is_starting: bool = False
+    visibilities: tuple[Visibility, ...] = tuple(Visibility)
+    routing_policies: bool = False
+    namespace_handover: bool = False
+    reading: Reading = field(default=DEFAULT, kw_only=True)
+    level: int = field(default=0, kw_only=True)
+    """The level of `spec.compatibility`, or 0 without that field."""
+    duplicates: frozenset[ObjectKey] = frozenset()
+    """The pipeline's Zones that publish nothing, because another of its Zones manages the same provider zone."""
+    replaced: tuple[tuple[ObjectKey, str], ...] = ()
+    """The pipeline's former Zones whose provider zone was recreated, each with the new zone id."""
+    skipped_followers: tuple[ObjectKey, ...] = ()
+    """The Zones that the pipeline would use if they followed no other."""
+    _positions: dict[str, list[int]] = field(default_factory=dict, init=False, repr=False, compare=False)
+
+    def __post_init__(self) -> None:
+        """Index the Zones by domain, so that the work for a name does not grow with their number."""
+        for position, zone in enumerate(self.zones):
+            self._positions.setdefault(zone.domain, []).append(position)
+
+    @property
+    def kind(self) -> str:
+        """The pipeline's kind: DNSProvider or ClusterDNSProvider."""
+        return pipeline_resource(self.key).kind
+
+    @property
+    def full_name(self) -> str:
+        """The pipeline's kind and key, as annotations and metrics show them."""
+        return pipeline_name(self.key)
+
+    @property
+    def label(self) -> str:
+        """A hash of the pipeline's full name, for use in labels."""
+        return hashed(self.full_name)
+
+    @property
+    def hands_over(self) -> bool:
+        """True if a name that the pipeline keeps without a source object can pass to another namespace."""
+        return self.namespace_handover and self.policy == "upsert-only"
+
+    @property
+    def lists_omitted(self) -> bool:
+        """True if the pipeline's status lists omissions.
+
+        `kubectl dns migrate status` needs them after the switch too.
+        """
+        return self.preview or self.take_over is not None
+
+    def deletion_delay(self, zone: ObjectKey) -> timedelta:
+        """Return how long one of its Zones keeps the record of a deleted RecordSet."""
+        return next((one.deletion_delay for one in self.zones if one.key == zone), timedelta())
+
+    def protects(self, zone: ObjectKey) -> bool:
+        """Return True if one of its Zones is protected."""
+        return any(one.is_protected for one in self.zones if one.key == zone)
+
+    def covers(self, name: str) -> bool:
+        """Whether the domain filter includes a name; without `include` the domains of its Zones count."""
+        bare = name.removeprefix(WILDCARD)
+        is_included = _below_any(bare, self.include) if self.include else bool(self.zones_containing(name))
+        is_listed = is_included and not _below_any(bare, self.exclude)
+        return is_listed and self.problem is None and self.regex.admits(name)
+
+    def reads(self, source: SourceKey, metadata: SourceMetadata | None) -> bool:
+        """Whether an object may use the pipeline and passes its filters."""
+        is_near = self.key.namespace in ("", source.namespace)
+        return is_near and self.selection.objects.rejecting_field(source, metadata or SourceMetadata()) is None
+
+    def takes_type(self, endpoint: SourceEndpoint) -> bool:
+        """Return True if the pipeline selects the endpoint's type, or that of a Route 53 alias that it may become."""
+        types = self.selection.types
+        if endpoint.type in types:
+            return True
+        may_be_alias = endpoint.type is RecordType.CNAME and any(one.is_route53 for one in self.zones_of(endpoint.name))
+        return may_be_alias and not types.isdisjoint(ALIAS_TYPES)
+
+    def replaces_targets(self, endpoint: SourceEndpoint) -> bool:
+        """Return True if the pipeline publishes its default targets in place of an endpoint's."""
+        if not self.default_targets or endpoint.type not in TARGET_TYPES:
+            return False
+        is_complete = bool(endpoint.values) and endpoint.withheld is None
+        return endpoint.lack is Lack.TARGET or (self.forces_targets and (is_complete or endpoint.lack is Lack.ADDRESS))
+
+    def publishes(self, type_: RecordType) -> bool:
+        """Return True if the pipeline publishes a type.
+
+        `rdata` types are opt-in, so no upgrade starts to publish them.
+        """
+        return not type_.has_rdata or type_ in self.rdata_types
+
+    def leads_into(self, zone: TargetZone, name: str) -> bool:
+        """Return True if a name is in this Zone, and not in a deeper Zone of the pipeline with the same visibility."""
+        return any(zone in some and is_one_choice(some) for some in self.longest_zones(name).values())
+
+    def zones_of(self, name: str) -> tuple[TargetZone, ...]:
+        """Return the Zones that may get a name."""
+        return tuple(dict.fromkeys(zone for zones in self.longest_zones(name).values() for zone in zones))
+
+    def longest_zones(self, name: str) -> dict[Visibility, tuple[TargetZone, ...]]:
+        """Return for each visibility the Zones with the longest domain that contains a name."""
+        found = {}
+        for visibility in self.visibilities:
+            if fitting := self.zones_around(name, visibility):
+                longest = max(len(zone.domain) for zone in fitting)
+                found[visibility] = tuple(zone for zone in fitting if len(zone.domain) == longest)
+        return found
+
+    def zones_around(self, name: str, visibility: Visibility) -> list[TargetZone]:
+        """Return the Zones that contain a name, and whose visibility is this one or still unknown."""
+        return [one for one in self.zones_containing(name) if one.visibility in (visibility, None)]
+
+    def zones_containing(self, name: str) -> list[TargetZone]:
+        """Return the Zones that contain a name, in their order."""
+        domains = domains_around(name.removeprefix(WILDCARD))
+        positions = [position for domain in domains for position in self._positions.get(domain, ())]
+        return [self.zones[position] for position in sorted(positions)]
+
+
+@dataclass(frozen=True, slots=True)
+class PipelineTable:
+    """All pipelines at one moment."""
+
+    pipelines: Mapping[ObjectKey, Pipeline] = field(default_factory=dict)
+
+    def get(self, key: ObjectKey) -> Pipeline | None:
+        """Return a pipeline by the key of its object."""
+        return self.pipelines.get(key)
+
+    def candidates(self, namespace: str) -> tuple[Pipeline, ...]:
+        """Return the pipelines that objects of a namespace may use: the cluster's, and the namespace's own."""
+        usable = (one for key, one in self.pipelines.items() if key.namespace in ("", namespace))
+        return tuple(sorted(usable, key=lambda one: one.key))
+
+    def readings(self, namespace: str, name: str) -> list[Reading]:
+        """Return the rules for reading sources of each pipeline that could publish a host name; never an empty list."""
+        return _readings(self.candidates(namespace), (name,))
+
+    def reading_of(self, key: ObjectKey | None) -> Reading:
+        """Return a pipeline's rules for reading sources, or the default rules if the pipeline is gone."""
+        return self.pipelines[key].reading if key is not None and key in self.pipelines else DEFAULT
+
+    def in_use(self, evaluation: SourceEvaluation) -> list[SourceEvaluation]:
+        """Return a source object's evaluations for the pipelines that could publish it."""
+        if not evaluation.variants:
+            return [evaluation]
+        readers = [one for one in self.pipelines.values() if one.reads(evaluation.source, evaluation.metadata)]
+        return [evaluation.under(reading) for reading in _readings(readers, evaluation.names)]
+
+    def ignores(self, source: SourceKey, metadata: SourceMetadata) -> bool:
+        """Return True if an object has pipelines that it could use, and all of them filter it out."""
+        usable = self.candidates(source.namespace)
+        return bool(usable) and all(one.selection.objects.rejecting_field(source, metadata) for one in usable)
+
+
+def _readings(pipelines: Collection[Pipeline], names: Collection[str]) -> list[Reading]:
+    found = {one.reading for one in pipelines}
+    if len(found) > 1:
+        found = {one.reading for one in pipelines if any(map(one.covers, names))} or found
+    return sorted(found) or [DEFAULT]
+
+
+def pipeline_of(
+    source: PipelineObject,
+    zones: Iterable[Zone],
+    namespaces: Mapping[str, Labels],
+    home: str,
+    running: RunningSources | None = None,
+) -> Pipeline:
+    """Build a pipeline from its object. It selects its Zones from `zones`, which has all Zones.
+
+    A managed pipeline uses the Zones with its label in the namespace where it creates them: its own, or `home` for a
+    cluster-scoped one. Elsewhere anybody could set that label. `namespaces` maps names to labels.
+    """
+    spec = source.spec
+    filters, config = spec.domain_filter, spec.config or {}
+    defaults = spec.defaults or PipelineDefaults()
+    problem = next(map(str, pipeline_filter_problems(spec, source.metadata.namespace)), None)
+    ids = ZoneIDFilter(spec.zone_id_filter or ())
+    every, visibilities = _sorted(zones), wanted_visibilities(spec)
+    servers = _shared_servers(every)
+    taken = (zone for zone in every if _takes(source, zone, namespaces, home))
+    targets = (_target(source, zone, servers) for zone in taken if ids.admits(zone.spec.adoption, _provider_data(zone)))
+    fitting = [zone for zone in targets if zone.visibility in (*visibilities, None)]
+    skipped = {zone.key for zone in fitting if zone.leader is not None} - _named(source)
+    return Pipeline(
+        key=source.key,
+        owner_id=spec.owner_id(source.key),
+        zones=tuple(zone for zone in fitting if zone.key not in skipped),
+        skipped_followers=tuple(sorted(skipped)),
+        include=tuple(map(_suffix, (filters.include if filters is not None else None) or ())),
+        exclude=tuple(map(_suffix, (filters.exclude if filters is not None else None) or ())),
+        policy=spec.policy or "sync",
+        ttl=defaults.ttl or DEFAULT_TTL,
+        default_targets=sort_targets(defaults.targets or (), wide=True)[0],
+        forces_targets=bool(defaults.force_targets),
+        adopts=spec.adoption == "Matching",
+        take_over=spec.take_over,
+        preview=bool(spec.preview),
+        prefer_cname=config.get("aws-prefer-cname") == "true",
+        evaluate_target_health=config.get("aws-evaluate-target-health", "true") == "true",
+        cloudflare=CloudflareWish.read(config.get),
+        selection=PipelineSelection() if problem else selection_of(spec, source.metadata.namespace, running or {}),
+        rdata_types=frozenset((*(spec.rdata_types or ()), *(spec.managed_record_types or ()))),
+        regex=RegexFilter(filters.regex_include, filters.regex_exclude) if filters is not None else RegexFilter(),
+        zone_ids=ids,
+        problem=problem,
+        namespace_handover=bool(spec.namespace_handover),
+        reading=Reading.of(spec.compatibility),
+        level=spec.compatibility.level if spec.compatibility is not None else 0,
+        visibilities=visibilities,
+        routing_policies=config.get(ROUTING_POLICIES) == "true",
+    )
+
+
+def _takes(source: PipelineObject, zone: Zone, namespaces: Mapping[str, Labels], home: str) -> bool:
+    if zone.metadata.deleting:
+        return False
+    if zone.spec.provider.name != PROVIDERS.get(source.spec.type, zone.spec.provider.name):
+        return False
+    if source.spec.zones is None:
+        made_for, made_in = hashed(pipeline_name(source.key)), source.metadata.namespace or home
+        return zone.metadata.labels.get(PIPELINE_LABEL) == made_for and zone.metadata.namespace == made_in
+    return _selects(source, source.spec.zones, zone) and _may_use(source, zone, namespaces)
+
+
+def _named(source: PipelineObject) -> set[ObjectKey]:
+    refs = source.spec.zones.refs if source.spec.zones is not None else None
+    return {ref.key(source.metadata.namespace) for ref in refs or ()}
+
+
+def _selects(source: PipelineObject, selection: ZoneSelection, zone: Zone) -> bool:
+    if zone.key in _named(source):
+        return True
+    labels = zone.metadata.labels
+    earlier = (labels | {PIPELINE_LABEL: label} for label in former_pipelines(zone))
+    return selection.selector is not None and any(map(selection.selector.matches, (labels, *earlier)))
+
+
+def former_pipelines(zone: Zone) -> list[str]:
+    """Return the labels of the pipelines that had a Zone before. Other pipelines may still select it by them."""
+    return [one for one in zone.metadata.annotations.get(FORMER_PIPELINES_ANNOTATION, "").split(",") if one]
+
+
+def _may_use(source: PipelineObject, zone: Zone, namespaces: Mapping[str, Labels]) -> bool:
+    """Whether a namespace's pipeline may use a Zone: its own, or one that admits its namespace."""
+    home = source.metadata.namespace
+    if not home or zone.metadata.namespace == home:
+        return True
+    labels = namespaces.get(home, {})
+    return any(rule.namespaces.selector.matches(labels) for rule in zone.spec.allowed_record_sets or ())
+
+
+def _provider_data(zone: Zone) -> JsonObject | None:
+    return zone.status.provider.data if zone.status.provider is not None else None
+
+
+def _shared_servers(zones: Collection[Zone]) -> dict[ObjectKey, list[str]]:
+    """Return for each public leader and follower the name servers of those among them that have its domain."""
+    leaders = {zone.leader_key for zone in zones if zone.leader_key is not None}
+    groups: dict[tuple[ObjectKey, str], list[str]] = {}
+    shared = {}
+    for zone in zones if leaders else ():
+        if (leader := zone.leader_key or zone.key) in leaders and zone.status.visibility is None:
+            shared[zone.key] = groups.setdefault((leader, zone.spec.domain_name), [])
+            shared[zone.key].extend(zone.status.name_servers or ())
+    return shared
+
+
+def _target(source: PipelineObject, zone: Zone, shared: Mapping[ObjectKey, list[str]]) -> TargetZone:
+    hosted_zone_id = str((_provider_data(zone) or {}).get("hostedZoneID") or "")
+    visibility = managed_visibility(zone) if source.spec.is_managed else reported_visibility(zone)
+    servers, children = tuple(shared.get(zone.key, zone.status.name_servers or ())), zone.status.child_zones or ()
+    spec, delay = zone.spec, timedelta() if zone.spec.protection is None else zone.spec.protection.delay
+    return TargetZone(
+        zone.key,
+        spec.domain_name,
+        spec.provider,
+        hosted_zone_id,
+        visibility,
+        servers,
+        children,
+        delay,
+        spec.protection is not None,
+        zone.leader_key,
+    )
+
+
+def _sorted(zones: Iterable[Zone]) -> list[Zone]:
+    return sorted(zones, key=lambda zone: zone.key)
+
+
+def _suffix(text: str) -> str:
+    return canonical(text).removeprefix(WILDCARD).removeprefix(".")
+
+
+def _below_any(name: str, suffixes: Iterable[str]) -> bool:
+    return any(is_subdomain(name, suffix) for suffix in suffixes)

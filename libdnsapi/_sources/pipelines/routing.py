@@ -1,0 +1,235 @@
+"""Decides which pipelines and Zones get an endpoint. Pure.
+
+Each endpoint is routed alone, before the endpoints of a name are merged. A pipeline that an annotation names has
+priority. Otherwise exactly one domain filter must match. A pipeline that selects other Gateways, classes or networks
+does not match, so several pipelines can publish one route, each with its own addresses. Pipelines that all have object
+filters count as separate deployments, and each publishes into its own Zone. Last, a pin to a hosted zone excludes all
+other Zones.
+"""
+
+from dataclasses import dataclass, replace
+
+from libdnsapi._sources.objects.annotations import SourceFinding, Subject
+from libdnsapi._sources.objects.endpoints import SourceEndpoint, endpoints_of
+from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable, TargetZone
+from libdnsapi._sources.pipelines.routing_policies import ignored_settings, policy_refusal
+from libdnsapi._sources.pipelines.visibility import Visibility
+from libdnsapi._sources.pipelines.zone_choice import choose_zones
+from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
+from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.meta import ObjectKey
+
+AMBIGUOUS = "AmbiguousPipeline"
+UNROUTED = "NoPipeline"
+_NAMING = frozenset(prefix + name for prefix in ANNOTATION_PREFIXES for name in ("provider", "cluster-provider"))
+
+
+@dataclass(frozen=True, slots=True)
+class ZonePlacement:
+    """A pipeline and its Zone that contains a name."""
+
+    pipeline: Pipeline
+    zone: TargetZone
+
+
+@dataclass(frozen=True, slots=True)
+class Routing:
+    """The result of routing one endpoint.
+
+    With `held`, the object's published records at this name stay unchanged. With `kept`, they are not deleted, because
+    a pipeline that the object names cannot take the name. `unselected` are pipelines that cover the name but select
+    nothing of the endpoint. With `unlisted`, a pipeline does not publish this type, and its existing records of the
+    type stay. `frozen` Zones may also be the right ones, but get nothing now. Their records stay. Without any
+    placement, the object's other records stay too. `other_readers` are named pipelines that read the object otherwise.
+    `excluded` are the placements that the object's pin leaves out.
+    """
+
+    placements: tuple[ZonePlacement, ...] = ()
+    held: bool = False
+    kept: bool = False
+    findings: tuple[SourceFinding, ...] = ()
+    unselected: tuple[Pipeline, ...] = ()
+    unlisted: bool = False
+    frozen: tuple[TargetZone, ...] = ()
+    other_readers: tuple[ObjectKey, ...] = ()
+    excluded: tuple[ZonePlacement, ...] = ()
+
+
+def route(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
+    """Return where one endpoint is published, and the findings to report."""
+    return _pinned(endpoint, _unpinned(endpoint, table))
+
+
+def published_as(endpoint: SourceEndpoint, pipeline: Pipeline) -> tuple[SourceEndpoint, ...]:
+    """Return an endpoint with the values that a pipeline publishes: those that it selects, or its default targets."""
+    if pipeline.replaces_targets(endpoint):
+        return endpoints_of(replace(endpoint, withheld=None, lack=None, written=True), pipeline.default_targets)
+    return (pipeline.selection.taken(endpoint) or endpoint,)
+
+
+def _pinned(endpoint: SourceEndpoint, found: Routing) -> Routing:
+    """Narrow a routing to the pinned hosted zone. A pin never adds a Zone, so it cannot publish anything by itself."""
+    pin = endpoint.options.pinned_zone_id
+    if pin is None or not (excluded := tuple(one for one in found.placements if not one.zone.passes(pin))):
+        return found
+    found = replace(found, placements=tuple(one for one in found.placements if one not in excluded), excluded=excluded)
+    if found.placements:
+        return found
+    pipelines = list({one.pipeline.key: one.pipeline for one in excluded}.values())
+    note = (
+        f"{endpoint.name} is pinned to the hosted zone {pin[:64]!r}, but no Zone for this name has that id. Nothing new"
+        " is published, and published records stay. Correct aws-hosted-zone-id, or ask for that zone in the pipeline"
+    )
+    is_early = any(one.is_starting for one in pipelines)
+    finding = SourceFinding("PinnedZoneNotFound", note, pipelines=_listed(pipelines), quiet=is_early, patient=True)
+    return replace(found, findings=(*found.findings, finding), frozen=(*found.frozen, *(one.zone for one in excluded)))
+
+
+def _unpinned(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
+    if endpoint.type.has_rdata and _nobody_lists(endpoint, table.candidates(endpoint.source.namespace)):
+        return _unlisted(endpoint, "the pipeline")
+    wish = endpoint.options.wish
+    if not wish.is_explicit:
+        return _by_domain(endpoint, table)
+    keys = [ObjectKey(endpoint.source.namespace, name) for name in wish.providers]
+    keys += [ObjectKey("", name) for name in wish.cluster_providers]
+    if not any(map(table.get, keys)) and (selecting := _selecting_by_wish(endpoint, table)):
+        return _by_domain(endpoint, PipelineTable(selecting))
+    return _joined([_named(endpoint, key, table) for key in dict.fromkeys(keys)])
+
+
+def _selecting_by_wish(endpoint: SourceEndpoint, table: PipelineTable) -> dict[ObjectKey, Pipeline]:
+    """Return the pipelines that filter by the object's annotation `provider`, which has no meaning in ExternalDNS."""
+    written = _NAMING.intersection(key for key, _ in endpoint.options.metadata.annotations)
+    candidates = table.candidates(endpoint.source.namespace)
+    return {one.key: one for one in candidates if written & one.selection.objects.annotation_keys}
+
+
+def _nobody_lists(endpoint: SourceEndpoint, candidates: tuple[Pipeline, ...]) -> bool:
+    """Whether a type with `rdata` is left out only because no pipeline lists it."""
+    willing = [one for one in candidates if one.selection.reads(endpoint) and one.takes_type(endpoint)]
+    return not candidates or (bool(willing) and not any(one.publishes(endpoint.type) for one in willing))
+
+
+def _taken(endpoint: SourceEndpoint, pipeline: Pipeline) -> SourceEndpoint | None:
+    if pipeline.replaces_targets(endpoint):
+        values = tuple(value for one in published_as(endpoint, pipeline) for value in one.values)
+        return replace(endpoint, values=values) if pipeline.selection.taken(replace(endpoint, values=())) else None
+    return pipeline.selection.taken(endpoint) if pipeline.takes_type(endpoint) else None
+
+
+def _named(endpoint: SourceEndpoint, key: ObjectKey, table: PipelineTable) -> Routing:
+    name = endpoint.name
+    pipeline = table.get(key)
+    shown = f"{pipeline_resource(key).kind} {key.name}"
+    if pipeline is None:
+        note = f"{name}: an annotation names {shown}, which does not exist"
+        return Routing(kept=True, findings=(SourceFinding("PipelineNotFound", note),))
+    if pipeline.problem is not None:
+        note = f"{name}: an annotation names {shown}, whose spec is not valid; see its status"
+        return Routing(kept=True, findings=(SourceFinding("PipelineNotValid", note),))
+    if not pipeline.covers(name):
+        note = f"{name}: an annotation names {shown}, whose domain filter excludes it"
+        return Routing(kept=True, findings=(SourceFinding("OutsideDomainFilter", note, quiet=_may_cover(pipeline)),))
+    if _taken(endpoint, pipeline) is None:
+        return Routing(unselected=(pipeline,))
+    return _placed(endpoint, pipeline)
+
+
+def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
+    name = endpoint.name
+    matches = [one for one in table.candidates(endpoint.source.namespace) if one.covers(name)]
+    if not matches:
+        return _unrouted(endpoint, table)
+    takers = [(one, taken) for one in matches if (taken := _taken(endpoint, one)) is not None]
+    unselected = tuple(one for one in matches if one not in [taker for taker, _ in takers])
+    if _meet([set(taken.values) for _, taken in takers]) and not _are_separate([one for one, _ in takers], name):
+        contenders = ", ".join(f"{one.kind} {one.key.name}" for one, _ in takers)
+        note = (
+            f"{name} matches {contenders}: nothing new is published. Name one or more in the annotation"
+            " external-dns.kubernetes.io/cluster-provider or external-dns.kubernetes.io/provider"
+        )
+        return Routing(
+            held=True, findings=(SourceFinding(AMBIGUOUS, note, pipelines=_listed([one for one, _ in takers])),)
+        )
+    found = [_placed(endpoint, one) for one, _ in takers]
+    return replace(found[0] if len(found) == 1 else _joined(found), unselected=unselected)
+
+
+def _unrouted(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
+    source, options = endpoint.source, endpoint.options
+    is_expected = table.ignores(source, options.metadata) or any(map(_may_cover, table.candidates(source.namespace)))
+    note = f"no ClusterDNSProvider, and no DNSProvider of this namespace, covers {endpoint.name}"
+    return Routing(findings=(SourceFinding(UNROUTED, note, quiet=is_expected or not options.asked),))
+
+
+def _may_cover(pipeline: Pipeline) -> bool:
+    """Return True if a pipeline may soon cover more names, because it has not created all its Zones yet."""
+    return pipeline.is_starting and not pipeline.include
+
+
+def _are_separate(pipelines: list[Pipeline], name: str) -> bool:
+    """Return True if each pipeline has an object filter, and no two would publish a name into the same Zone."""
+    zones = [zone.key for one in pipelines for zone in choose_zones(one, name).chosen]
+    return all(one.selection.objects.fields for one in pipelines) and len(zones) == len(set(zones))
+
+
+def _meet(values: list[set[str]]) -> bool:
+    """Return True if several pipelines select the same value, or if the values are unknown."""
+    known = set().union(*values)
+    return len(values) > 1 and (not known or sum(map(len, values)) > len(known))
+
+
+def _unlisted(endpoint: SourceEndpoint, pipeline: str) -> Routing:
+    note = f"{endpoint.name}: record type {endpoint.type} is not published until {pipeline} lists it in spec.rdataTypes"
+    finding = SourceFinding("RecordTypeNotSupported", note, subject=Subject(type=endpoint.type))
+    return Routing(unlisted=True, findings=(finding,))
+
+
+def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
+    if not endpoint.is_for(pipeline.reading):
+        return Routing(other_readers=(pipeline.key,) if endpoint.options.wish.is_explicit else ())
+    name = endpoint.name
+    choice = choose_zones(pipeline, name)
+    shown = f"{pipeline.kind} {pipeline.key.name}"
+    if not pipeline.publishes(endpoint.type):
+        return _unlisted(endpoint, shown)
+    if not choice.chosen and not choice.undecided:
+        only = "" if pipeline.visibilities != (Visibility.PRIVATE,) else "private "
+        note = f"{name}: {shown} has no {only}Zone for it"
+        # Patient, because a pipeline and its Zone are often applied together.
+        finding = SourceFinding(
+            "ZoneNotFound", note, pipelines=pipeline.full_name, quiet=pipeline.is_starting, patient=True
+        )
+        return Routing(kept=True, findings=(finding,))
+    refused = {zone: found for zone in choice.chosen if (found := policy_refusal(endpoint, pipeline, zone))}
+    return Routing(
+        tuple(ZonePlacement(pipeline, zone) for zone in choice.chosen if zone not in refused),
+        held=not choice.chosen,
+        findings=(*choice.findings, *refused.values(), *ignored_settings(endpoint, pipeline)),
+        frozen=(*choice.undecided, *refused),
+    )
+
+
+def _listed(pipelines: list[Pipeline]) -> str:
+    """Return the pipelines as metrics name them."""
+    return ",".join(one.full_name for one in pipelines)
+
+
+def _joined(routes: list[Routing]) -> Routing:
+    """Merge an endpoint's routing results from several pipelines.
+
+    A pipeline that cannot take the name keeps its own records and does not block the others.
+    """
+    placements = tuple(placement for one in routes for placement in one.placements)
+    is_held = any(one.held for one in routes)
+    return Routing(
+        placements,
+        is_held and not placements,
+        is_held or any(one.kept for one in routes),
+        tuple(finding for one in routes for finding in one.findings),
+        tuple(pipeline for one in routes for pipeline in one.unselected),
+        any(one.unlisted for one in routes),
+        tuple(zone for one in routes for zone in one.frozen),
+        tuple(key for one in routes for key in one.other_readers),
+    )

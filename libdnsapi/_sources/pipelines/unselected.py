@@ -1,0 +1,29 @@
+"""Says why a pipeline that covers a name does not select an endpoint. Pure."""
+
+from dataclasses import replace
+
+from libdnsapi._sources.objects.endpoints import NOT_SELECTED, SourceEndpoint, WithheldCause
+from libdnsapi._sources.pipelines.model import Pipeline
+
+
+def unselected(endpoint: SourceEndpoint, pipeline: Pipeline) -> SourceEndpoint:
+    """Return an endpoint without its values, and with the reason why this pipeline does not select it."""
+    return replace(endpoint, values=(), withheld=_cause(endpoint, pipeline))
+
+
+def _cause(endpoint: SourceEndpoint, pipeline: Pipeline) -> WithheldCause:
+    """Return why a pipeline does not select an endpoint.
+
+    Object and type filters exclude much on purpose, so their causes are not warnings.
+    """
+    shown, selection = f"{pipeline.kind} {pipeline.key.name}", pipeline.selection
+    if field := selection.objects.rejecting_field(endpoint.source, endpoint.options.metadata):
+        note = f"{field} of {shown} does not select this object"
+        return WithheldCause(NOT_SELECTED, note, quiet=not endpoint.options.asked, warning=False)
+    if selection.ignores_name(endpoint):
+        return WithheldCause(NOT_SELECTED, f"{shown} ignores the hosts in spec.tls", quiet=True)
+    if endpoint.type not in selection.types:
+        note = f"spec.managedRecordTypes or spec.excludeRecordTypes of {shown} leaves out {endpoint.type}"
+        return WithheldCause(NOT_SELECTED, note, warning=False)
+    at = f" at Gateway {endpoint.through.gateway}" if endpoint.through and endpoint.through.gateway else ""
+    return WithheldCause(NOT_SELECTED, f"{shown} does not select it{at}")

@@ -1,0 +1,46 @@
+"""Which of a pipeline's Zones get a name: the one with the longest domain, once for each visibility. Pure."""
+
+from dataclasses import dataclass
+
+from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.pipelines.model import Pipeline, TargetZone, is_one_choice
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneChoice:
+    """The Zones for a DNS name. The `chosen` Zones publish it; the `undecided` Zones only keep existing records."""
+
+    chosen: tuple[TargetZone, ...]
+    undecided: tuple[TargetZone, ...] = ()
+    findings: tuple[SourceFinding, ...] = ()
+
+
+def choose_zones(pipeline: Pipeline, name: str) -> ZoneChoice:
+    """Choose the Zones for a name.
+
+    A Zone of unknown visibility is chosen only if it would be with either visibility.
+    """
+    longest = pipeline.longest_zones(name)
+    single = [one for zones in longest.values() if is_one_choice(zones) for one in zones]
+    chosen = tuple(dict.fromkeys(one for one in single if one.visibility is not None or single.count(one) > 1))
+    unclear = {key: zones for key, zones in longest.items() if not is_one_choice(zones) or zones[0].visibility is None}
+    if not unclear:
+        return ZoneChoice(chosen)
+    undecided = (zone for key in unclear for zone in pipeline.zones_around(name, key) if zone not in chosen)
+    worst = max((zones for zones in unclear.values() if zones[0] not in chosen), key=len, default=None)
+    return ZoneChoice(chosen, tuple(dict.fromkeys(undecided)), (_finding(pipeline, name, worst),) if worst else ())
+
+
+def _finding(pipeline: Pipeline, name: str, zones: tuple[TargetZone, ...]) -> SourceFinding:
+    """Say why no Zone was chosen for a host name. A new Zone gets some time to report whether it is private."""
+    unknown = next((zone for zone in zones if zone.visibility is None), None)
+    waits = f"Zone {unknown.key} does not say yet whether it is public or private; see its status" if unknown else ""
+    if len(zones) == 1:
+        note = f"{name}: {waits}. Published records stay as they are"
+        return SourceFinding("ZoneVisibilityUnknown", note, warning=False, pipelines=pipeline.full_name, patient=True)
+    counted = f"{len(zones)} Zones" if unknown else f"{len(zones)} {zones[0].visibility} Zones"
+    note = (
+        f"{name}: {pipeline.kind} {pipeline.key.name} has {counted} for {zones[0].domain}, so nothing new is published"
+        f" there. {waits or 'Select one with spec.zones or spec.zoneIDFilter'}"
+    )
+    return SourceFinding("AmbiguousZone", note, pipelines=pipeline.full_name, patient=unknown is not None)

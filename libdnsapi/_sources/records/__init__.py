@@ -1,0 +1,1 @@
+"""Turns the endpoints of a host name into RecordSets."""

@@ -1,0 +1,66 @@
+"""Finds the differences from ExternalDNS that apply to a RecordSet of a preview. Pure."""
+
+from collections.abc import Iterator, Sequence
+
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.claimant import PICKED
+from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint
+from libdnsapi._sources.pipelines.routing import ZonePlacement
+from libdnsapi._sources.records.contents import Content
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION
+from libdnsapi.dns._alias_zones import alias_zone
+
+_OURS = ("target-from", "alias-hosted-zone-id", "provider", "cluster-provider")
+_CHOICES = ("access", "alias", "endpoints-type")
+_EXACT = (None, "public", "private", "true", "false", "HostIP", "NodeExternalIP")
+
+
+def differences_annotation(
+    placement: ZonePlacement, content: Content, asked: Sequence[SourceEndpoint]
+) -> dict[str, str]:
+    """Return the annotation that `kubectl dns migrate status` reads. `asked` are all endpoints of the name."""
+    if not placement.pipeline.preview:
+        return {}
+    same = [one for one in asked if one.options.routing.identifier == content.identifier]
+    found = set(_of_name(placement, same))
+    for one in same:
+        found.update(one.options.differences, _of_annotations(one))
+        found.update(_of_aliases(one, content) if placement.zone.is_route53 else ())
+    return {DIFFERENCES_ANNOTATION: ",".join(sorted(found))} if found else {}
+
+
+def _of_name(placement: ZonePlacement, same: Sequence[SourceEndpoint]) -> Iterator[Difference]:
+    if len({one.source for one in same}) > 1:
+        yield Difference.SHARED_NAME
+    if any(one.name == placement.zone.domain for one in same):
+        yield Difference.APEX
+    if any(one.type is RecordType.CNAME for one in same) and len({value for one in same for value in one.values}) > 1:
+        yield Difference.SEVERAL_TARGETS
+    if any('"' in value.strip('"') for one in same if one.type is RecordType.TXT for value in one.values):
+        yield Difference.TXT_STRINGS
+
+
+def _of_annotations(endpoint: SourceEndpoint) -> Iterator[Difference]:
+    annotations = Annotations(dict(endpoint.options.metadata.annotations))
+    yield from annotations.prefix_differences
+    if annotations.written("ingress-hostname-source") not in (None, *PICKED):
+        yield Difference.INVALID_VALUES
+    if any(map(annotations.get, _OURS)) or any(annotations.written(name) not in _EXACT for name in _CHOICES):
+        yield Difference.OWN_ANNOTATIONS
+
+
+def _of_aliases(endpoint: SourceEndpoint, content: Content) -> Iterator[Difference]:
+    if endpoint.type is content.type and endpoint.options.alias:
+        yield Difference.ALIAS_TO_ADDRESS
+    if endpoint.type is not RecordType.CNAME:
+        return
+    if endpoint.options.alias is False:
+        yield Difference.ALIAS_FALSE
+    elif content.type in ALIAS_TYPES:
+        yield Difference.ALIAS_IPV6
+        if (zone := alias_zone(endpoint.values[0], None)) is not None and not zone.health_can_be_evaluated:
+            yield Difference.CLOUDFRONT_HEALTH
+    elif ".execute-api." in endpoint.values[0]:
+        yield Difference.API_DEFAULT_NAMES

@@ -1,0 +1,46 @@
+"""Finds the source objects that want to take over an abandoned record, but cannot publish its name yet. Pure.
+
+The record stays for one grace time, however many objects come and go. Only objects of its namespace count.
+"""
+
+from collections.abc import Sequence
+
+from libdnsapi._sources.objects.endpoints import LEFT_OUT_BY_FILTER, SourceEndpoint, SourceKey, interchangeable
+from libdnsapi._sources.objects.waits import Wait
+from libdnsapi._sources.pipelines.model import PipelineTable
+from libdnsapi._sources.pipelines.routing import route
+from libdnsapi._sources.records.published import comes_from, competes, pipeline_key
+from libdnsapi._sources.records.recordsets import Desired
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.meta import ObjectKey
+
+
+def wait_for_heirs(old: ObjectKey) -> Wait:
+    """Return the wait during which a RecordSet stays for new objects that cannot publish its name yet."""
+    return Wait("heirs", old)
+
+
+def waiting_heirs(
+    old: RecordSet, endpoints: Sequence[SourceEndpoint], wanted: Desired, table: PipelineTable
+) -> set[SourceKey]:
+    """Return the source objects that want to take over an abandoned RecordSet's name, but cannot publish it yet.
+
+    The RecordSet stays for them. Otherwise it would be deleted without a replacement.
+    """
+    types = interchangeable(old.spec.type)
+    asking = [one for one in endpoints if one.type in types]
+    near = [one for one in wanted.record_sets if one.zone == old.zone_key and one.type in types]
+    is_replaced = any(not old.spec.set_identifier or competes(old, one.zone, one.set_key) for one in near)
+    if is_replaced or any(comes_from(old, one.source) for one in asking):
+        return set()
+    served = {source for one in wanted.record_sets if one.type in types for source in one.contributors}
+    return {one.source for one in asking if one.source not in served and _may_follow(one, old, table)}
+
+
+def _may_follow(endpoint: SourceEndpoint, old: RecordSet, table: PipelineTable) -> bool:
+    """Return False if an endpoint is filtered out, or belongs to another pipeline than the old RecordSet."""
+    if endpoint.withheld is not None and endpoint.withheld.reason == LEFT_OUT_BY_FILTER:
+        return False
+    found = route(endpoint, table)
+    is_unclear = found.held or found.kept or bool(found.frozen)
+    return is_unclear or any(one.pipeline.key == pipeline_key(old) for one in found.placements)

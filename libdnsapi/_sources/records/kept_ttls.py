@@ -1,0 +1,21 @@
+"""Lets a takeover keep the existing TTL, to avoid a write that would only set the pipeline's default. Pure."""
+
+from collections.abc import Iterable
+
+from libdnsapi._sources.objects.endpoints import SourceEndpoint
+from libdnsapi._sources.pipelines.model import TargetZone
+from libdnsapi._sources.records.contents import Content
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.meta import JsonObject
+
+_PROVIDERS = frozenset(row.group for row in BUILT_IN if row.keeps_ttls)
+
+
+def with_kept_ttl(
+    adoption: JsonObject, zone: TargetZone, content: Content, asked: Iterable[SourceEndpoint]
+) -> JsonObject:
+    """Add `keepTTL` to an adoption that overwrites, if the provider has that field and no object names a TTL."""
+    if zone.provider.name not in _PROVIDERS or adoption.get("whenDifferent") != "Overwrite":
+        return adoption
+    own = (one for one in asked if one.source in content.contributors and one.type is content.type)
+    return adoption if any(one.options.ttl is not None for one in own) else {**adoption, "keepTTL": True}

@@ -1,0 +1,98 @@
+"""The record sets of one name by set identifier. Pure.
+
+Endpoints with the same identifier are merged, and the oldest object's routing policy is used. A simple record set and
+members of its type exclude each other, as do a CNAME and other types. Then the published one wins, otherwise the oldest
+object's. The other objects keep what they have, so a name switches only when all its objects ask for that.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from libdnsapi._sources.objects.endpoints import SourceEndpoint, interchangeable
+from libdnsapi._sources.pipelines.routing import ZonePlacement
+from libdnsapi._sources.records.contents import Content, Merged, age, merge
+from libdnsapi._sources.records.published import SetKey, comes_from, has_record, set_key
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.recordset import RecordSet
+
+CONFLICT = "RoutingPolicyConflict"
+
+
+def merge_members(
+    name: str, placement: ZonePlacement, endpoints: Iterable[SourceEndpoint], live: Sequence[RecordSet]
+) -> Merged:
+    """Return the record sets of a relative name, as `merge` does for one identifier."""
+    groups: dict[str, list[SourceEndpoint]] = {}
+    for one in endpoints:
+        groups.setdefault(one.options.routing.identifier, []).append(one)
+    standing: dict[str, list[RecordSet]] = {}
+    for record_set in live:
+        standing.setdefault(set_key(record_set).identifier, []).append(record_set)
+    given_up = [one for identifier, some in standing.items() if identifier not in groups for one in some]
+    merged = Merged()
+    for identifier, same in groups.items():
+        # An object that changes its identifier keeps its precedence and its IPv6 alias.
+        earlier = (old for old in given_up if any(comes_from(old, one.source) for one in same))
+        part = merge(name, placement, same, (*standing.get(identifier, ()), *earlier))
+        merged.findings += part.findings
+        merged.refused |= part.refused
+        merged.contents += [_member(merged, name, one, same) if identifier else one for one in part.contents]
+    if len(groups) > 1:
+        _settle(merged, name, groups, {set_key(one): has_record(one) for one in live})
+    return merged
+
+
+def _member(merged: Merged, name: str, content: Content, same: list[SourceEndpoint]) -> Content:
+    """Return a record set with the set identifier and routing policy of its oldest source object."""
+    own = sorted((one for one in same if one.source in content.contributors), key=age)
+    first, *others = [one for one in own if _gives(one, content.type)] or own
+    wish, policy = first.options.routing, first.options.routing.options()
+    note = (
+        f"{name}: member {wish.identifier!r} can have only one routing policy. That of {first.source} is used; others "
+        "are ignored"
+    )
+    merged.tell((one.source for one in others if one.options.routing.options() != policy), CONFLICT, note)
+    options = content.fields.get("options")
+    fields = {**content.fields, "options": {**(options if isinstance(options, dict) else {}), **policy}}
+    return replace(content, fields=fields, identifier=wish.identifier)
+
+
+def _gives(endpoint: SourceEndpoint, type_: RecordType) -> bool:
+    """Whether an endpoint can be the origin of a record set: a host name may have become an alias."""
+    aliases = endpoint.options.alias_types or interchangeable(RecordType.CNAME)
+    return endpoint.type is type_ or (endpoint.type is RecordType.CNAME and type_ in aliases)
+
+
+def _settle(merged: Merged, name: str, groups: dict[str, list[SourceEndpoint]], live: dict[SetKey, bool]) -> None:
+    """Refuse record sets that conflict with others of their name. `live` says which RecordSets may have a record.
+
+    The addresses of one identifier start together, or IPv6 clients would get another policy than the others.
+    """
+    units: dict[tuple[str, tuple[RecordType, ...]], list[Content]] = {}
+    for content in merged.contents:
+        units.setdefault((content.identifier, interchangeable(content.type)), []).append(content)
+
+    def rank(unit: list[Content]) -> tuple[object, ...]:
+        states = [live[one.key] for one in unit if one.key in live]
+        return not any(states), not states, min(map(age, groups[unit[0].identifier])), unit[0].identifier
+
+    winners: dict[tuple[RecordType, bool], Content] = {}
+    merged.contents = []
+    for unit in sorted(units.values(), key=rank):
+        lost = {one.key: other for one in unit for other in winners.values() if other.key.excludes(one.key)}
+        for one in unit:
+            if lost and (one.key in lost or one.key not in live):
+                _refuse(merged, name, one, lost.get(one.key) or next(iter(lost.values())))
+            else:
+                merged.contents.append(one)
+                winners.setdefault((one.type, bool(one.identifier)), one)
+
+
+def _refuse(merged: Merged, name: str, content: Content, winner: Content) -> None:
+    is_mixed = bool(content.identifier) != bool(winner.identifier) and content.type is winner.type
+    remedy = "Give all objects of the name a set identifier, or none" if is_mixed else "A CNAME excludes other types"
+    note = (
+        f"{name}: {content.key} is not published, because {winner.contributors[0]} asks for {winner.key}. {remedy}."
+        " Published records stay"
+    )
+    merged.refuse(content.contributors, content.type, CONFLICT, note)

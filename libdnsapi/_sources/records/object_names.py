@@ -1,0 +1,92 @@
+"""The object names of our RecordSets. Pure.
+
+A name is made of the host name, the type and a hash of owner id, Zone and Provider. Two writers therefore conflict
+instead of creating duplicates, and another Zone or owner gives another name. A set identifier is included in both
+parts.
+
+A deleted RecordSet keeps its name while its successor cannot be published. If it is wanted again in that time, deleting
+the successor first would remove the record. So it comes back under a spare name, and keeps that.
+A RecordSet that a pipeline has inherited keeps its name too.
+"""
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+
+from libdnsapi._sources.records.published import SetKey, competes, has_record, is_live
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, ProviderRef
+from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api.externaldns.names import FIRST_OWNER_ANNOTATION, HOSTNAME_ANNOTATION, OWNER_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
+
+_NOT_IN_NAMES = re.compile(r"[^a-z0-9.-]+")
+_NOT_IN_WORDS = re.compile(r"[^a-z0-9]+")
+_WORD_LENGTH = 24
+_VARIANTS = ("", "|2", "|3", "|4")
+"""The hash inputs for a RecordSet's usual and spare object names. Hashing keeps users from picking one by accident."""
+
+
+@dataclass(frozen=True, slots=True)
+class RecordIdentity:
+    """All that the object name of a RecordSet depends on."""
+
+    hostname: str
+    type: RecordType
+    owner: str
+    zone: ObjectKey
+    provider: ProviderRef
+    identifier: str = ""
+
+    def names(self) -> list[str]:
+        """Return a RecordSet's usual object name, then its fallback names. Each is a readable part and a hash."""
+        identity = f"{self.owner}|{self.zone}|{self.provider}|{self.hostname}|{self.type}"
+        labels = _NOT_IN_NAMES.sub("", self.hostname.replace("*", "any")).split(".")
+        readable = ".".join(filter(None, (label.strip("-") for label in labels))) or "record"
+        words = [self.type.value.lower()]
+        if self.identifier:
+            # Hashed first, so that no identifier can end like a spare name.
+            identity += f"|member {hashed(self.identifier)}"
+            words += filter(None, _NOT_IN_WORDS.split(self.identifier.lower()[:_WORD_LENGTH]))
+        suffixes = (f"-{'-'.join(words)}-{hashed(identity + variant)}" for variant in _VARIANTS)
+        return [readable[: OBJECT_NAME_MAX_LENGTH - len(suffix)].rstrip(".-") + suffix for suffix in suffixes]
+
+
+def object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
+    """Return the name of a wanted RecordSet; `existing` are our RecordSets of its host name."""
+    found = {one.metadata.name: one for one in existing}
+    staying = {name: one for name, one in found.items() if not one.metadata.deleting}
+    inherited = [name for name, one in staying.items() if FIRST_OWNER_ANNOTATION in one.metadata.annotations]
+    names = [name for name in identity.names() if name not in inherited] or identity.names()
+    own = [name for name in inherited if is_made_for(staying[name], identity)]
+    if own := own + [name for name in names if name in staying]:
+        return max(own, key=lambda name: (is_live(staying[name]), has_record(staying[name])))
+    is_waiting = any(has_record(found[name]) for name in names if name in found)
+    # Without the identifier: a member may also wait for a successor that has another one.
+    if is_waiting and any(competes(one, identity.zone, SetKey(identity.type)) for one in staying.values()):
+        return next((name for name in names if name not in found), names[0])
+    return names[0]
+
+
+def has_own_name(record_set: RecordSet) -> bool:
+    """Return True if a RecordSet has a name that we generate. A user's copy has a different name."""
+    return record_set.metadata.name in replace(identity_of(record_set), owner=first_owner(record_set)).names()
+
+
+def is_made_for(record_set: RecordSet, identity: RecordIdentity) -> bool:
+    """Return True if a RecordSet has this identity, and is no copy."""
+    return identity_of(record_set) == identity and has_own_name(record_set)
+
+
+def first_owner(record_set: RecordSet) -> str:
+    """Return the owner id that a RecordSet's name was made from."""
+    annotations = record_set.metadata.annotations
+    return annotations.get(FIRST_OWNER_ANNOTATION) or annotations.get(OWNER_ANNOTATION, "")
+
+
+def identity_of(record_set: RecordSet) -> RecordIdentity:
+    """Return the identity of one of our RecordSets, with its present owner."""
+    annotations, spec = record_set.metadata.annotations, record_set.spec
+    hostname, owner = annotations.get(HOSTNAME_ANNOTATION, ""), annotations.get(OWNER_ANNOTATION, "")
+    return RecordIdentity(hostname, spec.type, owner, record_set.zone_key, spec.provider, spec.set_identifier or "")

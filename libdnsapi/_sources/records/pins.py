@@ -1,0 +1,31 @@
+"""Keeps the records that are published in a Zone which their object's pin excludes. Pure.
+
+Earlier releases ignored the pin, and a new one may be mistyped. So a pin deletes nothing, and a person decides.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.objects.endpoints import SourceEndpoint, interchangeable
+from libdnsapi._sources.pipelines.routing import ZonePlacement
+from libdnsapi._sources.records.published import comes_from, standing_in
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.recordset import RecordSet
+
+Excluded = tuple[SourceEndpoint, ZonePlacement]
+"""An endpoint, and a Zone that would get it without its pin."""
+
+
+def outside_of_pins(
+    excluded: Iterable[Excluded], existing: Sequence[RecordSet]
+) -> Iterator[tuple[SourceEndpoint, RecordSet, SourceFinding]]:
+    """Yield each RecordSet that an endpoint has in an excluded Zone, with the warning for its object."""
+    for endpoint, placement in excluded:
+        for old in standing_in(placement.pipeline.key, placement.zone.key, existing):
+            is_own = comes_from(old, endpoint.source) and old.spec.type in interchangeable(endpoint.type)
+            if is_own and not is_preview(old.spec.adoption):
+                note = (
+                    f"{endpoint.name}: RecordSet {old.key.name} stays published in Zone {old.zone_key} without updates,"
+                    " although the object is pinned to another hosted zone. Delete the RecordSet, or correct the pin"
+                )
+                yield endpoint, old, SourceFinding("OutsidePinnedZone", note, pipelines=placement.pipeline.full_name)

@@ -1,0 +1,92 @@
+"""Keeps a record for the grace time if its object still asks for it, but a change elsewhere prevents that. Pure."""
+
+from collections.abc import Iterable
+
+from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.objects.endpoints import (
+    ALREADY_REPORTED,
+    NOT_SELECTED,
+    SourceEndpoint,
+    SourceKey,
+    WithheldCause,
+)
+from libdnsapi._sources.pipelines.model import PipelineTable
+from libdnsapi._sources.pipelines.routing import route
+from libdnsapi._sources.records.published import comes_from, pipeline_key, set_key, targets_of
+from libdnsapi._sources.records.recordsets import Desired
+from libdnsapi.api.dns.recordset import RecordSet
+
+Held = tuple[SourceKey, WithheldCause]
+"""A source object, and the reason why its requested records are withheld."""
+
+
+def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set[Held]:
+    """Return the objects for which a RecordSet stays until their grace time is over.
+
+    If an object still gets the name, this covers the values that it lost. Otherwise it covers the whole RecordSet.
+    """
+    key = pipeline_key(record_set)
+    pipeline = table.get(key) if key is not None else None
+    if pipeline is None or pipeline.policy != "sync":
+        return set()
+    is_left_out = record_set.spec.type not in pipeline.selection.types
+    return {
+        (one.source, one.withheld)
+        for one, only in wanted.withheld
+        if one.withheld is not None
+        and not one.withheld.over
+        and one.is_for(pipeline.reading)
+        and only in (None, key)
+        and comes_from(record_set, one.source)
+        and (is_left_out or (one.source, key) not in wanted.given or targets_of(record_set) & set(one.values))
+    }
+
+
+def why_gone(record_set: RecordSet, wanted: Desired) -> str:
+    """Return why a RecordSet is deleted."""
+    lost = (one.withheld for one, _ in wanted.withheld if comes_from(record_set, one.source))
+    if (cause := next(filter(None, lost), None)) is not None:
+        return cause.ended or cause.note
+    own = set_key(record_set)
+    others = sorted({str(one.set_key) for one in wanted.record_sets if not own.identifier or own.excludes(one.set_key)})
+    return f"{' and '.join(others)} takes its place" if others else "no object asks for it any more"
+
+
+def unpublished(
+    name: str, wanted: Desired, existing: Iterable[RecordSet], table: PipelineTable
+) -> list[tuple[SourceKey, SourceFinding]]:
+    """Report to each object why a name that it requests is not published."""
+    first: dict[SourceKey, SourceEndpoint] = {}
+    for one, _ in wanted.withheld:
+        if one.withheld not in (None, ALREADY_REPORTED) and (
+            one.source not in first or _rank(first[one.source]) > _rank(one)
+        ):
+            first[one.source] = one
+    has_it = {source for source, _ in wanted.given}
+    has_it |= {source for source in first for record_set in existing if comes_from(record_set, source)}
+    return [
+        (source, finding)
+        for source, one in first.items()
+        if source not in has_it
+        for finding in _reasons(name, one, table)
+    ]
+
+
+def _reasons(name: str, one: SourceEndpoint, table: PipelineTable) -> Iterable[SourceFinding]:
+    """Yield why a name is not published. A name outside all pipelines counts only if the object asks for DNS."""
+    found = route(one, table)
+    concerned = (*(placement.pipeline for placement in found.placements), *found.unselected)
+    if not concerned and not found.held:
+        yield from found.findings
+    elif (cause := one.withheld) is not None:
+        if cause.reason != NOT_SELECTED and concerned and not any(each.selection.reads(one) for each in concerned):
+            return
+        pipelines = ",".join(pipeline.full_name for pipeline in concerned)
+        note = f"{name} is not published: {cause.note}"
+        yield SourceFinding(cause.reason, note, cause.warning, pipelines, quiet=cause.quiet, patient=True)
+
+
+def _rank(one: SourceEndpoint) -> int:
+    """Rank a pipeline's intended exclusions last, so that they do not hide why another pipeline publishes nothing."""
+    cause = one.withheld
+    return cause.quiet + (not cause.warning) if cause is not None and cause.reason == NOT_SELECTED else 0

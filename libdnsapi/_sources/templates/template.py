@@ -1,0 +1,35 @@
+"""A parsed template, which can be rendered with any data."""
+
+from functools import lru_cache, partial
+
+from libdnsapi._sources.templates.evaluation import MissingKey, Rendering
+from libdnsapi._sources.templates.functions import NAMES
+from libdnsapi._sources.templates.lexer import position
+from libdnsapi._sources.templates.nodes import Node
+from libdnsapi._sources.templates.parser import parse_nodes
+from libdnsapi._sources.templates.values import Value
+
+PARSED_TEMPLATES = 1024
+
+
+class TextTemplate:
+    """A successfully parsed template."""
+
+    def __init__(self, source: str, nodes: tuple[Node, ...]) -> None:
+        """Store the nodes, and the source for the positions in errors."""
+        self.source = source
+        self._nodes = nodes
+
+    def render(self, data: Value, missing: MissingKey = MissingKey.ERROR) -> str:
+        """Return the output over JSON data.
+
+        Raises EvaluationError if template and data do not fit, and LimitError if it takes too many steps or makes a
+        value or an output of more than 64 KiB.
+        """
+        return Rendering(data, missing, partial(position, self.source)).run(self._nodes)
+
+
+@lru_cache(maxsize=PARSED_TEMPLATES)
+def parse(source: str) -> TextTemplate:
+    """Parse a template; raises ParseError with line and column."""
+    return TextTemplate(source, parse_nodes(source, NAMES))
