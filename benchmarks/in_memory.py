@@ -58,7 +58,7 @@ Step = Callable[[], Awaitable[JsonObject]]
 
 
 class PacedRoute53(FakeRoute53):
-    """Lists records at the pace of an account. It sorts them once, because these benchmarks change none."""
+    """Lists records at the pace of an account. It sorts them once, because these benchmarks add none."""
 
     _ordered: Sequence[RecordSet] = ()
 
@@ -71,7 +71,7 @@ class PacedRoute53(FakeRoute53):
         await asyncio.sleep(1 / CALLS_PER_SECOND)
         self._ordered = self._ordered or self.zones[zone_id].ordered()
         first = bisect_left(self._ordered, place(start), key=lambda one: place(one.key)) if start else 0
-        found = self._ordered[first : first + max_items + 1]
+        found = [self.zones[zone_id].records[one.key] for one in self._ordered[first : first + max_items + 1]]
         return RecordPage(tuple(found[:max_items]), found[max_items].key if len(found) > max_items else None)
 
 

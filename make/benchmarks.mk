@@ -2,7 +2,7 @@
 
 .PHONY: bench-zone bench-start bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
-.PHONY: bench-history bench-plan bench-sources bench-console bench-followers bench-libraries
+.PHONY: bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
 
 N ?= 10000
 ZONES ?= 200
@@ -29,6 +29,9 @@ bench-import: $(VENV) ## a zone file of N record sets is imported and adopted on
 
 bench-takeover: $(VENV) ## 1,250 and 5,000 records are taken over by ExternalDNS's markers, in memory; JSON lines
 	@$(PY) -m benchmarks.takeover
+
+bench-unmanaged: $(VENV) ## N unmanaged records are listed; the calls, writes and CPU of rest and of single edits, in memory; JSON lines
+	@$(PY) -m benchmarks.unmanaged --records $(N)
 
 bench-protection: $(VENV) ## 1,250 and 5,000 RecordSets of a protected Zone are deleted and applied again, in memory; JSON lines
 	@$(PY) -m benchmarks.protection

@@ -5,6 +5,7 @@ from typing import NamedTuple
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api._followers import COPY_LABEL, ORIGINAL_ANNOTATION
+from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, ORPHANED_LABEL, PIPELINE_LABEL
 
 
@@ -83,6 +84,11 @@ ANNOTATIONS: dict[str, Marking] = {
         "Zone",
         "`true`, in any case",
         "Hosts below a wildcard record keep their answers during an ACME challenge. `kubectl dns init` sets it.",
+    ),
+    LIST_UNMANAGED_ANNOTATION: Marking(
+        "Zone",
+        "`true`, in any case",
+        "The records that no RecordSet owns are stored in the Zone's namespace, for `kubectl dns`. `init` sets it.",
     ),
     REMOVE_TOKENS_ANNOTATION: Marking(
         "Zone",

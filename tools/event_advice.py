@@ -124,8 +124,8 @@ WARNINGS: dict[str, Advice] = {
         "Set `ttl` to the value in the message, or change the provider's limits.",
     ),
     WarningReason.ENDS_WILDCARD: Advice(
-        "A new name hides a wildcard that answered before (RFC 4592). This is reported once, by an Event to both "
-        "owners.",
+        "A name hides a wildcard that answered before (RFC 4592). Both owners get an Event. Their RecordSets have the "
+        "warning for as long as a host has no address because of a record at it or about it, such as `_verify.shop`.",
         "Create a record of the missing type for the name.",
     ),
 }

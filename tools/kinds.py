@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 
 from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES, ZoneHistory
+from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES, ZoneInventory
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -245,6 +246,19 @@ KINDS = (
             Column("Page", ".spec.sequence", "integer"),
             Column("Since", ".spec.since"),
             Column("Until", ".spec.until"),
+            AGE,
+        ),
+        has_status=False,
+        optional=True,
+    ),
+    Kind(
+        ZONE_INVENTORIES,
+        ZoneInventory,
+        ("zinv",),
+        (
+            Column("Zone", ".spec.zoneRef.name"),
+            Column("Page", ".spec.page", "integer"),
+            Column("Pages", ".spec.pages", "integer"),
             AGE,
         ),
         has_status=False,

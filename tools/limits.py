@@ -9,6 +9,7 @@ from kubectl_dns.inputs import limits as files
 from libdnsapi._sources.pipelines.status import MAX_ZONES
 from libdnsapi._sources.templates import lexer, parser, values
 from libdnsapi.api._deletion_delay import MAX_WAITING
+from libdnsapi.api.dns import _zoneinventory as inventory
 from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_GRANTS
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
@@ -175,6 +176,13 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             "memory for writes that are not stored yet, of all zones",
             _mebibytes(history.BUFFER_BYTES),
             "further writes leave a gap, which is shown; DNS goes on",
+        ),
+    ),
+    "Unmanaged records": (
+        Limit(
+            "the list of one Zone; an address takes about 100 bytes",
+            f"{inventory.MAX_PAGES} pages of {_kibibytes(inventory.PAGE_BYTES)}",
+            "the list is cut, and commands say so; the Zone's count stays complete",
         ),
     ),
     "Route 53": (

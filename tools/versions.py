@@ -12,7 +12,7 @@ from libdnsapi.api._providers import BUILT_IN
 from tools.generated import ROOT, run
 
 CHARTS = ROOT / "charts"
-PAGES = (ROOT / "README.md", ROOT / "examples/backup/cronjob.yaml", *sorted((ROOT / "docs").rglob("*.md")))
+PAGES = (ROOT / "README.md", *sorted(ROOT.glob("examples/*/cronjob.yaml")), *sorted((ROOT / "docs").rglob("*.md")))
 _OF_A_CHART = re.compile(r'^( *(?:version|appVersion): "?)[\w.+-]+', re.MULTILINE)
 _IMAGES = "|".join(("core", "webhook", "cli", *(row.name for row in BUILT_IN)))
 _ON_A_PAGE = re.compile(rf"(\bdnsapi-(?:crds-|(?:{_IMAGES}):)?)\d+\.\d+\.\d+(?:(?!\.tgz)[\w.])*")

@@ -22,6 +22,7 @@ class ZoneFacts:
     provider: ProviderRef
     visibility: Literal["Public", "Private"] | None
     follows: NameRef | None = None
+    name_servers: tuple[str, ...] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +53,8 @@ def offer_of(zone: Zone | None) -> Offer | None:
     if accepted is None or not accepted.is_true:
         return None
     follows = NameRef(name=zone.spec.follows.name) if zone.spec.follows else None
-    facts = ZoneFacts(zone.key, zone.spec.domain_name, zone.spec.provider, _visibility(zone.status), follows)
+    servers = None if zone.status.visibility else zone.status.name_servers
+    facts = ZoneFacts(zone.key, zone.spec.domain_name, zone.spec.provider, _visibility(zone.status), follows, servers)
     return Offer(facts, zone.spec.allowed_record_sets)
 
 
@@ -70,6 +72,7 @@ def grant_of(zone: ZoneFacts, records: list[AllowedRecords], deletions: GrantDel
         domain_name=zone.domain,
         provider=zone.provider,
         visibility=zone.visibility,
+        name_servers=zone.name_servers,
         follows=zone.follows,
         records=tuple(records),
         deletions=deletions,

@@ -53,6 +53,8 @@ class ProviderRow:
     """False if only its identities say whether zones are private. Otherwise a class without `zoneType` is public."""
     can_serve_together: bool = True
     """False if its controller cannot add name servers to the apex NS."""
+    wildcards_cover_empty_names: bool = False
+    """True if a wildcard also answers for a name that has only records below it, unlike RFC 4592."""
 
     @property
     def has_instances(self) -> bool:
@@ -114,7 +116,14 @@ BUILT_IN = (
         parent_folder="",
         standby_options=(("weight", 0), ("failover", "Secondary")),
     ),
-    ProviderRow("cloudflare", "Cloudflare", "CloudflareIdentity", pipeline_type="cloudflare", adopts_by_name=True),
+    ProviderRow(
+        "cloudflare",
+        "Cloudflare",
+        "CloudflareIdentity",
+        pipeline_type="cloudflare",
+        adopts_by_name=True,
+        wildcards_cover_empty_names=True,  # on its standard name servers
+    ),
     ProviderRow("rfc2136", "DNS servers", "Rfc2136Identity", pipeline_type="rfc2136", adopts_by_name=True),
     ProviderRow(
         "google",
@@ -169,3 +178,8 @@ def own_modules(pattern: str) -> dict[ProviderRow, ModuleType]:
             if not f"{name}.".startswith(f"{error.name}."):
                 raise
     return found
+
+
+def wildcards_cover_empty_names(provider: str) -> bool:
+    """Return True if the Provider of this name is known to answer for empty non-terminals from a wildcard."""
+    return any(row.wildcards_cover_empty_names and row.group == provider for row in BUILT_IN)

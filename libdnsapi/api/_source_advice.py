@@ -8,6 +8,15 @@ from libdnsapi.api.advice import NOTHING, Advice
 _KEPT = "Existing records stay."
 _BY_ITSELF = f"Wait. {_KEPT}"
 
+REMARKS = frozenset(
+    {
+        *("AnnotationNotSupported", "AnnotationsDisagree", "InvalidHostnameSource", "InvalidOption", "InvalidTTL"),
+        *("OptionAdjusted", "PropertyNotSupported", "SeveralHostnameTargets", "TagsRefused", "TTLWithoutEffect"),
+        *("RecordSetDeleted", "TargetOfAnotherObject"),
+    }
+)
+"""The reasons that keep no name from being published."""
+
 SOURCES: dict[str, Advice] = {
     "RecordSetCreated": Advice("A RecordSet was created for this object. The Zone may still refuse it.", NOTHING),
     "RecordSetDeleted": Advice("A RecordSet of this object was deleted.", NOTHING),
@@ -81,7 +90,7 @@ SOURCES: dict[str, Advice] = {
     ),
     "RecordTypesConflict": Advice(
         "Some objects need an address and others a CNAME at the same name.",
-        "Give all objects of the name the same kind of target.",
+        "Give all objects of the name the same kind of target. Beside a CNAME, remove the other entries.",
     ),
     "SeveralHostnameTargets": Advice(
         "The name has several host names as targets. The first one is used.", "Remove the others."

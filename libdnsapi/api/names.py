@@ -1,6 +1,6 @@
 """Group, annotations, labels, finalizers and tag keys of the API, exactly as they are written."""
 
-from libdnsapi.api import _certificates
+from libdnsapi.api import _certificates, _inventory
 
 GROUP = "dns.appthrust.io"
 VERSION = "v1alpha1"
@@ -71,6 +71,7 @@ COPIED_ANNOTATIONS = (
     LIST_MARKERS_ANNOTATION,
     REMOVE_MARKERS_ANNOTATION,
     _certificates.REMOVE_TOKENS_ANNOTATION,
+    _inventory.LIST_UNMANAGED_ANNOTATION,
 )
 """The annotations that core copies from a Zone to its ZoneUnit. Core also copies their removal."""
 

@@ -47,6 +47,12 @@ def policy_text_advice(name: str, values: Sequence[str]) -> Iterator[str]:
         yield f"spec.txt.values: write the whole {what} as one value; receivers do not join several values to one text"
 
 
+def has_repeated_policy(values: Sequence[str]) -> bool:
+    """Return True if receivers ignore the policies of a name, because it has several of a kind."""
+    versions = [_version(value) for value in values] if len(values) > 1 else []
+    return any(versions.count(version) > 1 for version in SINGLE)
+
+
 def _cut_spf(values: Sequence[str], versions: Sequence[str]) -> str:
     """Return the SPF version if another value seems to be the rest of the policy, otherwise ""."""
     if "v=spf1" not in versions:

@@ -17,7 +17,9 @@ from libdnsapi.api._domains import APEX, is_subdomain, relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns.names import WILDCARD, fqdn
+from libdnsapi.dns._wildcards import ancestors as ancestors  # noqa: PLC0414 — a released name
+from libdnsapi.dns._wildcards import find_wildcard
+from libdnsapi.dns.names import fqdn
 
 LISTED = 5
 """The maximum number of hidden record sets that are named. All are counted."""
@@ -151,13 +153,6 @@ def visibility(mine: Published, zone: ZoneView) -> Visibility:
     return Visibility(belongs_to=other, ends=_ends(mine, zone))
 
 
-def ancestors(name: str) -> Iterator[str]:
-    """Yield the names above a name, the nearest first. The apex is not included."""
-    while "." in name:
-        name = name.partition(".")[2]
-        yield name
-
-
 def _delegation_above(mine: Published, zone: ZoneView) -> Published | None:
     """Return the delegation nearest to the apex, because resolvers do not get past it."""
     own = () if mine.type in _PARENT_SIDE or mine.name == APEX else (mine.name,)
@@ -224,13 +219,7 @@ def _ends(mine: Published, zone: ZoneView) -> EndedWildcard | None:
     known = any(one.key == mine.key for one in zone.at(mine.name))
     if zone.count_below(mine.name):
         return None
-    top, encloser = mine.name, APEX
-    for name in ancestors(mine.name):
-        if zone.at(name) or zone.count_below(name) > known:
-            encloser = name
-            break
-        top = name
-    source = WILDCARD if encloser == APEX else f"{WILDCARD}.{encloser}"
+    source, top = find_wildcard(mine.name, lambda name: bool(zone.at(name)) or zone.count_below(name) > known)
     records = tuple(one for one in zone.at(source) if one.key != mine.key)
     if not records or source == mine.name or top.startswith("_"):
         return None

@@ -15,6 +15,7 @@ from libdnsapi.api.meta import NAMESPACES, SECRETS, Namespace, ObjectKey, Partia
 from libdnsapi.contract.cel import default_engine
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._history.writer import HistoryWriter
+from libdnsapi.engine._inventory.writer import InventoryWriter
 from libdnsapi.engine._late_secrets import AfterSecrets
 from libdnsapi.engine._scope import Unserved, scope_of, serves_all
 from libdnsapi.engine._zone.apply.inuse import InUseReconciler, UseKeeper, UseKey
@@ -54,6 +55,7 @@ ZONE_CLASS_CONTROLLER = "zoneclass"
 ZONE_UNIT_CONTROLLER = "zoneunit"
 IN_USE_CONTROLLER = "in-use"
 HISTORY_CONTROLLER = "history"
+_INVENTORY_CONTROLLER = "inventory"
 HISTORY_WORKERS = 2
 _SIGNING_CONTROLLER = "dnssec"
 _SIGNING_WORKERS = 4
@@ -191,6 +193,9 @@ def add_zone_units(
     signing_queue = manager.queue(_SIGNING_CONTROLLER)
     signing = SigningCalls(signing_queue.add, queue.add, manager.clock, settings.zone_units)
     manager.controller(_SIGNING_CONTROLLER, signing, signing_queue, workers=_SIGNING_WORKERS)
+    inventory_queue = manager.queue(_INVENTORY_CONTROLLER)
+    inventory = InventoryWriter(manager.client, inventory_queue, dialect, stores.units.get)
+    manager.controller(_INVENTORY_CONTROLLER, inventory, inventory_queue)
     means = Dependencies(
         dialect,
         names,
@@ -204,6 +209,7 @@ def add_zone_units(
         random,
         ZoneMetrics(manager.metrics.registry, names.metrics),
         history=_add_history(dialect, settings, manager, stores),
+        inventory=inventory,
         signing=signing,
         unserved=scope_of(adapter),
         enqueue=queue.add,

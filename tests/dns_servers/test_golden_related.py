@@ -12,7 +12,7 @@ from tests.golden.test_related import (  # noqa: F401 — the tests and their fi
     SECURE,
     take_over,
     test_a_grant_lists_a_deletion_until_its_record_and_the_copies_go,
-    test_nothing_is_sent_or_written_also_by_the_next_comparison,
+    test_nothing_is_sent_and_only_new_fields_are_written_also_by_the_next_comparison,
     test_stored_copies_follow_an_edit_and_an_override_does_not,
 )
 

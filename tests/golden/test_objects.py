@@ -44,7 +44,7 @@ def content(document: JsonObject) -> JsonObject:
     return json.loads(text.replace('.000000Z"', 'Z"'))
 
 
-@pytest.mark.parametrize("kind", BY_NAME)
+@pytest.mark.parametrize("kind", [kind for kind in BY_NAME if kind != "ZoneInventory"])  # no release has that one
 def test_no_field_of_the_last_release_is_refused_or_lost(kind: str, stored: list[JsonObject]) -> None:
     found = [one for one in stored if one["kind"] == kind]
 

@@ -14,6 +14,7 @@ import pytest
 from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
 from tests.golden.installation import Installation, installation
@@ -44,11 +45,28 @@ async def ds_names(world: Installation) -> set[str]:
     return {one.key.name.partition(".")[0] for one in page.record_sets if one.key.type == "DS"}
 
 
-@pytest.mark.parametrize("name", RELATED)
-async def test_nothing_is_sent_or_written_also_by_the_next_comparison(take_over: TakeOver, name: str) -> None:
-    world = await take_over(name)
+def without_new_fields(world: Installation) -> list[object]:
+    """Return the objects that get a field which the release did not have, without that field."""
+    found = []
+    for resource in (ZONES, ZONE_UNITS, ZONE_GRANTS):
+        for document in (world.api.read(resource, key) for key in world.api.keys(resource)):
+            spec, status = document["spec"], document.get("status", {})
+            status.get("zone", status).pop("unmanagedRecordSets", None)
+            found.append((spec | {"nameServers": None} if resource is ZONE_GRANTS else spec, status))
+    return found
 
-    await world.work()
+
+@pytest.mark.parametrize("name", RELATED)
+async def test_nothing_is_sent_and_only_new_fields_are_written_also_by_the_next_comparison(
+    take_over: TakeOver, name: str
+) -> None:
+    world = await take_over(name)
+    stored = without_new_fields(world)
+
+    await world.work(rounds=8)
+    assert without_new_fields(world) == stored
+    assert {plural for _, plural in world.api.writes()} == {"zones/status", "zoneunits/status", "zonegrants"}
+    world.api.requests.clear()
     await world.work_after(timedelta(minutes=20), rounds=3)
 
     assert world.changes() == {}

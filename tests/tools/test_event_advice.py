@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from libdnsapi._sources.forecast.hosts import UNREAD_INPUT
 from libdnsapi._sources.pipelines import status
 from libdnsapi.api._source_advice import SOURCES
 from libdnsapi.api.advice import Advice
@@ -70,7 +71,8 @@ def reasons(*packages: str) -> Iterator[str]:
 
 
 def test_every_reason_of_the_sources_is_explained() -> None:
-    assert {*reasons("sources_controller", "libdnsapi/_sources"), DELETED} == set(SOURCES)
+    """One is in no Event: only a command can lack the right to read an object."""
+    assert {*reasons("sources_controller", "libdnsapi/_sources"), DELETED} == {*SOURCES, UNREAD_INPUT}
 
 
 @pytest.mark.slow

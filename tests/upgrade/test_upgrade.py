@@ -5,6 +5,7 @@ Since 0.3.0, the release then takes the cluster back.
 
 import json
 from collections.abc import Iterator, Sequence
+from copy import deepcopy
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -93,6 +94,14 @@ def without_values(objects: list[Document]) -> dict[str, Document]:
             one | {"message": one["message"].partition(". ")[0]} if one["reason"] == "ProviderConflict" else one
             for one in status["conditions"]
         ]
+    return found
+
+
+def without_counts(objects: list[Document]) -> list[Document]:
+    """Return the objects without the one field that an upgrade from 0.5.0 adds to a claim."""
+    found = deepcopy(objects)
+    for zone in (one for one in found if one["kind"] == "Zone"):
+        zone["status"].pop("unmanagedRecordSets", None)
     return found
 
 
@@ -188,7 +197,7 @@ def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Re
     if released.version == "0.4.0":
         assert without_values(after) == without_values(before)
     if released.version == "0.5.0":
-        assert not renewed
+        assert parts(without_counts(after)) == parts(before)
 
     releases.stop_services(today)
     reads = released.reads()

@@ -96,6 +96,13 @@ spec:
                 - Private
                 type: string
                 description: Where the zone answers; absent until the provider has it.
+              nameServers:
+                items:
+                  maxLength: 253
+                  type: string
+                maxItems: 32
+                type: array
+                description: The name servers of a public zone, which the namespace's tools ask.
               follows:
                 description: The Zone's leader, in the Zone's namespace. Publish there, unless you want to replace
                   a copy.

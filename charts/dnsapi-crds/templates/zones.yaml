@@ -747,6 +747,12 @@ spec:
                 - state
                 - since
                 type: object
+              unmanagedRecordSets:
+                minimum: 0
+                type: integer
+                description: How many record sets at the provider no RecordSet owns. Absent until the whole zone
+                  was read.
+                format: int64
             type: object
             default:
               observedGeneration: 0

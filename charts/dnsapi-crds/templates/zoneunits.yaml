@@ -1055,6 +1055,12 @@ spec:
                     required:
                     - count
                     type: object
+                  unmanagedRecordSets:
+                    minimum: 0
+                    type: integer
+                    description: How many record sets no item owns, once the whole zone was read; core copies it
+                      to the Zone.
+                    format: int64
                   apexServers:
                     description: Present since spec.zone.additionalNameServers was first set.
                     properties:

@@ -75,9 +75,9 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [list]
-# Ledgers and histories can be read for troubleshooting. Only the controllers write them.
+# Ledgers, histories and inventories can be read for troubleshooting. Only the controllers write them.
 - apiGroups: [dns.appthrust.io]
-  resources: [zones, recordsets, zoneclasses, providers, zoneunits, zoneunitslices, zonehistories]
+  resources: [zones, recordsets, zoneclasses, providers, zoneunits, zoneunitslices, zonehistories, zoneinventories]
   verbs: [get, list, watch]
 {{- range include "dnsapi.providers" . | fromYamlArray }}
 - apiGroups: [{{ .group }}]

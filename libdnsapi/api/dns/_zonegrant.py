@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from libdnsapi.api.dns._following import ServerName
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.references import FullRef, NameRef, ProviderRef, ZoneDomain
@@ -60,6 +61,8 @@ class ZoneGrantSpec(WireModel):
     """The Zone's Provider and version."""
     visibility: Literal["Public", "Private"] | None = None
     """Where the zone answers; absent until the provider has it."""
+    name_servers: tuple[ServerName, ...] | None = Field(default=None, max_length=32)
+    """The name servers of a public zone, which the namespace's tools ask."""
     follows: NameRef | None = None
     """The Zone's leader, in the Zone's namespace. Publish there, unless you want to replace a copy."""
     records: tuple[AllowedRecords, ...] = Field(max_length=10_000)

@@ -11,6 +11,7 @@ from functools import lru_cache
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api._followers import ORIGINAL_ANNOTATION
+from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns.names import (
@@ -72,6 +73,7 @@ KNOWN: Mapping[str, Known] = {
     names.LIST_MARKERS_ANNOTATION: Known(_ZONE),
     names.REMOVE_MARKERS_ANNOTATION: Known(_ZONE),
     KEEP_WILDCARDS_ANNOTATION: Known(("Zone",), _BOOLEAN),
+    LIST_UNMANAGED_ANNOTATION: Known(_ZONE, _BOOLEAN),
     REMOVE_TOKENS_ANNOTATION: Known(_ZONE),
     names.DELETION_POLICY_ANNOTATION: Known(_RECORD_SET, ("Delete", "Retain", "Immediate")),
     names.MOVE_TO_ANNOTATION: Known(_RECORD_SET),

@@ -125,6 +125,8 @@ class ZoneStatus(WireModel):
     """Present with spec.dnssec, and while a parent Zone has a DS for this domain."""
     following: Following | None = None
     """Present with spec.follows, and until Leaving is over."""
+    unmanaged_record_sets: int | None = Field(default=None, ge=0)
+    """How many record sets at the provider no RecordSet owns. Absent until the whole zone was read."""
 
 
 class Zone(KubernetesObject):

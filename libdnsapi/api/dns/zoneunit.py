@@ -200,6 +200,8 @@ class ZoneTargetStatus(WireModel):
     """The zone's signing, if it is watched; core copies a part to the Zone."""
     unmanaged: UnmanagedRecords | None = None
     """With spec.zone.followed, once the whole zone was read."""
+    unmanaged_record_sets: int | None = Field(default=None, ge=0)
+    """How many record sets no item owns, once the whole zone was read; core copies it to the Zone."""
     apex_servers: ApexServers | None = None
     """Present since spec.zone.additionalNameServers was first set."""
 

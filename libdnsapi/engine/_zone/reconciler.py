@@ -10,6 +10,7 @@ from libdnsapi.api.dns.identity import IdentityKind
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._history.recorder import HistoryRecorder
+from libdnsapi.engine._inventory.writer import InventoryWriter
 from libdnsapi.engine._scope import Unserved, serves_all
 from libdnsapi.engine._zone.apply.applier import Applier
 from libdnsapi.engine._zone.apply.inuse import UseKeeper
@@ -78,6 +79,7 @@ class Dependencies:
     random: Random
     metrics: ZoneMetrics = field(default_factory=ZoneMetrics)
     history: HistoryRecorder | None = field(default=None, kw_only=True)
+    inventory: InventoryWriter | None = field(default=None, kw_only=True)
     signing: SigningCalls | None = field(default=None, kw_only=True)
     unserved: Unserved = field(default=serves_all, kw_only=True)
     enqueue: Callable[[ObjectKey], None] = field(default=_no_queue, kw_only=True)
@@ -111,6 +113,7 @@ class ZoneUnitReconciler:
             self._writer, self._live_checks, keeper, board, means.clock, means.random, history=means.history
         )
         self._history = means.history
+        self._inventory = means.inventory
         self._signing = means.signing or SigningCalls(_no_queue, _no_queue, means.clock, settings)
         self._dangling = DanglingRecords(means.stores, means.enqueue)
         self._memories: dict[ObjectKey, ZoneMemory] = {}
@@ -170,6 +173,8 @@ class ZoneUnitReconciler:
         plan = make_plan(snapshot, observation)
         since = memory.ledger_cache.imminent_since or snapshot.now
         memory.planned(snapshot, plan)
+        if self._inventory is not None and not snapshot.foreign:
+            self._inventory.note(snapshot.unit, memory.content.unowned, memory.comparison.request)
         plan = replace(plan, wake_at=earliest(plan.wake_at, memory.content.rereads.due_at))
         if plan.waiting is not None and service is not None:
             allowed = allowance(service.allowance, plan.waiting)
@@ -248,6 +253,8 @@ class ZoneUnitReconciler:
         self._gatherer.relatives.forget(key)
         if self._history is not None:
             self._history.forget(key)
+        if self._inventory is not None:
+            self._inventory.forget(key)
         self._metrics.forget(key)
         for slice_key in self._stores.slices.by_index(BY_UNIT, str(key)):
             ledger_slice = self._stores.slices.get(slice_key)

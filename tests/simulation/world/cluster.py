@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime.errors import GoneError, UnavailableError
 from libdnsapi.runtime.kubernetes import EventType, WatchEvent
@@ -119,7 +120,8 @@ class Connection:
                 self._server.writer = ""
 
         route = "history" if resource == ZONE_HISTORIES else self._route
-        return await (request() if dry_run else self._network.send(route, request))
+        # No decision depends on an inventory, so accidents are not spent on its requests.
+        return await (request() if dry_run or resource == ZONE_INVENTORIES else self._network.send(route, request))
 
     async def watch(
         self, resource: ResourceType, *, resource_version: str, metadata_only: bool = False, **_: object

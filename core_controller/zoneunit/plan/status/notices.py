@@ -44,12 +44,14 @@ TOLD_ELSEWHERE = frozenset(
         WarningReason.ALIAS_LEFT_BEHIND,
         WarningReason.TAKEOVER_PENDING,
         WarningReason.KEPT_WITHOUT_ADDRESS,
+        WarningReason.ENDS_WILDCARD,
     }
 )
 """Warnings for which core emits no Event.
 
 The user who pauses a Zone knows about it. The provider controller reports held deletions. The sources take over or
-report an alias that was left behind, and report a kept address. A pending takeover has the Event of its conflict.
+report an alias that was left behind, and report a kept address. A pending takeover has the Event of its conflict, and
+the end of a wildcard's answer has its own.
 """
 
 
@@ -91,6 +93,7 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
             "handled_reconcile_request": target.handled_reconcile_request if target is not None else None,
             "child_zones": target.child_zones if target is not None else None,
             "following": following(snapshot, zone),
+            "unmanaged_record_sets": target.unmanaged_record_sets if target is not None else None,
             "markers": target.markers if target is not None else None,
         }
     )

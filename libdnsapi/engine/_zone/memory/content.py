@@ -13,6 +13,7 @@ from libdnsapi.engine._zone.memory.rereads import Rereads
 from libdnsapi.engine._zone.memory.two_lists import TwoLists
 from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.hosts import HostIndex
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.observation import ZoneSight
@@ -62,7 +63,11 @@ class ZoneContent:
     """The names that were doubtful at the last decision about records."""
     apex: ApexMemory = field(default_factory=ApexMemory, kw_only=True)
     unowned: Unowned | None = field(default=None, kw_only=True)
-    """In a followed zone: what no item owned at the last decision about records."""
+    """What no item owned at the last decision about records."""
+    is_followed: bool = field(default=False, kw_only=True)
+    hosts: HostIndex = field(default_factory=HostIndex, kw_only=True)
+    neighbours: set[str] = field(default_factory=set, kw_only=True)
+    """The names whose warnings may have changed with the records of other names."""
 
     @property
     def is_shared(self) -> bool:
@@ -84,6 +89,12 @@ class ZoneContent:
         """Schedule a read of the delegations that child Zones have newly asked about."""
         self.names_in_doubt(domain for domain, _ in questions - self.questions)
         self.questions = questions
+
+    def note_followed(self, *, is_followed: bool) -> None:
+        """Forget the unowned record sets when the zone gets a follower, which needs them from a new list."""
+        if is_followed and not self.is_followed:
+            self.unowned = None
+        self.is_followed = is_followed
 
     def names_in_doubt(self, names: Iterable[str]) -> None:
         """Schedule a new read of these names."""
@@ -128,6 +139,7 @@ class ZoneContent:
     def _store(self, found: Records) -> None:
         records = self.records if self.records is not None else {}
         self.losses.note_read(records, found)
+        self.neighbours |= self.hosts.note_read(records, found)
         for name, record_sets in found.items():
             if record_sets:
                 records[name] = record_sets
@@ -139,7 +151,7 @@ class ZoneContent:
         """Replace the record sets by those of a complete list."""
         self.losses.note_list(self.records, listing.found)
         self.records, self.just_read = listing.found, None
-        self.marker_index = MarkerIndex(listing.found)
+        self.marker_index, self.hosts = MarkerIndex(listing.found), HostIndex(listing.found)
         self.attention.forget()
         self.changed.clear()
         self.doubtful = listing.left_in_doubt(self.doubtful)
@@ -160,12 +172,13 @@ class ZoneContent:
         self.attention.note_decided(snapshot.objects, plan.open_names)
         if plan.open_names is not None:
             self.markers, self.unowned = plan.status.markers, plan.status.unowned
-            self.known_doubts = frozenset(self.doubtful)
+            self.known_doubts, self.neighbours = frozenset(self.doubtful), set()
         self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
 
     def zone_created(self) -> None:
         """Note that the zone is new. It has no tags, and no records except its own NS and SOA."""
-        self.tags, self.records = {}, {}
+        self.tags, self.records, self.hosts, self.unowned = {}, {}, HostIndex(), None
+        self.attention.forget()
 
     def zone_lost(self, zone_id: str) -> None:
         """Note that the zone is missing. If it comes back, it may have other records."""

@@ -242,6 +242,8 @@ class ZoneMemory:
             markers=self.content.markers,
             apex=self.content.apex.sight(),
             unowned=self.content.unowned,
+            hosts=self.content.hosts,
+            neighbours=frozenset(self.content.neighbours),
             marker_index=self.content.marker_index,
             suspects_first=self.attempts.bulk.suspects_first,
             members_edited_at=self.ledger_cache.member_edits.recent(now),

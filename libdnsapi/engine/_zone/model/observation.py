@@ -10,6 +10,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine._zone.model.attempts import Rejection, Repeat
 from libdnsapi.engine._zone.model.dnssec import SigningSight
+from libdnsapi.engine._zone.model.hosts import HostIndex
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.unowned import Unowned
@@ -147,5 +148,8 @@ class Observation:
     questions: frozenset[tuple[str, datetime]] = field(default=frozenset(), kw_only=True)
     """The domains and `askedAt` of the child Zones for which a new read was scheduled."""
     unowned: Unowned | None = field(default=None, kw_only=True)
-    """In a followed zone: what no item owned at the last decision about records."""
+    """What no item owned at the last decision about records."""
+    hosts: HostIndex = field(default_factory=HostIndex, kw_only=True, compare=False)
+    neighbours: frozenset[str] = field(default=frozenset(), kw_only=True)
+    """The names whose warnings may have changed with the records of other names."""
     apex: ApexSight = field(default=ApexSight(), kw_only=True)

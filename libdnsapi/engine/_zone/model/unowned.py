@@ -1,22 +1,34 @@
-"""The record sets that no item owns. A follower does not get them. Pure."""
+"""The record sets that no item owns. Pure."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from heapq import nsmallest
 
+from libdnsapi.api._domains import relative_name
 from libdnsapi.api._followers import MAX_EXAMPLES
 from libdnsapi.api.dns._following import UnmanagedRecords
+from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
+from libdnsapi.api.printable import printable
+from libdnsapi.engine.adapter import RecordSet
 
 
 @dataclass(frozen=True)
 class Unowned:
-    """Descriptions of these record sets, by name. Plans pass the same object on until something changes."""
+    """These record sets by name. Plans pass the same object on until something changes or all names are decided."""
 
-    by_name: Mapping[str, frozenset[str]]
+    domain: str
+    by_name: Mapping[str, tuple[RecordSet, ...]]
+
+    def __iter__(self) -> Iterator[RecordSet]:
+        """Yield all record sets."""
+        for at_name in self.by_name.values():
+            yield from at_name
 
     @cached_property
     def report(self) -> UnmanagedRecords:
         """The form for the status."""
-        found = [each for at_name in self.by_name.values() for each in at_name]
-        return UnmanagedRecords(count=len(found), examples=tuple(nsmallest(MAX_EXAMPLES, found)) or None)
+        keys = [record_set.key for record_set in self]
+        titles = (f"{relative_name(key.name, self.domain)} {key.type} {key.set_identifier}".rstrip() for key in keys)
+        examples = tuple(printable(title)[:WARNING_MAX_LENGTH] for title in nsmallest(MAX_EXAMPLES, titles))
+        return UnmanagedRecords(count=len(keys), examples=examples or None)

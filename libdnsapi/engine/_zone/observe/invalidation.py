@@ -35,6 +35,7 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     content.note_questions(frozenset((domain, one.asked_at) for domain, one in reports if one and one.asked_at))
     if (snapshot.unit.spec.zone.dnssec or snapshot.parents) and memory.comparison.compared_at is None:
         memory.comparison.make_due()  # a zone that was just created has TTLs that no list has shown
+    content.note_followed(is_followed=bool(snapshot.unit.spec.zone.followed))
     if snapshot.unit.spec.zone.followed and content.unowned is None and not snapshot.unit.metadata.deleting:
         memory.comparison.make_due()  # an old list could let a follower serve although it lacks a record
     ended = memory.ledger_cache.newly_ended(ended_delays(snapshot))

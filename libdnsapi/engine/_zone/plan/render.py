@@ -37,7 +37,7 @@ def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime
         **_zone_status(old.zone or ZoneTargetStatus(), plan, now),
         **_markers(unit, plan),
         **_shared(unit, plan),
-        **_for_followers(unit, plan),
+        **_about_others(unit, plan),
     }
     status["recordSets"] = item_statuses(
         unit.spec.record_sets, old.record_sets, plan.items, now, plan.state.pending_record_set_changes
@@ -177,11 +177,13 @@ def _shared(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
     return {"shared": True} if stays or plan.zone.shared else {}
 
 
-def _for_followers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
+def _about_others(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
     old = unit.status.zone or ZoneTargetStatus()
     unmanaged = (plan.zone.unmanaged or old.unmanaged) if unit.spec.zone.followed else None
     reports = {"unmanaged": unmanaged, "apexServers": plan.zone.apex}
-    return {name: report.to_json() for name, report in reports.items() if report}
+    found: JsonObject = {name: report.to_json() for name, report in reports.items() if report}
+    count = old.unmanaged_record_sets if plan.zone.unmanaged is None else plan.zone.unmanaged.count
+    return found if count is None else found | {"unmanagedRecordSets": count}
 
 
 def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:

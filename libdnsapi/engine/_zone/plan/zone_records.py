@@ -105,7 +105,7 @@ def _open_names(
     if snapshot.open_names is None or observation.fresh is None or leaving or _denied(observation.reading):
         return None
     names = snapshot.open_names | observation.fresh | (observation.doubtful - observation.known_doubts) | due
-    names |= {old.name for old in snapshot.state.replaced_records}
+    names |= {old.name for old in snapshot.state.replaced_records} | observation.neighbours
     if len(snapshot.items) == sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
         return names
     return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)

@@ -34,6 +34,10 @@
 - apiGroups: [dns.appthrust.io]
   resources: [zonehistories]
   verbs: [list, create, patch, delete]
+# The unmanaged records of the Zones that ask for them. They are listed as metadata only.
+- apiGroups: [dns.appthrust.io]
+  resources: [zoneinventories]
+  verbs: [list, create, update, delete]
 # Identities: their status, and the finalizer that is held while cleanup needs them.
 - apiGroups: [@group@]
   resources: [@identities@]

@@ -19,6 +19,7 @@ from libdnsapi.engine._zone.model.record_sets import blocked_by, same_set, stand
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.ttls import ttl_warnings
 from libdnsapi.engine._zone.plan.warnings.targets import target_warnings
+from libdnsapi.engine._zone.plan.warnings.wildcards import wildcard_warnings
 from libdnsapi.engine.adapter import Advising, RecordSet
 
 Records = Mapping[str, tuple[RecordSet, ...]]
@@ -34,6 +35,7 @@ def note_neighbours(
         if item.leaving:
             continue
         warnings, rival = _warnings(item, snapshot, records), _rival(item, snapshot, records)
+        warnings = warnings or wildcard_warnings(item, snapshot, observation)
         texts = advice(item.desired) if item.desired is not None else ()
         warnings += tuple(StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text) for text in texts)
         result = results.get(item.key)

@@ -1,0 +1,48 @@
+"""Finds the hosts that a record without an address may take away from a wildcard. Pure."""
+
+from collections.abc import Collection, Iterable, Mapping
+
+from libdnsapi.dns._wildcards import ADDRESS_TYPES, ancestors, host_of
+from libdnsapi.engine.adapter import RecordSet
+
+Records = Mapping[str, tuple[RecordSet, ...]]
+
+
+class HostIndex:
+    """The names of a zone that are about a host and give it no address, such as `_verify.shop`."""
+
+    def __init__(self, records: Records | None = None) -> None:
+        """Index the record sets of a whole zone."""
+        self.names: dict[str, set[str]] = {}
+        """These names by their host."""
+        for name, record_sets in (records or {}).items():
+            self._put(name, _types(record_sets))
+
+    def note_read(self, old: Records, found: Records) -> set[str]:
+        """Take the new record sets of some names. Return the names whose warning about a wildcard may change."""
+        affected: set[str] = set()
+        for name, record_sets in found.items():
+            if (types := _types(record_sets)) == _types(old.get(name, ())):
+                continue
+            host = host_of(name)
+            was_indexed = host in self.names
+            self._put(name, types)
+            if name.startswith("*."):
+                affected.update(*self.names.values())
+            elif was_indexed or host in self.names:
+                affected.update(self.names.get(host, ()))
+                affected.update(filter(old.__contains__, (f"*.{above}" for above in ancestors(host))))
+        return affected
+
+    def _put(self, name: str, types: Collection[str]) -> None:
+        host = host_of(name)
+        if types and (host != name or ADDRESS_TYPES.isdisjoint(types)):
+            self.names.setdefault(host, set()).add(name)
+        elif host in self.names:
+            self.names[host].discard(name)
+            if not self.names[host]:
+                del self.names[host]
+
+
+def _types(record_sets: Iterable[RecordSet]) -> set[str]:
+    return {record_set.key.type for record_set in record_sets}

@@ -1,0 +1,66 @@
+"""Warns for as long as a record takes a host away from a wildcard. Only here are the unmanaged records known. Pure."""
+
+from heapq import nsmallest
+
+from libdnsapi.api._providers import wildcards_cover_empty_names
+from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH, StatusWarning
+from libdnsapi.api.printable import printable
+from libdnsapi.api.reasons import WarningReason
+from libdnsapi.dns._wildcards import ADDRESS_TYPES, find_ended_wildcard, host_of
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.marker_index import has_only_markers
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+
+SHOWN = 3
+
+
+def wildcard_warnings(item: Item, snapshot: ZoneSnapshot, observation: Observation) -> tuple[StatusWarning, ...]:
+    """Return the warning for a wildcard that has lost hosts, or for a record that has taken its host away."""
+    if not observation.hosts.names:
+        return ()
+    if item.name.startswith("*."):
+        message = _describe_lost_hosts(item, snapshot, observation) if item.type in ADDRESS_TYPES else ""
+    else:
+        message = _describe_ended_wildcard(item, snapshot, observation)
+    shown = printable(message)[:WARNING_MAX_LENGTH]
+    return (StatusWarning(reason=WarningReason.ENDS_WILDCARD, message=shown),) if message else ()
+
+
+def _find_wildcard(host: str, snapshot: ZoneSnapshot, observation: Observation) -> str:
+    records = observation.records or {}
+    return find_ended_wildcard(
+        host,
+        lambda name: [record_set.key.type for record_set in records.get(name, ())],
+        covers_empty_names=wildcards_cover_empty_names(snapshot.unit.spec.provider.name),
+    )
+
+
+def _describe_ended_wildcard(item: Item, snapshot: ZoneSnapshot, observation: Observation) -> str:
+    host = host_of(item.name)
+    if item.name not in observation.hosts.names.get(host, ()):
+        return ""
+    if not (wildcard := _find_wildcard(host, snapshot, observation)):
+        return ""
+    return (
+        f"{host} has no address: the wildcard {wildcard} does not answer for it, because {item.name} exists. "
+        f"Create an A, AAAA or CNAME record for {host}, or delete this RecordSet."
+    )
+
+
+def _describe_lost_hosts(item: Item, snapshot: ZoneSnapshot, observation: Observation) -> str:
+    records, causes = observation.records or {}, dict[str, str]()
+    for host, names in observation.hosts.names.items():
+        if host.endswith(item.name.removeprefix("*")) and _find_wildcard(host, snapshot, observation) == item.name:
+            # The name of an ExternalDNS marker, such as `a-www`, is no host.
+            blocking = [name for name in names if not all(map(has_only_markers, records.get(name, ())))]
+            if blocking:
+                causes[host] = min(blocking)
+    if not causes:
+        return ""
+    remedy = "Create an A, AAAA or CNAME record for each such host."
+    if snapshot.tenancy.hides_from(item):
+        return f"This wildcard does not answer for a host that has other records. The Zone's owner sees which. {remedy}"
+    lost = "; ".join(f"{host}, because {causes[host]} exists" for host in nsmallest(SHOWN, causes))
+    others = f"; and for {len(causes) - SHOWN} more" if len(causes) > SHOWN else ""
+    return f"This wildcard does not answer for {lost}{others}. {remedy}"
