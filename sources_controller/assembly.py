@@ -151,6 +151,8 @@ class Assembly:
         cluster_pipelines = inform(CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, optional=True).store
         zones = inform(ZONES, Zone, indexers={BY_DOMAIN: by_domain}).store
         self.policies = PolicyCaches(zones, self._namespaces)
+        self._pipelines, self._cluster_pipelines = pipelines, cluster_pipelines
+        self._zones, self._identities = zones, identities
         self._stores = PipelineStores(pipelines, cluster_pipelines, zones, self._namespaces, identities)
         self._tables = PipelineTables(self._stores, self._home, lambda: self._running)
 
@@ -169,10 +171,10 @@ class Assembly:
     def _listen(self) -> None:
         publications = self._publications
         self._record_sets.add_listener(lambda change: publications.record_set_changed(change, self._events))
-        self._stores.pipelines.add_listener(publications.pipeline_changed)
-        self._stores.cluster_pipelines.add_listener(publications.pipeline_changed)
-        self._stores.zones.add_listener(publications.zone_changed)
-        for identities in self._stores.identities.values():
+        self._pipelines.add_listener(publications.pipeline_changed)
+        self._cluster_pipelines.add_listener(publications.pipeline_changed)
+        self._zones.add_listener(publications.zone_changed)
+        for identities in self._identities.values():
             identities.add_listener(publications.identity_changed)
         self._namespaces.add_listener(self._namespace_changed)
 
@@ -230,6 +232,7 @@ class Assembly:
         pipelines = PipelineReconciler(
             client=manager.client,
             stores=self._stores,
+            written=lambda key, raw: (self._pipelines if key.namespace else self._cluster_pipelines).observe(raw),
             tables=self._tables,
             record_sets=self._record_sets,
             changed=self._pipelines_differ,

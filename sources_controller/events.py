@@ -7,10 +7,9 @@ from functools import partial
 from typing import Literal
 
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
-from libdnsapi._sources.objects.endpoints import LIVE, NOT_SELECTED, SourceKey
+from libdnsapi._sources.objects.endpoints import LIVE, SourceKey, concerned_entries
 from libdnsapi.api.externaldns._open_endpoints import entry_path
 from libdnsapi.api.meta import ObjectKey, ObjectReference
-from libdnsapi.dns._endpoint_entries import family
 from libdnsapi.runtime.events import Event, EventRecorder
 from sources_controller.metrics import SourcesMetrics
 
@@ -105,7 +104,7 @@ class SourceEvents:
             return
         type_: Literal["Normal", "Warning"] = "Warning" if finding.warning else "Normal"
         note = finding.note
-        if paths := [entry_path(index) for index in _concerned(finding, self._entries(source))[:ENTRIES_SHOWN]]:
+        if paths := [entry_path(index) for index in concerned_entries(finding, self._entries(source))[:ENTRIES_SHOWN]]:
             regarding, note = regarding.model_copy(update={"field_path": paths[0]}), f"{', '.join(paths)}: {note}"
         event = Event(regarding, type_, finding.reason, note, action)
         if finding.patient:
@@ -136,21 +135,3 @@ class SourceEvents:
         self._counts.update((finding.reason, finding.pipelines) for finding in now)
         for labels in {(finding.reason, finding.pipelines) for finding in before | now}:
             self._metrics.findings.labels(*labels).set(self._counts[labels])
-
-
-def _concerned(finding: SourceFinding, entries: Sequence[Subject]) -> list[int]:
-    """Return the indexes of the entries that a problem is about."""
-    if finding.entry is not None:
-        return [finding.entry]
-    subject = finding.subject
-    if not subject.name or not (finding.warning or finding.reason == NOT_SELECTED):
-        return []
-    found = {index: one for index, one in enumerate(entries) if one.name == subject.name}
-    narrowing: tuple[Callable[[Subject], bool], ...] = (
-        lambda one: bool(subject.type) and family(one.type) == family(subject.type),
-        lambda one: bool(subject.identifier) and one.identifier == subject.identifier,
-        lambda one: bool(subject.type) and one.type == subject.type,
-    )
-    for fits in narrowing:
-        found = {index: one for index, one in found.items() if fits(one)} or found
-    return list(found)

@@ -10,7 +10,7 @@ import structlog
 
 from libdnsapi._sources.objects.adapters import Adapter
 from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.endpoints import HostKey, Lack, SourceEvaluation, SourceHold, SourceKey
+from libdnsapi._sources.objects.endpoints import UNREADABLE, HostKey, Lack, SourceEvaluation, SourceHold, SourceKey
 from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi._sources.objects.readings import ALL_COMPATIBLE, DEFAULT, Reading
 from libdnsapi.api.meta import ObjectKey
@@ -120,7 +120,7 @@ class SourceReconciler:
             found = adapter.evaluate(name, lapsed=lapsed)
         except UndecodableError as error:
             log.warning("source object cannot be read", source=str(key), error=str(error))
-            return SourceEvaluation(key, hold=SourceHold("Unreadable", "the object does not have the form of its kind"))
+            return SourceEvaluation(key, hold=UNREADABLE)
         if found is None and (there := adapter.find(name)) is not None and not there.metadata.deleting:
             return SourceEvaluation(key)
         return found

@@ -92,8 +92,8 @@ def test_each_state_is_explained_to_the_owner_and_to_a_tenant(
     waited = dns("wait", "second", "--namespace", team)
     expected = {
         "live": (0, "Live", None, []),
-        "taken": (1, "Conflict", "provider", ["author"]),
-        "below.labs": (1, "Live", "hidden", []),
+        "taken": (1, "Conflict", "provider", ["owner of the Zone"]),
+        "below.labs": (1, "Live", "hidden", ["author"]),
         "refused": (1, "Refused", "policy", ["owner of the Zone"]),
         "failed": (1, "Failed", "provider", ["author"]),
         "leaving": (1, "Leaving", "deletion", []),

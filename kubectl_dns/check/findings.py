@@ -7,9 +7,11 @@ from kubectl_dns.check import leaders, providers
 from kubectl_dns.check.finding import Finding, some
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
-from kubectl_dns.objects import claims, followers, problems, unclaimed, zone_facts
+from kubectl_dns.explain.view import View, read_view
+from kubectl_dns.objects import claims, followers, problems, zone_facts
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.objects.waiting import beside
+from kubectl_dns.problems.finding import find_problems
+from kubectl_dns.problems.model import ProblemList
 from kubectl_dns.terminal import manual, output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
 from libdnsapi.api._dnssec import SigningState
@@ -23,7 +25,7 @@ INVALID = 422
 ALL_ZONES = "kubectl dns zones --all-namespaces"
 
 
-def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
+def findings(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[Finding]:
     """Check the API, webhook, controllers, identities, Zones and records. Unreadable objects give `unknown`."""
     api = _api(cluster)
     yield api
@@ -37,7 +39,7 @@ def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     yield from signing(cluster, namespace)
     yield from following(cluster, namespace)
     yield from protection(cluster, namespace)
-    yield records(cluster, namespace)
+    yield from records(cluster, namespace, ask=ask)
 
 
 def _api(cluster: Cluster) -> Finding:
@@ -172,33 +174,36 @@ def _warned(found: Iterable[Document], *reasons: WarningReason) -> list[str]:
     return [f"{'/'.join(claims.key_of(zone))} has the warning {reason}" for zone, reason in pairs]
 
 
-def records(cluster: Cluster, namespace: str) -> Finding:
-    """Return the finding for all records, also those that wait for a restore."""
-    found = _record_sets(cluster, namespace)
-    known, _ = claims.widest(cluster, "zones", namespace)
-    if said := _warned(known, WarningReason.RESTORE_UNFINISHED, WarningReason.RECORD_SETS_MISSING):
+def records(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[Finding]:
+    """Yield the finding for all records, also those that wait for a restore. Then yield what was not checked."""
+    view = read_view(cluster, namespace, None)
+    troubles = find_problems(view, "" if view.whole else namespace, () if ask else None)
+    found = _record_sets(view, troubles)
+    if said := _warned(view.zones.values(), WarningReason.RESTORE_UNFINISHED, WarningReason.RECORD_SETS_MISSING):
         message, hint = f"{some(said)}; {found.message}", "kubectl dns restore --dry-run"
-        return Finding("records", ExplanationResult.WAIT, message, "how-to/restore.md", hint)
-    return found
+        found = Finding("records", ExplanationResult.WAIT, message, "how-to/restore.md", hint)
+    yield found
+    if troubles.unseen:
+        yield Finding("unseen", ExplanationResult.UNKNOWN, " ".join(troubles.unseen))
 
 
-def _record_sets(cluster: Cluster, namespace: str) -> Finding:
-    """Return the finding for all RecordSets. It counts the same problems as `records --problems`."""
-    found, whole = claims.widest(cluster, "recordsets", namespace)
-    left = [one for one in unclaimed.widest(cluster, namespace)[0] if whole or claims.key_of(one)[0] == namespace]
-    known = claims.zones_of(cluster, found + left)
-    found, left = (
-        [one for one in part if not followers.is_copy(one, known.get(claims.zone_of(one)))] for part in (found, left)
-    )
-    listed = claims.records(found + beside(found, left), {}, known)
-    listed = [one for one in listed if one.problem or not one.due_at]  # a delay is normal, and can last for days
-    states, needing = Counter(one.summary.state for one in listed), sum(bool(one.problem) for one in listed)
+def _record_sets(view: View, troubles: ProblemList) -> Finding:
+    """Return the finding for all RecordSets and source objects. It counts the list of `records --problems`."""
+    whole, namespace = view.whole, view.namespace
+    if not view.around.may_list:
+        return Finding("records", ExplanationResult.UNKNOWN, f"you may not list the RecordSets of {namespace}")
+    every = [one for _, one in view.pairs if not one.is_copy and (whole or one.owner[0] == namespace)]
+    found, left = [one for one in every if not one.unclaimed], [one for one in every if one.unclaimed]
+    listed = [one for one in every if one.problem or not one.due_at]  # a delay is normal, and can last for days
+    states, needing = Counter(one.summary.state for one in listed), len(troubles.items)
     where = "" if whole else f" of {namespace}"
     wrong = [f"{states[state]} {state}" for state in State if states[state] and state is not State.LIVE]
     if not wrong and not needing:
         return Finding("records", ExplanationResult.OK, f"{len(found)} RecordSets{where} are live")
     person = f"{output.count(needing, 'needs', 'need')} attention" if needing else "none needs attention"
     where += f" and {output.count(len(left), 'record set')} without one" if left else ""
+    requests = sum(one.record is None for one in troubles.items)
+    where += f" and {output.count(requests, 'request')} without a record" if requests else ""
     message = f"of {len(found)} RecordSets{where}: {'; '.join(filter(None, (', '.join(wrong), person)))}"
     hint = f"kubectl dns records --problems {'--all-namespaces' if whole else f'--namespace {namespace}'}"
     return Finding("records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", hint if needing else "")

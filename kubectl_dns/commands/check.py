@@ -75,7 +75,7 @@ def _looked(cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | N
 
         yield from rollback.findings(cluster, rollback_to)
         return
-    yield from findings.findings(cluster, namespace)
+    yield from findings.findings(cluster, namespace, ask=ask)
     yield from solver.findings(cluster)
     yield from tokens.findings(cluster)
     yield from pods.findings(cluster)

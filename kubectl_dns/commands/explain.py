@@ -35,7 +35,10 @@ def command(  # noqa: PLR0913 — one argument an option
     NAMESPACE/OBJECT), or an object that asks for names, such as ingress/OBJECT, httproute/OBJECT, service/OBJECT,
     dnsendpoint/OBJECT or certificate/OBJECT.
 
-    Each Zone, type and set identifier of the name is explained separately. Exit status: 0 all are live, 1 one is not
+    Each Zone, type and set identifier of the name is explained separately. For a name without a RecordSet, it says
+    which wildcard, delegation or unmanaged record answers.
+
+    Exit status: 0 all are live, 1 one is not
     live, 2 unknown.
     """
     namespace = namespace_of(connection)
@@ -53,6 +56,10 @@ def _print_json(found: Diagnosis) -> None:
     first = next((one for one in records if not one["live"]), records[0] if records else {})
     head = {"name": found.name, "unreadKinds": found.unread_kinds}
     lists = {"records": records, "requests": [report.request_as_json(one) for one in found.requests]}
+    lists |= {
+        "unmanaged": [one.as_json() for one in found.unmanaged],
+        "otherAnswers": [one.as_json() for one in found.others],
+    }
     output.document("Explanation", {**first, **head, **lists, "offer": " ".join(found.offers) or None})
 
 

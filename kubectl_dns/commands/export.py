@@ -11,9 +11,10 @@ from kubectl_dns.terminal import output
 
 @click.command
 @click.argument("zone", metavar="[NAMESPACE/]ZONE", type=ZONE)
+@click.option("--unmanaged", is_flag=True, help="Add the records that no RecordSet owns. Not for manifests.")
 @output_option("manifests", "bind", "octodns", "json")
 @connected
-def command(connection: ConnectionOptions, zone: str, shape: str) -> None:
+def command(connection: ConnectionOptions, zone: str, shape: str, *, unmanaged: bool) -> None:
     """Write a backup of a Zone on standard output.
 
     Manifests are the Zone and its RecordSets with `adoption`: `kubectl apply` restores them in another cluster. The
@@ -21,8 +22,11 @@ def command(connection: ConnectionOptions, zone: str, shape: str) -> None:
     octoDNS cannot load, such as one with a routing policy, becomes a comment for `import`. Standard error names these,
     all that are left out, and those that are not Live.
     """
+    if unmanaged and shape == "manifests":
+        message = f"--unmanaged needs -o bind, octodns or json. For manifests, run: kubectl dns import --zone {zone}"
+        raise click.UsageError(message)
     with connection.open() as cluster:
-        found = backup.read(cluster, typed_names.zone(cluster, zone, connection), shape)
+        found = backup.read(cluster, typed_names.zone(cluster, zone, connection), shape, unmanaged=unmanaged)
     show(found)
 
 

@@ -7,19 +7,20 @@ from typing import Any
 import click
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.imports import FORMATS
+from kubectl_dns.imports import FORMATS, unmanaged
+from kubectl_dns.imports.found import Read
 from kubectl_dns.imports.run import run
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, grants
+from kubectl_dns.objects import claims, grants, inventory
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
 
 
 @click.command("import")
-@click.argument("file", type=click.Path(allow_dash=True))
+@click.argument("file", type=click.Path(allow_dash=True), required=False)
 @click.option(
     "--zone",
     type=ZONE,
@@ -89,7 +90,10 @@ from libdnsapi.api._providers import BUILT_IN
 @output_option("yaml", "json")
 @partial(connected, namespace_help="Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.")
 def command(connection: ConnectionOptions, zone: str, provider: str, **options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
-    """Write RecordSets for the records of FILE (- for standard input).
+    """Write RecordSets for the records of FILE (- for standard input), or for the Zone's unmanaged records.
+
+    Without FILE, it reads what the provider's controller has stored for a Zone with the annotation
+    dns.appthrust.io/list-unmanaged. That needs no access to the provider.
 
     FILE is a zone file (also from `dig AXFR`, Cloudflare, DNSControl or cli53), an octoDNS file or folder, the output
     of `aws route53 list-resource-record-sets`, `gcloud dns record-sets list --format json`, `az network dns record-set
@@ -98,9 +102,12 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
     guessed, changed or left out.
     """
-    if "/" in zone and not options["protect"]:
+    if "/" in zone and not options["protect"] and options["file"] is not None:
         return run(zone=zone, provider=provider, namespace=connection.namespace, **options)
-    found = _looked_up(zone, connection, protect=options["protect"])
+    if options["file"] is None:
+        found, options["file"] = _read_unmanaged(zone, connection)
+    else:
+        found = _looked_up(zone, connection, protect=options["protect"])
     return run(
         zone="/".join(claims.key_of(found)),
         provider=provider or "{name}/{version}".format_map(found["spec"]["provider"]),
@@ -108,6 +115,14 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
         stored_zone=found,
         **options,
     )
+
+
+def _read_unmanaged(text: str, connection: ConnectionOptions) -> tuple[Document, Read]:
+    with connection.open() as cluster:
+        key = typed_names.find_zone(cluster, text, namespace_of(connection))
+        zone = cluster.get("zones", key[1], key[0])
+        owned = claims.records(claims.widest(cluster, "recordsets", key[0])[0], {})
+        return zone, unmanaged.read(zone, inventory.read(cluster, zone).without(owned))
 
 
 def _looked_up(text: str, connection: ConnectionOptions, *, protect: bool) -> Document:

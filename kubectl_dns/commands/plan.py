@@ -64,8 +64,8 @@ def command(  # noqa: PLR0913 — one argument an option
     Each change is sent to the API server as a dry run, so you need the right to make it. All changes are then judged
     together: a deletion frees its name, and a Zone's new rules apply. Values are compared by meaning, and only those
     that differ are shown. A line with ! names the file, the field and the correct form. In a protected Zone, notes say
-    which deletions wait or are held, and which records are taken over. A DNSEndpoint gets a line for each of its names
-    and types.
+    which deletions wait or are held, and which records are taken over. An Ingress, route, Service or DNSEndpoint gets a
+    line for each record set that the sources would write for it.
 
     Exit status: 0 all would be accepted, 1 something would be refused, 2 unknown, 3 with --exit-code: accepted, and
     there are changes.
@@ -75,11 +75,10 @@ def command(  # noqa: PLR0913 — one argument an option
     namespace = "default" if offline and not connection.namespace else namespace_of(connection)
     new = manifests.read(files, namespace, recursive=recursive)
     before = manifests.read(old, namespace, recursive=recursive)
-    if not (
-        any((new.objects, new.unnamed, new.endpoints, before.objects, before.endpoints, offline and new.unplanned))
-    ):
+    has_sources = new.endpoints or before.endpoints or manifests.source_keys(new) or manifests.source_keys(before)
+    if not any((new.objects, new.unnamed, before.objects, has_sources, offline and new.unplanned)):
         raise CommandError(
-            f"there are no Zones, ZoneClasses, RecordSets and DNSEndpoints in these files: {', '.join(files)}"
+            f"there are no Zones, ZoneClasses, RecordSets and source objects in these files: {', '.join(files)}"
         )
     if offline:
         plan = planning.offline(new, before)

@@ -1,11 +1,14 @@
 """`kubectl dns records`: lists records with their owners and states."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import compress
+from typing import TYPE_CHECKING
 
 import click
 
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import (
     FULL_NAME,
@@ -18,13 +21,18 @@ from kubectl_dns.inputs.options import (
 )
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.listings import records
-from kubectl_dns.listings.filters import RecordFilter
-from kubectl_dns.objects import members
-from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.listings.filters import RecordFilter, matches
+from kubectl_dns.objects import inventory, members
+from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
 from libdnsapi.api.states import State
 
+if TYPE_CHECKING:
+    from kubectl_dns.problems.model import ProblemList
+
 HEAD = ("NAME", "TYPE", "TTL", "VALUE", "ROUTING", "OWNER", "ZONE", "STATE", "PROBLEM")
+REQUEST_HEAD = ("NAME", "TYPE", "OBJECT", "WHO CAN ACT", "PROBLEM")
 SHOWN = 60
 """How many characters of the values a table shows; -o wide shows all."""
 
@@ -41,7 +49,9 @@ SHOWN = 60
     "--points-to", metavar="VALUE", help="Only records with this address, network (192.0.2.0/24) or host name."
 )
 @click.option("-l", "--selector", default="", help="Only RecordSets with these labels.")
-@click.option("--problems", is_flag=True, help="Only records that need attention, with the reason.")
+@click.option("--problems", is_flag=True, help="Only what was asked for and DNS does not give, with the reason.")
+@click.option("--unmanaged", is_flag=True, help="Only the records at the provider that no RecordSet owns.")
+@click.option("--dns", "ask", is_flag=True, help="With --problems: ask the name servers what the cluster cannot tell.")
 @output_option("table", "wide", "json", "yaml", "name")
 @all_namespaces
 @connected
@@ -58,14 +68,21 @@ def command(  # noqa: PLR0913 — one argument an option
     owner: str | None,
     points_to: str | None,
     problems: bool,
+    unmanaged: bool,
+    ask: bool,
 ) -> None:
     """List record sets with their full names.
 
     PATTERN is a full name, with * for any part of it: '*.shop.example.com'. rset/NAME is one RecordSet.
 
     Records that wait for their deletion in a protected Zone are listed with their time. A follower's copies are
-    listed only with its --zone.
+    listed only with its --zone. --points-to also searches the unmanaged records. --problems also lists the Ingresses,
+    routes, Services and DNSEndpoints that get no record.
     """
+    if unmanaged and (problems or selector or owner or state or shape == "name"):
+        raise click.UsageError("--unmanaged cannot be used with --problems, --selector, --owner, --state or -o name")
+    if ask and not problems:
+        raise click.UsageError("--dns needs --problems")
     namespace = namespace_of(connection, everywhere=all_namespaces)
     is_object = pattern is not None and typed_names.without_kind("recordsets", pattern) != pattern
     name, named = (None, pattern) if is_object else (pattern, None)
@@ -73,23 +90,87 @@ def command(  # noqa: PLR0913 — one argument an option
     owners = [one for one in (owner, named) if one]
     with connection.open() as cluster:
         found = records.read(cluster, namespace, tests, zone=zone or "", owners=owners, selector=selector)
+        is_by_record_set = bool(selector or owners or state or shape == "name")
+        zones = {} if is_by_record_set or problems else records.zones_in_scope(cluster, namespace, found)
+        searches = unmanaged or bool(points_to)
+        others, notes = (
+            records.read_unmanaged(cluster, zones, tests, found.items) if searches else ([], [*_counts(zones)])
+        )
+        troubles = None
+        if problems and not (is_by_record_set or points_to):
+            home = namespace or namespace_of(connection)
+            troubles = _read_problems(cluster, home, namespace, RecordFilter(name or "", type_ or ""), found, ask=ask)
     if found.hint:
         output.say(found.hint)
-    _print(found.items, shape, namespace, problems=problems)
-    for key, number in sorted(Counter(one.zone for one in found.copies).items()):
-        output.say(f"Not shown: {output.count(number, 'copy', 'copies')}. To list them, add --zone {'/'.join(key)}.")
-    if found.doubt and (points_to or not found.items or found.expects_waiting):
-        output.say(found.doubt)
-    if found.lacks_kept and points_to:
-        output.say(records.KEPT_UNSEEN)
+    shown = others if unmanaged else [*found.items, *others]
+    _print(shown, troubles, shape, namespace, notes, problems=problems)
+    if not unmanaged:
+        _say_gaps(found, is_search=bool(points_to))
+    _say_all([*notes, *(troubles.unseen if troubles else ())])
     if shape != "json":
-        _sum_up(found, namespace, problems=problems)
-        if not found.items and not all_namespaces and not connection.namespace:
+        _sum_up(None if unmanaged else found, others, troubles, namespace, problems=problems)
+        if not shown and not all_namespaces and not connection.namespace:
             output.say("For the other namespaces, add --all-namespaces.")
 
 
-def _sum_up(found: records.RecordList, namespace: str, *, problems: bool) -> None:
-    output.say(f"{output.count(len(found.items), 'record set')} of {found.total} in {namespace or 'all namespaces'}.")
+def _counts(zones: Mapping[ZoneKey, Document | None]) -> Iterator[str]:
+    if number := sum(inventory.count(zone) or 0 for zone in zones.values() if zone):
+        yield f"Not shown: {output.count(number, 'unmanaged record set')}. To list them, add --unmanaged."
+
+
+def _read_problems(
+    cluster: Cluster, home: str, namespace: str, chosen: RecordFilter, found: records.RecordList, *, ask: bool
+) -> "ProblemList":
+    """Return the problems that pass the filters."""
+    from kubectl_dns.explain.view import read_view  # noqa: PLC0415 — slow imports that only --problems needs
+    from kubectl_dns.problems.finding import find_problems  # noqa: PLC0415 — the same
+
+    every = find_problems(read_view(cluster, home, None), namespace, () if ask else None, with_copies=True)
+    listed = {(one.owner, one.zone, one.title) for one in found.items}
+    items = []
+    for problem in every.items:
+        in_zone = found.zone is None or (problem.zone is not None and matches(problem.zone, found.zone))
+        if problem.record is None:
+            items += [problem] * (
+                in_zone and chosen.matches_name(problem.name) and chosen.type.upper() in ("", problem.type)
+            )
+        elif (problem.record.owner, problem.zone, problem.type) in listed:
+            items.append(problem)
+    return replace(every, items=items)
+
+
+def _say_all(sentences: Sequence[str]) -> None:
+    for sentence in sentences:
+        output.say(sentence)
+
+
+def _say_gaps(found: records.RecordList, *, is_search: bool) -> None:
+    for key, number in sorted(Counter(one.zone for one in found.copies).items()):
+        output.say(f"Not shown: {output.count(number, 'copy', 'copies')}. To list them, add --zone {'/'.join(key)}.")
+    if found.doubt and (is_search or not found.items or found.expects_waiting):
+        output.say(found.doubt)
+    if found.lacks_kept and is_search:
+        output.say(records.KEPT_UNSEEN)
+
+
+def _sum_up(
+    found: records.RecordList | None,
+    others: Sequence[ClaimedRecord],
+    troubles: "ProblemList | None",
+    namespace: str,
+    *,
+    problems: bool,
+) -> None:
+    unmanaged = output.count(len(others), "unmanaged record set")
+    if found is None:
+        output.say(f"{unmanaged}, as of the last comparison with the provider.")
+        return
+    more = f", and {unmanaged}" if others else ""
+    if number := sum(one.record is None for one in (troubles.items if troubles else ())):
+        more = f", and {output.count(number, 'request')} of source objects"
+    output.say(
+        f"{output.count(len(found.items), 'record set')} of {found.total} in {namespace or 'all namespaces'}{more}."
+    )
     if problems and (causes := _causes(found.items)):
         output.say(f"Waiting for: {causes}. To see who can act: kubectl dns explain NAME")
     if number := sum(bool(one.unclaimed) for one in found.items):
@@ -101,14 +182,37 @@ def _causes(shown: Sequence[ClaimedRecord]) -> str:
     return ", ".join(f"{cause} ({number})" for cause, number in counts.most_common() if cause)
 
 
-def _print(shown: Sequence[ClaimedRecord], shape: str, namespace: str, *, problems: bool) -> None:
+def _print(
+    shown: Sequence[ClaimedRecord],
+    troubles: "ProblemList | None",
+    shape: str,
+    namespace: str,
+    notes: Sequence[str],
+    *,
+    problems: bool,
+) -> None:
     if shape == "json":
-        output.document("RecordList", {"items": [one.as_json() for one in shown], "namespaces": [namespace or "*"]})
+        fields: Document = {"items": [one.as_json() for one in shown], "namespaces": [namespace or "*"]}
+        fields |= {"problems": [one.as_json() for one in troubles.items]} if troubles else {}
+        output.document("RecordList", fields | {"unseen": [*notes, *(troubles.unseen if troubles else ())]})
     elif shape == "name":
         for one in shown:
             output.line(f"{'/'.join(one.owner)}")
     else:
-        _table(shown, wide=shape == "wide", problems=problems)
+        requests = [one for one in (troubles.items if troubles else ()) if one.record is None]
+        if shown or not requests:
+            _table(shown, wide=shape == "wide", problems=problems or any(map(_hides_problem, shown)))
+        if shown and requests:
+            output.line()
+        if requests:
+            rows = (
+                (one.name, one.type, str(one.subject), one.actor, f"{one.reason}: {one.message}") for one in requests
+            )
+            output.table(REQUEST_HEAD, rows)
+
+
+def _hides_problem(record: ClaimedRecord) -> bool:
+    return bool(record.problem) and record.summary.state is State.LIVE
 
 
 def _table(shown: Sequence[ClaimedRecord], *, wide: bool, problems: bool) -> None:
@@ -133,7 +237,9 @@ def _row(one: ClaimedRecord, *, wide: bool) -> tuple[str, ...]:
         "" if one.ttl is None else str(one.ttl),
         value,
         f"[{one.set_identifier}] {members.described(one.routing)}" if one.set_identifier else "",
-        "/".join(one.owner) + (f" ({one.why_unclaimed})" if one.unclaimed else ""),
+        f"({UNMANAGED})"
+        if one.unclaimed == UNMANAGED
+        else "/".join(one.owner) + (f" ({one.why_unclaimed})" if one.unclaimed else ""),
         "/".join(one.zone),
         output.Sign(one.summary.state.value),
         one.problem,

@@ -1,7 +1,7 @@
 """`kubectl dns wait`: waits until RecordSets are live or gone. It ends at once if waiting cannot help."""
 
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
@@ -11,7 +11,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import awaited
 from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, problems, zone_facts
+from kubectl_dns.objects import claims, grants, problems, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
@@ -20,7 +20,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State
 
 if TYPE_CHECKING:
-    from kubectl_dns.endpoints.progress import Step
+    from kubectl_dns.sources.progress import Step
 
 PAUSE_SECONDS = 1.0
 GROUP_SECONDS = 10.0
@@ -44,6 +44,7 @@ class Row:
     may_soon_fit: bool = False
     more: Document = field(default_factory=dict)
     """More fields for scripts."""
+    record_set: Document | None = None
 
 
 @click.command
@@ -116,6 +117,10 @@ def command(  # noqa: PLR0913 — one argument an option
                 first = False
                 time.sleep(PAUSE_SECONDS)
                 continue
+            zones = claims.zones_of(
+                cluster, [one.record_set for one in rows if one.record_set and one.state is State.LIVE]
+            )
+            rows = [_with_problem(one, zones) for one in rows]
             if shape == "json":
                 output.document("Wait", _json(rows, code, round(time.monotonic() - begun)))
             else:
@@ -133,7 +138,7 @@ class _Entries:
     def rows(self) -> list[Row]:
         if not self._keys:
             return []
-        from kubectl_dns.endpoints import progress  # noqa: PLC0415 — slow imports that RecordSets do not need
+        from kubectl_dns.sources import progress  # noqa: PLC0415 — slow imports that RecordSets do not need
 
         is_stalled = time.monotonic() >= self._since + SOURCES_SECONDS
         steps = list(progress.steps(self._cluster, self._keys, gone=self._goal == "gone", is_stalled=is_stalled))
@@ -148,14 +153,14 @@ class _Entries:
         if row.state is State.CONFLICT:  # a change of type causes one for a moment
             row = replace(row, state=State.PENDING if step.replaces else row.state, may_soon_fit=True)
         entry, label = step.entry, f"DNSEndpoint {'/'.join(step.source)}"
-        if entry is not None and not entry.problems:
+        if entry is not None and entry.fault is None:
             label += f" {entry.path} {entry.name} {entry.type}"
         return replace(row, label=label, more={"kind": "DNSEndpoint", "entry": entry and entry.path})
 
 
 def _row(key: ZoneKey, one: Document | None, goal: str, cluster: Cluster, servers: tuple[str, ...]) -> Row:
     reason = "" if one is None else claims.record(one, {}).summary.reason
-    return Row(key, "/".join(key), *_state(one, goal, cluster, servers), reason, _may_soon_fit(one))
+    return Row(key, "/".join(key), *_state(one, goal, cluster, servers), reason, _may_soon_fit(one), record_set=one)
 
 
 def verdict(states: Sequence[tuple[State | None, str]], goal: str) -> ExitCode | None:
@@ -208,7 +213,9 @@ def _resolvable(record: ClaimedRecord, cluster: Cluster, servers: tuple[str, ...
     from kubectl_dns.explain import dns_queries  # noqa: PLC0415 — slow imports that the other goals do not need
     from kubectl_dns.explain.explanation import ExplanationResult  # noqa: PLC0415 — only this goal needs it
 
-    zone = claims.readable_zone(cluster, record.zone) if servers else cluster.get("zones", *record.zone[::-1])
+    zone = claims.readable_zone(cluster, record.zone) or _granted_zone(cluster, record)
+    if zone is None and not servers:
+        zone = cluster.get("zones", *record.zone[::-1])
     private = zone_facts.is_private(zone)
     if private and not servers:
         return (
@@ -220,8 +227,34 @@ def _resolvable(record: ClaimedRecord, cluster: Cluster, servers: tuple[str, ...
         raise CommandError(message, "Name one with --name-server, or wait --for programmed.")
     heard = [dns_queries.ask(one, record, recursive=private) for one in servers or zone_facts.name_servers(zone)]
     step = dns_queries.step(record, heard)
-    state = State.LIVE if step.result in {ExplanationResult.OK, ExplanationResult.INFO} else State.PENDING
-    return state, "" if step.result is ExplanationResult.OK else step.message
+    if step.result in {ExplanationResult.OK, ExplanationResult.INFO}:
+        return State.LIVE, "" if step.result is ExplanationResult.OK else step.message
+    return State.PENDING, step.message + f"; it has the problem {record.problem}" * bool(record.problem)
+
+
+def _granted_zone(cluster: Cluster, record: ClaimedRecord) -> Document | None:
+    """Return what a team knows of a Zone, if that says where to ask."""
+    for grant in grants.granted(cluster, record.owner[0]):
+        if grants.zone_of(grant) == record.zone and (
+            grant.get("nameServers") or grant.get("visibility") == zone_facts.PRIVATE
+        ):
+            return grants.as_zone(grant)
+    return None
+
+
+def _with_problem(row: Row, zones: Mapping[ZoneKey, Document]) -> Row:
+    """Add why a record set that the provider has still needs a person."""
+    record_set = row.record_set
+    if (
+        row.state is not State.LIVE
+        or record_set is None
+        or not (problem := claims.record(record_set, {}, zones).problem)
+    ):
+        return row
+    zone = zones.get(claims.zone_of(record_set), {})
+    said = zone_facts.warnings(record_set).get(problem) or zone_facts.warnings(zone).get(problem)
+    message = f"but it needs attention. {problem}" + f": {said}" * bool(said)
+    return replace(row, message=message, more=row.more | {"problem": problem})
 
 
 def _json(rows: Sequence[Row], code: ExitCode | None, waited: int) -> Document:

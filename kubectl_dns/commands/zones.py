@@ -5,11 +5,15 @@ from itertools import compress
 
 import click
 
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.explain.view import read_view
 from kubectl_dns.inputs.options import ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.listings import zones
 from kubectl_dns.listings.zones import Grant, ListedZone, Rule
 from kubectl_dns.objects import grants, problems
+from kubectl_dns.problems.finding import find_problems
+from kubectl_dns.problems.model import ProblemList
 from kubectl_dns.terminal import output
 from libdnsapi.api.states import State
 
@@ -32,9 +36,14 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     with connection.open() as cluster:
         listed = zones.read(cluster, namespace, ask=ask)
         granted = zones.granted(cluster, namespace) if namespace else []
+        found = ProblemList((), ())
+        if shape != "name":
+            found = _read_problems(cluster, namespace_of(connection), namespace, listed, ask=ask)
+            listed = zones.with_problems(listed, found)
     if shape == "json":
         lists = {"items": [one.as_json() for one in listed], "grants": [one.spec for one in granted]}
-        output.document("ZoneList", {**lists, "namespaces": [namespace or "*"]})
+        lists |= {"problems": [one.as_json() for one in found.items]}
+        output.document("ZoneList", {**lists, "unseen": found.unseen, "namespaces": [namespace or "*"]})
         return
     if shape == "name":
         for key in [one.key for one in listed] + [one.key for one in granted]:
@@ -42,11 +51,35 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     else:
         _tables(listed, granted)
         _say_followers(listed, granted)
+        _say_problems(found, listed, namespace)
     if granted and not listed:
         output.say(f"{namespace} may use {output.count(len(granted), 'Zone')}.")
     else:
         others = f", and {len(granted)} of other namespaces that it may use" if granted else ""
         output.say(f"{output.count(len(listed), 'Zone')} in {namespace or 'all namespaces'}{others}.")
+
+
+def _read_problems(
+    cluster: Cluster, home: str, namespace: str, listed: Sequence[ListedZone], *, ask: bool
+) -> ProblemList:
+    """Return the problems of a namespace ("" for all), and those of other namespaces in its Zones."""
+    view, own = read_view(cluster, home, None), {zone.key for zone in listed}
+    found = find_problems(view, "" if view.whole and own else namespace, () if ask else None)
+    items = [one for one in found.items if namespace in ("", one.subject.namespace) or one.zone in own]
+    return ProblemList(items, found.unseen)
+
+
+def _say_problems(found: ProblemList, listed: Sequence[ListedZone], namespace: str) -> None:
+    for zone in listed:
+        if zone.unmanaged:
+            number, key = output.count(zone.unmanaged, "unmanaged record set"), "/".join(zone.key)
+            output.say(f"{key} has {number}: kubectl dns records --unmanaged --zone {key}")
+    if found.items:
+        is_own = namespace and all(one.subject.namespace == namespace for one in found.items)
+        scope = f"--namespace {namespace}" if is_own else "--all-namespaces"
+        output.say(f"{output.count(len(found.items), 'problem')}: kubectl dns records --problems {scope}")
+    for sentence in found.unseen:
+        output.say(sentence)
 
 
 def _tables(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:
@@ -86,5 +119,11 @@ def _row(zone: ListedZone) -> tuple[str, ...]:
         str(zone.counts.get(State.LIVE, 0)),
         ", ".join(f"{count} {state}" for state, count in zone.counts.items() if state is not State.LIVE),
         zone.deletion_delay or "",
-        "; ".join([zone.summary.reason, *zone.notices] if is_stuck else zone.notices),
+        "; ".join(
+            [
+                *[zone.summary.reason] * is_stuck,
+                *zone.notices,
+                *[output.count(zone.problems, "problem")] * bool(zone.problems),
+            ]
+        ),
     )

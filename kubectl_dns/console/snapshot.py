@@ -9,7 +9,6 @@ from typing import NamedTuple, TypeVar
 
 from kubectl_dns.console.clusters import MOST_RECORDS, CachingCluster, Lists
 from kubectl_dns.console.session import Session
-from kubectl_dns.explain.diagnosis import Problem, problem_of
 from kubectl_dns.explain.view import View, read_view
 from kubectl_dns.listings import records, zones
 from kubectl_dns.listings.records import RecordList
@@ -17,6 +16,8 @@ from kubectl_dns.listings.zones import Grant, ListedZone
 from kubectl_dns.objects import grants, ledgers
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.problems.finding import find_problems
+from kubectl_dns.problems.model import Problem
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 
 T = TypeVar("T")
@@ -37,6 +38,8 @@ class Snapshot:
     copies: Sequence[ClaimedRecord]
     """The followers' copies. They are in `records` only if the console was started for their Zone."""
     problems: Sequence[Problem]
+    unchecked: Sequence[str]
+    """What the list of problems could not see."""
     zones: Sequence[ListedZone] | None
     grants: Sequence[Grant] | None
     limits: Sequence[str]
@@ -64,23 +67,24 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         above = "" if view.around.has_all_zones and (only or not session.only_home) else only[0] if only else home
         listed = _unless_forbidden(lambda: [one for one in zones.read(cluster, above) if only in (None, one.key)])
         granted = [one for one in zones.granted(cluster, home) if only in (None, one.key)]
+        troubles = find_problems(view, namespace, with_copies=bool(only))
+        listed = listed and zones.with_problems(listed, troubles)
         has_grants = grants.read(cluster, home) is not None
     if only and not (listed or granted or view.pairs):
         raise _no_zone(only)
-    troubled = (pair for pair in view.pairs if pair[1].problem and namespace in ("", pair[1].owner[0]))
-    problems = (problem_of(pair, view) for pair in troubled if only or not pair[1].is_copy)
     return Snapshot(
         namespace=namespace,
         scope=(namespace or "all namespaces") + (f", in Zone {'/'.join(only)}" if only else ""),
         records=found.items if found else None,
         copies=found.copies if found else (),
-        problems=sorted(problems, key=lambda one: (one.actor, one.record.name.split(".")[::-1])),
+        problems=troubles.items,
+        unchecked=troubles.unseen,
         zones=listed,
         grants=granted if has_grants else None,
         limits=[*_limits(view, found, is_narrowed=cluster.is_narrowed)],
         view=view,
         lists={key: one for key, one in cluster.lists.items() if key[0] not in ledgers.RESOURCES.values()},
-        version=f"{hash(repr((found, listed, granted))):x}",
+        version=f"{hash(repr((found, listed, granted, troubles))):x}",
     )
 
 

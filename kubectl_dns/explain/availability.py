@@ -1,10 +1,10 @@
-"""Explains names without a RecordSet: which Zones can have them, and which record answers instead."""
+"""Finds the Zones that can have a name, from what the user may read."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims, followers, grants, zone_facts
-from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from libdnsapi.api._domains import is_subdomain, relative_name
 
@@ -21,6 +21,7 @@ class Place(NamedTuple):
     private: bool = False
     grant: Document | None = None
     leader: ZoneKey | None = None
+    name_servers: Sequence[str] = ()
 
     def __str__(self) -> str:
         """Return the Zone's name for messages."""
@@ -37,17 +38,24 @@ def places(zones: Sequence[Document], listed: Sequence[Document], granted: Seque
     for zone in zones:
         key, spec = claims.key_of(zone), zone["spec"]
         private, leader = zone_facts.is_private(zone), followers.leader_of(zone)
-        found[key] = Place(spec["domainName"], key, spec["provider"], private, by_zone.get(key), leader)
+        found[key] = Place(
+            spec["domainName"], key, spec["provider"], private, by_zone.get(key), leader, zone_facts.name_servers(zone)
+        )
     for key, grant in by_zone.items():
         private = grant.get("visibility") == zone_facts.PRIVATE
-        found.setdefault(
-            key, Place(grant["domainName"], key, grant["provider"], private, grant, grants.leader_of(grant))
-        )
+        leader, servers = grants.leader_of(grant), grant.get("nameServers", ())
+        found.setdefault(key, Place(grant["domainName"], key, grant["provider"], private, grant, leader, servers))
     domains = claims.domains((), listed)
     for claim in listed:
         if domain := domains.pop(key := claims.zone_of(claim), None):
             found.setdefault(key, Place(domain, key, claim["spec"]["provider"]))
     return list(found.values())
+
+
+def read_places(cluster: Cluster, listed: Sequence[Document], namespace: str) -> list[Place]:
+    """Return the Zones that a namespace knows of. `listed` are RecordSets that were read already."""
+    accepted = [claim for claim in listed if claims.has_name(claim)]
+    return places(claims.widest(cluster, "zones", namespace)[0], accepted, grants.granted(cluster, namespace))
 
 
 def places_of(name: str, known: Sequence[Place]) -> list[Place]:
@@ -68,25 +76,3 @@ def nowhere(known: Sequence[Place]) -> str:
         f"It is not in any Zone that you may read ({seen or 'there is none'}). For another Zone, add --zone "
         "NAMESPACE/ZONE."
     )
-
-
-def nobody(name: str, records: Sequence[ClaimedRecord], where: str, private: Sequence[Place] = ()) -> str:
-    """Say that no RecordSet asks for a name, and what answers for it instead: in public, and in each private Zone."""
-    inside = {one.zone for one in private}
-    public = instead(name, [one for one in records if one.zone not in inside])
-    others = ((place, instead(name, [one for one in records if one.zone == place.zone])) for place in private)
-    said = f"No RecordSet asks for {name}" + (f": {public}." if public else f" {where}.")
-    return " ".join([said, *(f"In {place}, {text}." for place, text in others if text)])
-
-
-def instead(name: str, records: Sequence[ClaimedRecord]) -> str:
-    """Return the delegation or wildcard that answers for a name without a RecordSet, or ""."""
-    above, ordered = name.partition(".")[2], sorted(records, key=lambda one: one.is_copy)
-    while above:
-        for one in ordered:
-            if one.type == "NS" and one.name == above:
-                return f"RecordSet {'/'.join(one.owner)} delegates {above} away"
-            if one.name == f"*.{above}":
-                return f"{one.name} of RecordSet {'/'.join(one.owner)} answers for this name"
-        above = above.partition(".")[2]
-    return ""

@@ -2,26 +2,28 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain import availability, refusals, relations, subjects
+from kubectl_dns.explain.availability import Place
 from kubectl_dns.explain.explanation import Explanation, ExplanationResult, Step, is_zone_missing, steps
-from kubectl_dns.explain.groups import Group, Pair
-from kubectl_dns.explain.offers import offer, usual_type
-from kubectl_dns.explain.sources import marks, served, unserved
+from kubectl_dns.explain.groups import Group
+from kubectl_dns.explain.offers import offer, type_to_offer, usual_type
+from kubectl_dns.explain.sources import served, unserved
+from kubectl_dns.explain.sources.findings import Finding
 from kubectl_dns.explain.sources.unserved import Unserved
 from kubectl_dns.explain.subjects import Subject
 from kubectl_dns.explain.view import View
-from kubectl_dns.objects import claims, unclaimed, zone_facts
+from kubectl_dns.objects import claims, grants, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api.advice import AUTHOR, ZONE_OWNER
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
 
 if TYPE_CHECKING:
     from kubectl_dns.explain.dns_queries import DnsAnswer
+    from kubectl_dns.explain.other_answers import OtherAnswer
 
 Explained = tuple[Explanation, Sequence["DnsAnswer"]]
 _OTHER_NAMESPACE = "If your objects are in another namespace, add --namespace."
@@ -40,55 +42,69 @@ class Diagnosis:
     unread_kinds: Sequence[str]
     notes: Sequence[str]
     code: ExitCode
+    others: Sequence["OtherAnswer"] = ()
+    """What each Zone answers for a name without a RecordSet."""
+    unmanaged: Sequence[ClaimedRecord] = ()
 
 
 def diagnose(cluster: Cluster, view: View, name: str, type_: str, servers: Sequence[str] | None) -> Diagnosis:
     """Explain a name or an object. DNS is queried unless `servers` is None; if it is empty, at the Zone's servers."""
     namespace, reader, pairs = view.namespace, view.around.reader, view.pairs
     if source := subjects.named_source(name, namespace, pairs, reader):
-        subject = subjects.of_source(source, type_, pairs)
+        subject = subjects.of_source(source, type_, pairs, view.around)
     else:
-        subject = subjects.of_name(name, type_, namespace, pairs, reader, whole=view.whole)
-    waiting = _without_record_set(subject, type_, namespace, view)
-    places = [] if subject.found or waiting else availability.places_of(subject.name, view.known)
-    offers = [offer(cluster, subject.name, type_ or usual_type(subject.name), namespace, one) for one in places]
+        subject = subjects.of_name(name, type_, namespace, pairs, view.around, whole=view.whole)
+    waiting = [_with_answer(one, view, servers) for one in _without_record_set(subject, type_, namespace, view)]
+    places = availability.places_of(subject.name, view.known) if subject.name else []
+    unmanaged = [one for place in places for one in view.inventory(place.zone).records if one.name == subject.name]
+    unmanaged = [one for one in unmanaged if type_ in ("", one.type) or "CNAME" in {type_, one.type}]
+    others = [] if subject.found or waiting else _find_answers(view, places, subject.name, type_, servers)
+    offers = [_offer(cluster, one, subject.name, type_, namespace, unmanaged) for one in others]
     prepared = [(group, _prepared(group, view, subject)) for group in subject.groups]
     explained = [one for group, own in prepared for one in _with_dns(group, own, view, servers)]
     notes = [*unclaimed.ways_back(one.record for one, _ in explained), *_notes(subject, view)]
+    notes += [f"{one.name} {one.title} is unmanaged in Zone {'/'.join(one.zone)}: {one.shown}" for one in unmanaged]
     if not explained and not waiting:
-        notes += _unclaimed(subject.name, namespace, view, offers)
+        notes += _unclaimed(subject.name, namespace, view, others, offers)
         code = ExitCode.NO if view.whole and offers else ExitCode.UNKNOWN
     elif any(one.stopped for one, _ in explained) or any(one.stopped for one in waiting):
         code = ExitCode.NO
     else:
         code = ExitCode.DONE if explained or (source and all(one.idle for one in waiting)) else ExitCode.UNKNOWN
     unread = [one.name for one in reader.unread]
-    return Diagnosis(subjects.known_part(subject.name), explained, waiting, offers, unread, notes, code)
-
-
-class Problem(NamedTuple):
-    """A record that needs a person, with who should act first."""
-
-    actor: str
-    why: str
-    record: ClaimedRecord
-
-
-def problem_of(pair: Pair, view: View) -> Problem:
-    """Explain a record's problem in one sentence. It makes no request, so it suits long lists."""
-    claim, record = pair
-    zone, source = view.zones.get(record.zone), next(iter(marks.contributors(claim)), None)
-    found = Explanation(
-        record,
-        [*steps(claim, record, zone), *relations.parent(zone, view.zones)],
-        zone_missing=is_zone_missing(claim, zone),
-        own_action=refusals.of(pair, view.known, (), source).action,
+    return Diagnosis(
+        subjects.known_part(subject.name), explained, waiting, offers, unread, notes, code, others, unmanaged
     )
-    is_about_zone = record.problem == WarningReason.NOT_DELEGATED or record.summary.state is State.HELD
-    actors = [one.who for one in found.actions] or [ZONE_OWNER if is_about_zone else AUTHOR]
-    step = found.stopped or next((one for one in found.steps if one.result is ExplanationResult.WARN), None)
-    # The first advice for a waiting deletion is the way back.
-    return Problem(actors[-1 if record.due_at else 0], step.message if step else record.summary.message, record)
+
+
+def _find_answers(
+    view: View, places: Sequence[Place], name: str, type_: str, servers: Sequence[str] | None
+) -> list["OtherAnswer"]:
+    from kubectl_dns.explain.other_answers import find_answer  # noqa: PLC0415 — slow imports that a live name does not need
+
+    asked = type_ or usual_type(name)
+    return [find_answer(view, place, name, "" if asked == "A" and not type_ else asked, servers) for place in places]
+
+
+def _with_answer(request: Unserved, view: View, servers: Sequence[str] | None) -> Unserved:
+    """Add what answers for a name that an object asks for in vain."""
+    places = availability.places_of(request.name, view.known) if request.name and not request.idle else []
+    texts = (one.text for one in _find_answers(view, places, request.name, request.type, servers)) if places else ()
+    found = [Finding(Step("answer", ExplanationResult.INFO, text)) for text in texts if text]
+    return replace(request, findings=[*request.findings, *found])
+
+
+def _offer(
+    cluster: Cluster, found: "OtherAnswer", name: str, type_: str, namespace: str, unmanaged: Sequence[ClaimedRecord]
+) -> str:
+    """Say whether a namespace may use a name, unless the provider is known to have a record in the way."""
+    place, asked = found.place, type_ or type_to_offer(name, found.place)
+    if any(one.zone == place.zone and (one.type == asked or "CNAME" in {asked, one.type}) for one in unmanaged):
+        return f"To adopt it, print its manifest: kubectl dns import --zone {'/'.join(place.zone)}"
+    if found.is_delegated:
+        return f"Resolvers would not see a record for it in {place}. Create it in the zone of that delegation."
+    doubt = " Unless the answer is a wildcard's, its record is in the way: ask the Zone's owner." * found.is_unexplained
+    return offer(cluster, name, asked, namespace, place) + doubt
 
 
 def _without_record_set(subject: Subject, type_: str, namespace: str, view: View) -> list[Unserved]:
@@ -113,15 +129,20 @@ def _notes(subject: Subject, view: View) -> Iterator[str]:
         yield f"{view.doubt} In a protected Zone, a refused RecordSet does not stop their deletion."
 
 
-def _unclaimed(name: str, namespace: str, view: View, offers: Sequence[str]) -> Iterator[str]:
+def _unclaimed(
+    name: str, namespace: str, view: View, others: Sequence["OtherAnswer"], offers: Sequence[str]
+) -> Iterator[str]:
     """Yield the lines for a name that nothing readable asks for."""
     if not view.around.may_list:
         yield f"You may not list RecordSets in {namespace}, so the owner of {name} is unknown. {_OTHER_NAMESPACE}"
         yield from offers
         return
     where = "in all namespaces" if view.whole else f"in {namespace}; you may not read the others"
-    yield availability.nobody(name, [one for _, one in view.pairs], where, [one for one in view.known if one.private])
+    public = next((one.text for one in others if not one.place.private), "")
+    private = [f"In {one.place}, {one.text}." for one in others if one.place.private and one.text]
+    yield " ".join([f"No RecordSet asks for {name}" + (f": {public}." if public else f" {where}."), *private])
     yield from offers or [availability.nowhere(view.known)]
+    yield from (doubt for one in others if one.heard is None and (doubt := view.inventory(one.place.zone).doubt))
     if unread := ", ".join(one.name for one in view.around.reader.unread):
         yield f"You may not list these kinds in {namespace}: {unread}. If one asks for the name, add no RecordSet."
     if not view.whole:
@@ -170,9 +191,10 @@ def _with_dns(
         from kubectl_dns.explain import dns_queries  # noqa: PLC0415 — slow imports that --no-dns does not need
 
         live, siblings = any(one.stopped is None for one in own), [one.record for one in own[1:]]
-        zone = view.zones.get(group.first.zone)
+        known = {one.zone: grants.as_zone(one.grant) for one in view.known if one.grant} | dict(view.zones)
+        zone = known.get(group.first.zone)
         asked, heard = dns_queries.follow(group.first, zone, servers, live=live, siblings=siblings)
-        asked = [dns_queries.with_partners(one, zone, view.zones.values()) for one in asked] if zone else asked
+        asked = [dns_queries.with_partners(one, zone, known.values()) for one in asked] if zone else asked
     shared = [*asked, *relations.covering(group.first, view.zones, view.around.records)]
     for one in own:
         yield replace(one, steps=[*one.steps, *shared], answered=bool(heard) and _is_answered(one.record, heard)), heard

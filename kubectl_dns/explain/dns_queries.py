@@ -38,6 +38,17 @@ class DnsAnswer:
     """The response code if the server reports an error, such as REFUSED or SERVFAIL."""
 
 
+@dataclass(frozen=True, slots=True)
+class NameAnswer:
+    """What one server has for a name. Without values, it has nothing."""
+
+    server: str
+    type: str = ""
+    values: tuple[str, ...] = ()
+    is_referral: bool = False
+    """True if the values are the name servers to which the name is delegated."""
+
+
 def follow(
     record: ClaimedRecord,
     zone: Document | None,
@@ -68,23 +79,45 @@ def ask(server: str, record: ClaimedRecord, *, recursive: bool = False) -> DnsAn
 
     Only resolvers answer for a private zone, and they need `recursive`.
     """
+    if isinstance(reply := _query(server, record.name, record.type, recursive=recursive), DnsAnswer):
+        return reply
+    wanted = dns.rdatatype.from_text(record.type)
+    # A parent zone answers for a delegation with a referral (RFC 1034, 4.3.2).
+    referral = (one for one in reply.authority if one.name == reply.question[0].name and record.type == "NS")
+    found = next((one for one in (*reply.answer, *referral) if one.rdtype == wanted), None)
+    if found is None:
+        return DnsAnswer(server)
+    return DnsAnswer(server, tuple(sorted(map(_text, found))), found.ttl)
+
+
+def look_up(servers: Sequence[str], name: str, type_: str, *, recursive: bool = False) -> NameAnswer | None:
+    """Return what the first server that answers has for a name. Without a type, ask for its addresses."""
+    for server in servers:
+        for asked in (type_,) if type_ else ("A", "AAAA"):
+            if isinstance(reply := _query(server, name, asked, recursive=recursive), DnsAnswer):
+                break
+            referral = [] if reply.flags & dns.flags.AA else reply.authority
+            found = (one for one in (*reply.answer, *referral) if one.rdtype != dns.rdatatype.SOA)
+            if first := next(found, None):
+                return NameAnswer(server, first.rdtype.name, tuple(sorted(map(_text, first))), not reply.answer)
+        else:
+            return NameAnswer(server)
+    return None
+
+
+def _query(server: str, name: str, type_: str, *, recursive: bool) -> dns.message.Message | DnsAnswer:
+    """Return a server's reply, or why there is none to use."""
     host, port = _split(server)
-    query = dns.message.make_query(record.name, record.type)
-    if not recursive:
-        query.flags &= ~dns.flags.RD
     try:
+        query = dns.message.make_query(name, type_)
+        if not recursive:
+            query.flags &= ~dns.flags.RD
         reply, _ = dns.query.udp_with_fallback(query, _address(host), SECONDS, port)
     except (OSError, dns.exception.DNSException) as error:
         return DnsAnswer(server, problem=f"no answer ({type(error).__name__})")
     if reply.rcode() not in {dns.rcode.NOERROR, dns.rcode.NXDOMAIN}:
         return DnsAnswer(server, error=dns.rcode.to_text(reply.rcode()))
-    wanted = dns.rdatatype.from_text(record.type)
-    # A parent zone answers for a delegation with a referral (RFC 1034, 4.3.2).
-    referral = (one for one in reply.authority if one.name == query.question[0].name and record.type == "NS")
-    found = next((one for one in (*reply.answer, *referral) if one.rdtype == wanted), None)
-    if found is None:
-        return DnsAnswer(server)
-    return DnsAnswer(server, tuple(sorted(map(_text, found))), found.ttl)
+    return reply
 
 
 def step(record: ClaimedRecord, answers: Sequence[DnsAnswer], siblings: Sequence[ClaimedRecord] = ()) -> Step:

@@ -150,7 +150,8 @@ class Explanation:
             if not stopped.reason and self.record.problem:  # a deletion that the provider cannot finish
                 stopped = next((one for one in self.steps if one.stops and one.id == "provider"), None)
         if stopped is None or stopped.reason not in set(Reason):
-            return []
+            is_hidden = stopped is not None and stopped.id == "hidden"
+            return [Action(AUTHOR, "Do what the message says, or use another name.")] * is_hidden
         if self._is_queued(stopped):
             text = QUEUE_ADVICE.get(self.record.summary.waits_for, "Wait. The change is sent without help.")
             return [Action(NOBODY, text)]
@@ -265,13 +266,13 @@ def _status(claim: Document, record: ClaimedRecord, zone: Document | None) -> It
         elif type_ in found or not record.deleted:
             yield _condition(name, type_, found.get(type_), generation)
     for warning in status.get("warnings") or ():
-        yield _warning(warning["reason"], warning["message"], zone)
+        yield _warning(warning["reason"], warning["message"], zone, record.problem)
 
 
-def _warning(reason: str, message: str, zone: Document | None) -> Step:
+def _warning(reason: str, message: str, zone: Document | None, problem: str) -> Step:
     if problems.hides(reason, zone):
         return Step("hidden", ExplanationResult.FAIL, message)
-    if reason in problems.MISLEADING:
+    if reason in problems.MISLEADING or reason == problem:
         return Step("warning", ExplanationResult.WARN, message, reason)
     return Step("warning", ExplanationResult.INFO, message)
 

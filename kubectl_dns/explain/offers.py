@@ -37,6 +37,16 @@ def usual_type(name: str) -> str:
     return next((type_ for type_, form in _USUAL_TYPES.items() if re.search(form, name)), "A")
 
 
+def type_to_offer(name: str, place: Place) -> str:
+    """Return the usual type of a name, or else one that the namespace's grant allows there."""
+    usual = usual_type(name)
+    granted = (type_ for entry in place.grant["records"] for type_ in entry["types"]) if place.grant else ()
+    for type_ in (usual, *granted):
+        if place.grant and type_ in SAMPLES and not grants.refusal(place.grant, place.relative(name), type_):
+            return str(type_)
+    return usual
+
+
 def offer(cluster: Cluster, name: str, type_: str, namespace: str, place: Place) -> str:
     """Say whether a namespace may have a name in a Zone."""
     if type_ not in SAMPLES:
@@ -48,9 +58,16 @@ def offer(cluster: Cluster, name: str, type_: str, namespace: str, place: Place)
     except RequestError as error:
         return _failed(relative, type_, namespace, place, error)
     if reason := next(filter(None, map(refusal, warnings)), None):
+        if place.grant and not grants.refusal(place.grant, relative, type_):
+            return f"The ZoneGrant of {namespace} allows {type_} at this name in {place}, but: {reason}"
         return _refused(namespace, place, reason)
     if answers(cluster, namespace):
-        return f"Namespace {namespace} may use this name: {place} would accept a RecordSet."
+        of_type = "" if type_ == usual_type(name) else f" of type {type_}"
+        return f"Namespace {namespace} may use this name: {place} would accept a RecordSet{of_type}."
+    return _without_webhook(relative, type_, namespace, place)
+
+
+def _without_webhook(relative: str, type_: str, namespace: str, place: Place) -> str:
     if place.grant:
         return _by_grant(relative, type_, namespace, place, "No webhook answers here, so the name may be taken.")
     return f"It would be in {place}. No webhook answers here, so only its owner can say whether {namespace} may use it."

@@ -17,6 +17,8 @@ from libdnsapi.api.states import State
 from libdnsapi.dns.exclusions import dns_excludes
 
 _AGAIN = "Delete this RecordSet, and create it again with"
+_CORRECT_DS = "Correct `spec.rdata.fromZone`, or give that Zone `spec.dnssec` and wait for it."
+_CORRECT_NS = "Correct `spec.ns.fromZone`, or wait until that Zone has name servers."
 
 
 class Wanted(NamedTuple):
@@ -52,10 +54,8 @@ def of(
             action = Action(AUTHOR, "To delete the record, remove the annotation `deletion-policy`.")
         case Reason.ZONE_NOT_RESOLVED if record.from_zone is None:
             action, shown = _other_zone(wanted, known), known
-        case Reason.ZONE_NOT_RESOLVED if place is not None and record.type == "DS":
-            action = Action(AUTHOR, "Correct `spec.rdata.fromZone`, or give that Zone `spec.dnssec` and wait for it.")
         case Reason.ZONE_NOT_RESOLVED if place is not None:
-            action = Action(AUTHOR, "Correct `spec.ns.fromZone`, or wait until that Zone has name servers.")
+            action = Action(AUTHOR, _CORRECT_DS if record.type == "DS" else _CORRECT_NS)
         case Reason.NOT_ALLOWED_BY_ZONE:
             action, shown = _not_allowed(claim, wanted, place), [place] if place and place.grant else known
         case Reason.PROVIDER_MISMATCH if place is not None and source is None:
@@ -63,9 +63,23 @@ def of(
             action = Action(AUTHOR, f"{_AGAIN} `provider: {provider}`.")
         case Reason.RECORD_SET_CONFLICT:
             action = _conflict(record, records)
+        case Reason.PROVIDER_CONFLICT | Reason.EXTERNAL_RESOURCE_NOT_MARKED if _needs_owner(claim, record, records):
+            zone = "/".join(record.zone)
+            action = Action(
+                ZONE_OWNER, f"Ask the owner of Zone {zone} to do what the message says, or use another name."
+            )
         case _:
             pass
     return Refusal(action, [] if shown is None else usable(wanted.namespace, shown))
+
+
+def _needs_owner(claim: Document, record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> bool:
+    """Return True if a team's RecordSet meets a record at the provider. A team can mend only its own group there."""
+    group = (
+        one for one in records if (one.zone, one.name, one.owner[0]) == (record.zone, record.name, record.owner[0])
+    )
+    is_in_own_group = bool(claim["spec"].get("setIdentifier")) and any(one is not record for one in group)
+    return record.owner[0] != record.zone[0] and not is_in_own_group
 
 
 def usable(namespace: str, known: Sequence[Place]) -> list[Step]:

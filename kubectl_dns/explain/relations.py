@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from kubectl_dns.explain.availability import instead
+from kubectl_dns.explain.availability import places
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.objects import claims, followers, members, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
@@ -79,13 +79,15 @@ def covering(
     for zone in zones.values():
         if zone_facts.is_private(zone) and is_subdomain(record.name, zone["spec"]["domainName"]):
             inside = [one for one in records if one.zone == claims.key_of(zone)]
-            message = f"{zone_facts.title(zone)} covers this name in its networks: {_answer(record, inside)}"
+            message = f"{zone_facts.title(zone)} covers this name in its networks: {_answer(record, zone, inside)}"
             yield Step("private", ExplanationResult.INFO, message)
 
 
-def _answer(record: ClaimedRecord, inside: Sequence[ClaimedRecord]) -> str:
+def _answer(record: ClaimedRecord, zone: Document, inside: Sequence[ClaimedRecord]) -> str:
+    from kubectl_dns.explain.lookup import PublishedZone, describe  # noqa: PLC0415 — slow imports, rarely needed
+
     named = [one for one in inside if one.name == record.name]
     if same := next((one for one in named if one.type == record.type or "CNAME" in {one.type, record.type}), None):
         return "it has a copy" if same.is_copy else f"there, RecordSet {'/'.join(same.owner)} asks for it"
-    other = "" if named else instead(record.name, inside)
+    other = describe(PublishedZone(places([zone], ())[0], inside).predict(record.name, record.type), is_certain=False)
     return other or f"you can see no RecordSet for its {record.type} record there, so clients may get no answer"

@@ -7,12 +7,13 @@ from dataclasses import dataclass
 
 from kubectl_dns.explain.groups import Group, Pair, groups
 from kubectl_dns.explain.sources import certificates, marks, served
-from kubectl_dns.explain.sources.reading import SourceReader
+from kubectl_dns.explain.surroundings import Surroundings
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import ZoneKey
-from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Request, Source, SourceName, requests_of, token_name
+from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Request, Source, SourceName, token_name
+from kubectl_dns.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import CommandError
 
 
@@ -55,9 +56,9 @@ def named_source(text: str, namespace: str, pairs: Sequence[Pair], reader: Sourc
     return reader.named(kind, after, namespace)
 
 
-def of_source(source: Source, type_: str, pairs: Sequence[Pair]) -> Subject:
+def of_source(source: Source, type_: str, pairs: Sequence[Pair], around: Surroundings) -> Subject:
     """Return an object's RecordSets, and for its other names those that exist instead."""
-    every = requests_of(source)
+    every = around.requests([source])
     requests = [one for one in every if not type_ or one.fits(type_)]
     found = [pair for pair in pairs if source.key in marks.contributors(pair[0]) and type_ in ("", pair[1].type)]
     names = {one.name for one in requests}
@@ -73,7 +74,7 @@ def of_source(source: Source, type_: str, pairs: Sequence[Pair]) -> Subject:
 
 
 def of_name(
-    text: str, type_: str, namespace: str, pairs: Sequence[Pair], reader: SourceReader, *, whole: bool
+    text: str, type_: str, namespace: str, pairs: Sequence[Pair], around: Surroundings, *, whole: bool
 ) -> Subject:
     """Return the RecordSets and requests at a name. `whole` says that the user may read all namespaces."""
     wanted, named = full_name(text, namespace, pairs)
@@ -82,7 +83,7 @@ def of_name(
     found = _once(found)
     home = next((record.owner[0] for claim, record in found if marks.contributors(claim)), namespace)
     is_new = not any(record.has_full_name and not record.unclaimed for _, record in found)
-    asking = [each for one in reader.sources(home, everywhere=whole and is_new) for each in requests_of(one)]
+    asking = around.requests(around.sources(home, everywhere=whole and is_new), wanted)
     tokens = (one for one in asking if one.source.kind is CERTIFICATE and one.name == token_name(wanted))
     pending = [one.source.key for one in tokens if not certificates.is_issued(one)]
     requests = [one for one in asking if one.name == wanted and (not type_ or one.fits(type_))]

@@ -1,20 +1,25 @@
 """Reads the Zones and records from which any name can be explained."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain import availability
 from kubectl_dns.explain.availability import Place
 from kubectl_dns.explain.groups import Pair
 from kubectl_dns.explain.sources import marks
-from kubectl_dns.explain.sources.reading import SourceReader
-from kubectl_dns.explain.sources.unserved import Surroundings
+from kubectl_dns.explain.surroundings import Surroundings
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.objects import claims, unclaimed
+from kubectl_dns.objects import claims, inventory, unclaimed
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.inventory import Inventory
 from kubectl_dns.objects.waiting import beside
+from kubectl_dns.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+
+if TYPE_CHECKING:
+    from kubectl_dns.explain.lookup import PublishedZone
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,10 +35,37 @@ class View:
     """True if it has the RecordSets of all namespaces."""
     doubt: str
     """Why waiting records can be missing, or ""."""
+    cluster: Cluster
+    chosen: ZoneKey | None = None
+    """The Zone of `--zone`."""
+    _inventories: dict[ZoneKey, Inventory] = field(default_factory=dict)
+    _published: dict[ZoneKey, "PublishedZone"] = field(default_factory=dict)
+
+    def inventory(self, key: ZoneKey) -> Inventory:
+        """Return the unmanaged records of a Zone. They are read once."""
+        if key not in self._inventories:
+            found = inventory.read(self.cluster, self.zones[key]) if key in self.zones else inventory.unreadable(key)
+            self._inventories[key] = found.without(self.around.records)
+        return self._inventories[key]
+
+    def published(self, place: Place) -> "PublishedZone":
+        """Return the records that a Zone is known to have at its provider."""
+        from kubectl_dns.explain.lookup import PublishedZone  # noqa: PLC0415 — slow imports that a live name does not need
+
+        if place.zone not in self._published:
+            self._published[place.zone] = PublishedZone(
+                place, [*self.around.records, *self.inventory(place.zone).records]
+            )
+        return self._published[place.zone]
+
+    def knows_all_of(self, place: Place) -> bool:
+        """Return True if the user can see every record of a Zone."""
+        return self.whole and not self.doubt and not self.inventory(place.zone).doubt
 
     def through(self, cluster: Cluster) -> "View":
         """Return the view for a later question, which reads source objects and Events anew."""
-        return replace(self, around=replace(self.around, reader=SourceReader(cluster)))
+        around = replace(self.around, reader=SourceReader(cluster))
+        return replace(self, around=around, cluster=cluster)
 
 
 def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
@@ -51,7 +83,15 @@ def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
     around = Surroundings(reader, [*zones.values()], listed, [one for _, one in every], has_all_zones, may_list)
     pairs = [pair for pair in every if chosen in (None, pair[1].zone)]
     return View(
-        namespace, around, zones, pairs, [one for one in seen if chosen in (None, one.zone)], whole, visible.doubt
+        namespace,
+        around,
+        zones,
+        pairs,
+        [one for one in seen if chosen in (None, one.zone)],
+        whole,
+        visible.doubt,
+        cluster,
+        chosen,
     )
 
 

@@ -2,15 +2,17 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
-from kubectl_dns.objects import claims, followers, sharing, unclaimed, zone_facts
+from kubectl_dns.objects import claims, followers, inventory, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.inventory import Inventory
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.states import State
 
@@ -29,16 +31,25 @@ class Backup:
     notes: Sequence[str]
 
 
-def read(cluster: Cluster, key: ZoneKey, shape: str) -> Backup:
+def read(cluster: Cluster, key: ZoneKey, shape: str, *, unmanaged: bool = False) -> Backup:
     """Return the backup of a Zone as manifests, bind, octodns or json."""
     zone = cluster.get("zones", key[1], key[0])
     listed, whole = claims.widest(cluster, "recordsets", key[0])
     left, has_ledger = unclaimed.read(cluster, key[0])
-    found = of(zone, [one for one in listed if claims.zone_of(one) == key], shape)
+    own = [one for one in listed if claims.zone_of(one) == key]
+    others = inventory.read(cluster, zone).without(claims.records(own, {})) if unmanaged else None
+    if others is not None and others.doubt and not others.items:
+        raise CommandError(others.doubt.removesuffix("."), "For only the RecordSets, leave out --unmanaged.")
+    found = of(zone, own, shape, others)
     notes = [
         _remark(LEFT_OUT, one, f"only the ledger has it ({one.why_unclaimed}): {one.shown}")
         for one in claims.records((one for one in left if claims.zone_of(one) == key), {})
     ]
+    if others is not None and others.doubt:
+        notes.append(f"  {others.doubt}")
+    elif others is None and inventory.count(zone):
+        way = "To add them: --unmanaged" + " -o bind" * (shape == "manifests")
+        notes.append(f"  {inventory.describe_count(zone)}, which this backup lacks. {way}")
     if not has_ledger:
         notes.append(f"  {unclaimed.UNSEEN}")
     if sharing.is_shared(cluster, zone):
@@ -49,23 +60,30 @@ def read(cluster: Cluster, key: ZoneKey, shape: str) -> Backup:
     return Backup(found.text, [*found.notes, *notes])
 
 
-def of(zone: Document, record_sets: Sequence[Document], shape: str) -> Backup:
-    """Return the backup of these objects."""
+def of(zone: Document, record_sets: Sequence[Document], shape: str, others: Inventory | None = None) -> Backup:
+    """Return the backup of these objects, and of these unmanaged records."""
     domain = zone["spec"]["domainName"]
     why_not = selection.unwanted if shape == "manifests" else selection.unpublished
     reasons = {claims.key_of(one): why_not(one) for one in record_sets}
     everything = files.entries(record_sets, domain)
     taken = [one for one in everything if not reasons[one.record.owner]]
     remarks = [(LEFT_OUT, one, reasons[one.record.owner]) for one in everything if reasons[one.record.owner]]
+    for item in others.items if others else ():
+        entry = Entry(item.record, item.spec)
+        if item.is_usable:
+            taken.append(entry)
+        if item.text:
+            remarks.append(("changed" if item.is_usable else LEFT_OUT, entry, item.difference))
+    taken.sort(key=lambda one: (one.record.name.split(".")[::-1], one.record.type, one.record.set_identifier))
     if shape == "manifests":
         text = _manifests(zone, [one for one in record_sets if not reasons[claims.key_of(one)]])
     elif shape == "json":
         text = _json(ExportedZone.of(zone), taken)
     else:
-        text, further = _file(ExportedZone.of(zone), taken, shape)
+        text, further = _file(replace(ExportedZone.of(zone), has_unmanaged=others is not None), taken, shape)
         remarks += further
-    left = {one.record.owner for what, one, _ in remarks if what == LEFT_OUT}
-    exported = [one.record for one in taken if one.record.owner not in left]
+    left = {id(one) for what, one, _ in remarks if what == LEFT_OUT}
+    exported = [one.record for one in taken if id(one) not in left]
     notes = [
         f"{output.count(len(exported), 'RecordSet' if shape == 'manifests' else 'record set')} of {domain}.",
         *(_remark(what, one.record, why) for what, one, why in remarks),
@@ -77,7 +95,7 @@ def of(zone: Document, record_sets: Sequence[Document], shape: str) -> Backup:
 
 
 def _remark(what: str, record: ClaimedRecord, why: str) -> str:
-    return f"  {what}  {record.name}  {record.title}  ({'/'.join(record.owner)})  {why}"
+    return f"  {what}  {record.name}  {record.title}  ({record.origin.removeprefix('RecordSet ')})  {why}"
 
 
 def _advice(zone: Document, shape: str) -> Iterator[str]:
@@ -134,9 +152,9 @@ def _file(zone: ExportedZone, entries: Sequence[Entry], shape: str) -> tuple[str
     from kubectl_dns.exports import octodns, zone_file  # noqa: PLC0415 — slow imports that other formats do not need
 
     file = (zone_file if shape == "bind" else octodns).write(entries, zone)
-    named = {one.record.owner for one, _ in (*file.commented, *file.left)}
-    reduced = (one for one in entries if one.has_other_options and one.record.owner not in named)
-    copied = (one for one in entries if one.record.from_zone and one.record.owner not in named)
+    named = {id(one) for one, _ in (*file.commented, *file.left)}
+    reduced = (one for one in entries if one.has_other_options and id(one) not in named)
+    copied = (one for one in entries if one.record.from_zone and id(one) not in named)
     return "\n".join(file.lines) + "\n", [
         *(("comment", one, why) for one, why in file.commented),
         *((LEFT_OUT, one, why) for one, why in file.left),

@@ -37,7 +37,9 @@ records|--owner|recordset|Only the RecordSet of this name.
 records|--points-to|text|Only records with this address, network (192.0.2.0/24) or host name.
 records|-l|text|Only RecordSets with these labels.
 records|--selector|text|Only RecordSets with these labels.
-records|--problems||Only records that need attention, with the reason.
+records|--problems||Only what was asked for and DNS does not give, with the reason.
+records|--unmanaged||Only the records at the provider that no RecordSet owns.
+records|--dns||With --problems: ask the name servers what the cluster cannot tell.
 records|-o|table,wide,json,yaml,name|Output format.
 records|--output|table,wide,json,yaml,name|Output format.
 records|-A||Look at all namespaces.
@@ -298,6 +300,7 @@ import|--request-timeout|text|How long to wait for one request, such as 30s.
 import|-h||Show this message and exit.
 import|--help||Show this message and exit.
 export|0|zone|
+export|--unmanaged||Add the records that no RecordSet owns. Not for manifests.
 export|-o|manifests,bind,octodns,json|Output format.
 export|--output|manifests,bind,octodns,json|Output format.
 export|-n|namespace|The namespace. Default: that of the kubeconfig context.

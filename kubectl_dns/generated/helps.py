@@ -51,8 +51,11 @@ Usage: kubectl dns explain [OPTIONS] NAME [TYPE]
   for names, such as ingress/OBJECT, httproute/OBJECT, service/OBJECT,
   dnsendpoint/OBJECT or certificate/OBJECT.
 
-  Each Zone, type and set identifier of the name is explained separately. Exit
-  status: 0 all are live, 1 one is not live, 2 unknown.
+  Each Zone, type and set identifier of the name is explained separately. For
+  a name without a RecordSet, it says which wildcard, delegation or unmanaged
+  record answers.
+
+  Exit status: 0 all are live, 1 one is not live, 2 unknown.
 
 Options:
   --zone [NAMESPACE/]ZONE        Use only this Zone, if several contain the
@@ -87,7 +90,9 @@ Usage: kubectl dns records [OPTIONS] [PATTERN]
   rset/NAME is one RecordSet.
 
   Records that wait for their deletion in a protected Zone are listed with
-  their time. A follower's copies are listed only with its --zone.
+  their time. A follower's copies are listed only with its --zone. --points-to
+  also searches the unmanaged records. --problems also lists the Ingresses,
+  routes, Services and DNSEndpoints that get no record.
 
 Options:
   --zone [NAMESPACE/]NAME         Only records of this Zone, by name or
@@ -99,8 +104,12 @@ Options:
   --points-to VALUE               Only records with this address, network
                                   (192.0.2.0/24) or host name.
   -l, --selector TEXT             Only RecordSets with these labels.
-  --problems                      Only records that need attention, with the
-                                  reason.
+  --problems                      Only what was asked for and DNS does not
+                                  give, with the reason.
+  --unmanaged                     Only the records at the provider that no
+                                  RecordSet owns.
+  --dns                           With --problems: ask the name servers what
+                                  the cluster cannot tell.
   -o, --output [table|wide|json|yaml|name]
                                   Output format.  [default: table]
   -A, --all-namespaces            Look at all namespaces.
@@ -324,8 +333,9 @@ Usage: kubectl dns plan [OPTIONS]
   and a Zone's new rules apply. Values are compared by meaning, and only those
   that differ are shown. A line with ! names the file, the field and the
   correct form. In a protected Zone, notes say which deletions wait or are
-  held, and which records are taken over. A DNSEndpoint gets a line for each
-  of its names and types.
+  held, and which records are taken over. An Ingress, route, Service or
+  DNSEndpoint gets a line for each record set that the sources would write for
+  it.
 
   Exit status: 0 all would be accepted, 1 something would be refused, 2
   unknown, 3 with --exit-code: accepted, and there are changes.
@@ -524,9 +534,14 @@ Options:
   -h, --help                      Show this message and exit.
 """,
     "import": """\
-Usage: kubectl dns import [OPTIONS] FILE
+Usage: kubectl dns import [OPTIONS] [FILE]
 
-  Write RecordSets for the records of FILE (- for standard input).
+  Write RecordSets for the records of FILE (- for standard input), or for the
+  Zone's unmanaged records.
+
+  Without FILE, it reads what the provider's controller has stored for a Zone
+  with the annotation dns.appthrust.io/list-unmanaged. That needs no access to
+  the provider.
 
   FILE is a zone file (also from `dig AXFR`, Cloudflare, DNSControl or cli53),
   an octoDNS file or folder, the output of `aws route53 list-resource-record-
@@ -609,6 +624,8 @@ Usage: kubectl dns export [OPTIONS] [NAMESPACE/]ZONE
   are not Live.
 
 Options:
+  --unmanaged                     Add the records that no RecordSet owns. Not
+                                  for manifests.
   -o, --output [manifests|bind|octodns|json]
                                   Output format.  [default: manifests]
   -n, --namespace NAMESPACE       The namespace. Default: that of the

@@ -6,6 +6,8 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
+from pydantic import ValidationError
+
 from kubectl_dns.imports import cloudflare, route53, routing
 from kubectl_dns.imports.found import ALIAS, FieldError, Found, Read, ReadOptions, each, flag, listed, seconds
 from kubectl_dns.imports.structured import single
@@ -13,12 +15,19 @@ from kubectl_dns.imports.unknown_fields import KnownFields
 from kubectl_dns.imports.values import Spelling, merged, record_set
 from kubectl_dns.imports.zone_lines import ttl_of
 from kubectl_dns.terminal.output import count
+from libdnsapi._sources.kinds.dnsendpoint.evaluation import evaluate_dns_endpoint
+from libdnsapi._sources.objects.annotations import Annotations, ttl_seconds
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi._sources.objects.readings import COMPATIBLE
+from libdnsapi.api.externaldns._open_endpoints import OpenDNSEndpoint
+from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.dns import _quoting
 from libdnsapi.dns._alias_zones import alias_zone
+from libdnsapi.dns._hostnames import target_address
 
 DEFAULT_TTL = 300
 Document = Mapping[str, Any]
-_PREFIXES = ("external-dns.alpha.kubernetes.io/", "external-dns.kubernetes.io/")
 _PROXIED, _COMMENT, _TAGS = "cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"
 _IDENTIFIER, _HEALTH = "set-identifier", "aws-evaluate-target-health"
 _ROUTING = {
@@ -41,9 +50,15 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     """Read all endpoints of all objects. Those of one name, type and set identifier are joined, with the lowest TTL."""
     reader, records = _Reader(options.default_ttl or DEFAULT_TTL), list[Found]()
     for one in objects(documents):
-        annotations = (one.get("metadata") or {}).get("annotations") or {}
-        shared = {_bare(name): value for name, value in annotations.items() if name.startswith(_PREFIXES)}
-        records += each((one.get("spec") or {}).get("endpoints") or (), partial(reader.record, shared))
+        given = (one.get("metadata") or {}).get("annotations") or {}
+        annotations = Annotations(
+            {name: single(value) for name, value in given.items() if name.startswith(ANNOTATION_PREFIXES)}
+        )
+        shared = {
+            name: annotations.even_blank(name) for name in map(_bare, given) if annotations.written(name) is not None
+        }
+        entries = list(each((one.get("spec") or {}).get("endpoints") or (), partial(reader.record, shared)))
+        records += _with_differences(entries, one)
     found = list(merged(records))
     notes = list(_notes(found, reader, options))
     fields = dict.fromkeys(_OBJECT_FIELDS.unknown(list(objects(documents))))
@@ -53,6 +68,33 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     ]
     from_cloudflare = any(one.options for one in found)
     return Read("DNSEndpoint", found, options.domain, notes=notes, unread=unread, from_cloudflare=from_cloudflare)
+
+
+def _with_differences(entries: Sequence[Found], document: Document) -> Iterator[Found]:
+    """Yield the record sets of an object, each with what the sources would do differently."""
+    try:
+        source = OpenDNSEndpoint.model_validate({"metadata": _metadata(document), "spec": document.get("spec") or {}})
+    except ValidationError:  # a form that only files have, such as a number as an annotation
+        yield from entries
+        return
+    claimant = Claimant(SourceKey("DNSEndpoint", "", ""), Annotations(source.metadata.annotations), reading=COMPATIBLE)
+    findings = evaluate_dns_endpoint(claimant, source, Rules()).findings
+    for index, entry in enumerate(entries):
+        notes = (
+            [] if claimant.annotations.is_for_us else ["its annotation `controller` leaves it to another controller"]
+        )
+        for finding in findings:
+            uses_annotation = finding.entry is None and not source.spec.endpoints[index].record_ttl
+            if finding.reason == "InvalidTTL" and uses_annotation:
+                notes.append(f"they use their default TTL, because {finding.note}")
+            elif finding.entry == index and finding.refuses:
+                notes.append(f"they refuse it: {finding.note}")
+        is_told = notes and not entry.left
+        yield entry.changed(f"it differs from what the sources publish: {'; '.join(notes)}") if is_told else entry
+
+
+def _metadata(document: Document) -> Document:
+    return {"annotations": (document.get("metadata") or {}).get("annotations") or {}}
 
 
 def _notes(found: Sequence[Found], reader: "_Reader", options: ReadOptions) -> Iterator[str]:
@@ -89,7 +131,7 @@ def _items(documents: Sequence[Document]) -> Iterator[Document]:
 
 def _bare(name: str) -> str:
     """Return an annotation without its prefix, and a property such as `aws/weight` as the annotation `aws-weight`."""
-    bare = name.removeprefix(_PREFIXES[0]).removeprefix(_PREFIXES[1])
+    bare = name.removeprefix(ANNOTATION_PREFIXES[0]).removeprefix(ANNOTATION_PREFIXES[1])
     return annotation if (annotation := bare.replace("aws/", "aws-", 1)) in _KNOWN else bare
 
 
@@ -103,10 +145,11 @@ class _Reader:
         own = {_bare(one["name"]): one["value"] for one in entry.get("providerSpecific") or ()}
         settings, type_ = {**annotations, **own}, single(entry.get("recordType") or "").upper()
         left = _unsupported(sorted(own.keys() - _KNOWN))
-        if type_ == "CNAME" and str(settings.get("alias")).lower() == "true":
+        targets = [target.strip() for target in listed(entry.get("targets"), "targets")]
+        is_host = type_ == "CNAME" or (type_ == "A" and not any(map(target_address, targets)))
+        if is_host and str(settings.get("alias")).lower() == "true":
             type_ = ALIAS
         ttl = seconds(entry.get("recordTTL") or None) or _annotated_ttl(settings)
-        targets = map(str.strip, listed(entry.get("targets"), "targets"))
         one = record_set(entry["dnsName"], type_, targets, ttl=ttl or self.default_ttl, spelling=_SPELLING, left=left)
         one = _routed(_FIELDS.checked(one, entry), entry, settings)
         for name in _dropped(settings):
@@ -150,6 +193,7 @@ def _routed(one: Found, entry: Document, settings: Mapping[str, Any]) -> Found:
 
 def _annotated_ttl(settings: Mapping[str, Any]) -> int | None:
     try:
-        return ttl_of(single(settings["ttl"]).strip()) if "ttl" in settings else None
+        text = single(settings.get("ttl") or "").strip()
+        return ttl_seconds(text) or ttl_of(text) if text else None
     except ValueError as error:
         raise FieldError("a TTL annotation that is not a time such as 300 or 5m") from error

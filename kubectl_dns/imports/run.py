@@ -24,7 +24,7 @@ from libdnsapi.dns.names import domain_name_problem
 
 def run(  # noqa: PLR0913 — one argument an option
     *,
-    file: str,
+    file: str | Read,
     zone: str,
     domain: str,
     namespace: str,
@@ -45,12 +45,16 @@ def run(  # noqa: PLR0913 — one argument an option
     stored_zone: Document | None = None,
 ) -> int:
     """Write the RecordSets of a file and return the exit code. `stored_zone` is the Zone, if it was looked up."""
-    name, key = formats.STANDARD_INPUT if file == "-" else file, _zone(zone)
+    name, key = (
+        f"Zone {zone}" if isinstance(file, Read) else formats.STANDARD_INPUT if file == "-" else file,
+        _zone(zone),
+    )
     given = given_provider(provider) if provider else None
     options = ReadOptions(
         domain, key, zone_id.removeprefix("/hostedzone/"), given, default_ttl, octodns_target, include_root
     )
-    read = _read(_content(file), name, options, form, stored_zone["spec"]["domainName"] if stored_zone else "")
+    zone_domain = stored_zone["spec"]["domainName"] if stored_zone else ""
+    read = file if isinstance(file, Read) else _read(_content(file), name, options, form, zone_domain)
     if not read.domain:
         raise CommandError(f"{name} does not name its domain: give it with --domain")
     if problem := domain_name_problem(read.domain):

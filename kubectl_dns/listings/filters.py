@@ -30,7 +30,7 @@ class RecordFilter:
         tests: list[Test] = []
         if self.pattern:
             wanted = typed_names.dns_name(self.pattern)
-            tests.append(lambda one: fnmatchcase(one.name, wanted) or one.name == wanted)
+            tests.append(lambda one: _matches_pattern(one.name, wanted))
         if type_ := self.type.upper():
             tests.append(lambda one: one.type == type_)
         if state := self.state.lower():
@@ -40,6 +40,14 @@ class RecordFilter:
         if self.problems:
             tests.append(lambda one: bool(one.problem))
         return tests
+
+    def matches_name(self, name: str) -> bool:
+        """Return True if a full name fits the pattern, or there is none."""
+        return not self.pattern or _matches_pattern(name, typed_names.dns_name(self.pattern))
+
+
+def _matches_pattern(name: str, pattern: str) -> bool:
+    return fnmatchcase(name, pattern) or name == pattern
 
 
 def zone(cluster: Cluster, text: str, namespace: str, found: list[Document]) -> tuple[ZoneKey, str]:

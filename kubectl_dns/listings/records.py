@@ -1,14 +1,14 @@
 """Reads the records that the user may see, with those that only a ledger has."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.listings import filters
 from kubectl_dns.listings.filters import Test
-from kubectl_dns.objects import claims, unclaimed, zone_facts
+from kubectl_dns.objects import claims, grants, inventory, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.waiting import beside
 from libdnsapi.api._followers import COPY_LABEL
 
@@ -32,6 +32,10 @@ class RecordList:
     """True if ZoneGrants stand in for the ledgers."""
     copies: Sequence[ClaimedRecord] = ()
     """The followers' copies that match too, but were not asked for."""
+    zone: ZoneKey | None = None
+    """The Zone that the user has chosen. Its namespace is "" if any was meant."""
+    used: Collection[ZoneKey] = ()
+    """The Zones that the namespace's RecordSets refer to."""
 
 
 def read(
@@ -47,10 +51,10 @@ def read(
     found = claims.requested(cluster, "recordsets", namespace, selector, exact=False)
     left = unclaimed.Visible() if selector else unclaimed.visible(cluster, namespace)
     found += [one for one in beside(found, left.records) if namespace in ("", one["metadata"]["namespace"])]
-    hint = ""
+    hint, wanted = "", None
     if zone:
         key, hint = filters.zone(cluster, zone, namespace, found)
-        tests = [*tests, lambda one: filters.matches(one.zone, key)]
+        tests, wanted = [*tests, lambda one: filters.matches(one.zone, key)], key
     zones = claims.zones_of(cluster, found)
     domains = claims.known_domains(cluster, zones.values(), found) if any(map(_lacks_name, found)) else {}
     records = claims.records(found, domains, zones)
@@ -65,7 +69,29 @@ def read(
         doubt=left.doubt,
         expects_waiting=bool(left.omitted) or any(map(zone_facts.waiting_deletions, zones.values())),
         lacks_kept=left.has_grants,
+        zone=wanted,
+        used={one.zone for one in records if one.is_published},
     )
+
+
+def zones_in_scope(cluster: Cluster, namespace: str, found: RecordList) -> dict[ZoneKey, Document | None]:
+    """Return the Zones whose unmanaged records a list is about: the namespace's own, and those that it uses.
+
+    A Zone that the user may not read is None.
+    """
+    readable = {claims.key_of(zone): zone for zone in claims.widest(cluster, "zones", namespace or "default")[0]}
+    keys = {*found.used, *(key for key in readable if namespace in ("", key[0]) or found.zone)}
+    keys.update(map(grants.zone_of, grants.granted(cluster, namespace) if namespace else ()))
+    return {key: readable.get(key) for key in sorted(keys) if found.zone is None or filters.matches(key, found.zone)}
+
+
+def read_unmanaged(
+    cluster: Cluster, zones: Mapping[ZoneKey, Document | None], tests: Sequence[Test], owned: Sequence[ClaimedRecord]
+) -> tuple[list[ClaimedRecord], list[str]]:
+    """Return the unmanaged records that pass the filters, and the sentences about those that cannot be seen."""
+    lists = [inventory.read(cluster, zone) if zone else inventory.unreadable(key) for key, zone in zones.items()]
+    records = [record for found in lists for record in found.without(owned).records]
+    return [one for one in records if all(test(one) for test in tests)], [one.doubt for one in lists if one.doubt]
 
 
 def _lacks_name(claim: Document) -> bool:

@@ -2,12 +2,13 @@
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, followers, grants, problems, zone_facts
+from kubectl_dns.objects import claims, followers, grants, inventory, problems, zone_facts
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.problems.model import ProblemList
 from kubectl_dns.terminal import output
 from libdnsapi.api._deletion_delay import DEFAULT_DELAY
 from libdnsapi.api._dnssec import SigningState
@@ -67,13 +68,19 @@ class ListedZone:
     dnssec: zone_facts.ZoneSigning | None
     """None if its signing is not watched."""
     following: followers.Progress | None = None
+    unmanaged: int | None = None
+    """None before the provider was read."""
+    problems: int = 0
+    """How many entries of the list of problems are in this Zone."""
 
     @property
     def needs_attention(self) -> bool:
-        """True if the Zone is not live, has a warning, holds back changes, or is behind its leader."""
+        """True if the Zone is not live, has a warning or problems, holds back changes, or is behind its leader."""
         if self.following and self.following.is_behind:
             return True
-        return self.summary.state is not State.LIVE or any((self.paused, self.held, self.warnings, self.unread))
+        return self.summary.state is not State.LIVE or any(
+            (self.paused, self.held, self.warnings, self.unread, self.problems)
+        )
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""
@@ -93,6 +100,8 @@ class ListedZone:
             "following": self.following and self.following.as_json(),
             "records": {state.lower(): count for state, count in self.counts.items()},
             "notices": self.notices,
+            "unmanaged": self.unmanaged,
+            "problems": self.problems,
         }
 
 
@@ -106,6 +115,12 @@ def read(cluster: Cluster, namespace: str, *, ask: bool = False) -> list[ListedZ
             counts[key][problems.summary_of(claim, by_key[key]).state] += 1
     delegated = _delegated([one for one in zones if not zone_facts.is_private(one)]) if ask else {}
     return [_listed(zone, counts[key], delegated.get(key)) for key, zone in by_key.items()]
+
+
+def with_problems(zones: Sequence[ListedZone], found: ProblemList) -> list[ListedZone]:
+    """Return the Zones with the number of their problems."""
+    counts = Counter(problem.zone for problem in found.items)
+    return [replace(zone, problems=counts[zone.key]) for zone in zones]
 
 
 def granted(cluster: Cluster, namespace: str) -> list[Grant]:
@@ -138,6 +153,7 @@ def _listed(zone: Document, counts: Counter[State], delegated: bool | None) -> L
         waiting=zone_facts.waiting_deletions(zone),
         dnssec=zone_facts.signing(zone),
         following=followers.progress(zone),
+        unmanaged=inventory.count(zone),
     )
 
 

@@ -11,6 +11,8 @@ from libdnsapi.dns._shown_values import FROM_ZONE
 UNCLAIMED = "unclaimed"
 """The key that marks a ledger item in the form of a RecordSet. Its value says why."""
 KEPT, ORPHANED, WAITING = "kept", "orphaned", "waiting"
+UNMANAGED = "unmanaged"
+"""The value of `unclaimed` for a record that only the provider has."""
 DUE_AT = "deletionDueAt"
 """The field of a waiting item, also in the form of a RecordSet."""
 
@@ -45,6 +47,13 @@ class ClaimedRecord:
     """True for a follower's copy."""
     original: str = ""
     """Namespace/name of a copy's original. The record of a deleted copy has none."""
+    is_published: bool = False
+    """True if the provider has a record for it, maybe with earlier values."""
+
+    @property
+    def origin(self) -> str:
+        """Whose record it is, for sentences."""
+        return "unmanaged" if self.unclaimed == UNMANAGED else f"RecordSet {'/'.join(self.owner)}"
 
     @property
     def why_unclaimed(self) -> str:
@@ -99,7 +108,7 @@ class ClaimedRecord:
             "values": self.values,
             "alias": self.alias,
             "zone": as_reference(self.zone),
-            "owner": as_reference(self.owner),
+            "owner": None if self.unclaimed == UNMANAGED else as_reference(self.owner),
             "state": self.summary.state.value,
             "reason": self.summary.reason,
             "message": self.summary.message,

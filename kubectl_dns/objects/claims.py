@@ -10,6 +10,7 @@ from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.api.states import State, Summary
 from libdnsapi.dns import _shown_values
 from libdnsapi.dns._rdata import body_field
 
@@ -57,7 +58,15 @@ def record(
         of_source=bool(metadata.get("deletionTimestamp")) and origins.is_of_source(claim),
         is_copy=followers.is_copy(claim, known.get(zone)),
         original=followers.original(claim),
+        is_published=_is_published(claim, summary),
     )
+
+
+def _is_published(claim: Document, summary: Summary) -> bool:
+    if summary.state is State.LIVE or claim.get(UNCLAIMED):
+        return not has_no_ds(claim)
+    is_later = claim["metadata"].get("generation", 1) > 1 or summary.state is not State.PENDING
+    return has_finalizer(claim) and is_later and summary.reason not in problems.NOT_AT_PROVIDER
 
 
 def zone_of(claim: Document) -> ZoneKey:

@@ -30,6 +30,13 @@ def zone_of(grant: "Document") -> tuple[str, str]:
     return grant["zoneRef"]["namespace"], grant["zoneRef"]["name"]
 
 
+def as_zone(grant: "Document") -> "Document":
+    """Return what a grant tells of its Zone's domain and name servers, in the form of that Zone."""
+    spec = {name: grant[name] for name in ("domainName", "provider", "follows") if name in grant}
+    status = {name: grant[name] for name in ("nameServers", "visibility") if name in grant}
+    return {"metadata": grant["zoneRef"], "spec": spec, "status": status}
+
+
 def leader_of(grant: "Document") -> tuple[str, str] | None:
     """Return the Zone that a grant's Zone follows, or None."""
     return (grant["zoneRef"]["namespace"], grant["follows"]["name"]) if "follows" in grant else None

@@ -12,18 +12,28 @@ from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import State, Summary, summarise
+from libdnsapi.dns.policy_texts import has_repeated_policy
 
 Claim = Mapping[str, Any]
 MISLEADING = {
     WarningReason.DANGLING_TARGET,
     WarningReason.DELEGATION_OUTDATED,
     WarningReason.DS_MISMATCH,
+    WarningReason.ENDS_WILDCARD,
     WarningReason.KEPT_WITHOUT_ADDRESS,
     WarningReason.ONLY_STANDBYS,
 }
 """Warnings of record sets that resolvers get, but that may send clients to the wrong place, or nowhere."""
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
 """Reasons that mean broken credentials or missing rights at the provider."""
+NOT_AT_PROVIDER = {
+    Reason.PROVIDER_CONFLICT,
+    Reason.PROVIDER_INVALID_REQUEST,
+    Reason.EXTERNAL_RESOURCE_MISMATCH,
+    Reason.EXTERNAL_RESOURCE_NOT_FOUND,
+    Reason.EXTERNAL_RESOURCE_NOT_MARKED,
+}
+"""Reasons with which a RecordSet may never have had its record."""
 _NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY}
 
 
@@ -65,7 +75,9 @@ def problem(
         if WarningReason.DS_MISMATCH in zone_facts.warnings(zone):
             return WarningReason.DS_MISMATCH.value
     reasons = (one["reason"] for one in (claim.get("status") or {}).get("warnings") or ())
-    return next((reason for reason in reasons if hides(reason, zone) or reason in MISLEADING), "")
+    is_ignored = has_repeated_policy((claim["spec"].get("txt") or {}).get("values") or ())
+    found = (reason for reason in reasons if hides(reason, zone) or reason in MISLEADING)
+    return next(found, WarningReason.LIKELY_MISTAKE.value if is_ignored else "")
 
 
 def summary_of(claim: Claim, zone: zone_facts.Zone | None) -> Summary:

@@ -67,6 +67,12 @@ class PlannedChange:
     """True if a note says that the change is accepted but not published, or sends traffic to standbys."""
     entry: str = ""
     """The field path of the entry, if this is one record set of a DNSEndpoint."""
+    of_source: bool = False
+    """True if `key` is a source object, and the specs are those of one of its record sets."""
+    is_assumed: bool = False
+    """True if it rests on an assumed pipeline."""
+    lacks_address: bool = False
+    """True if the address is not known yet. `after` then has no values, and its type is a guess."""
     is_refused_by_core: bool = False
     """True if the API server stores the change, but its Zone or ZoneClass does not allow it."""
     lacks_permission: bool = False
@@ -82,9 +88,9 @@ class PlannedChange:
 
     @property
     def place(self) -> Place | None:
-        """The Zone, name and type of a RecordSet or of an entry. None for other kinds."""
+        """The Zone, name and type of a RecordSet or of a source object's record set. None for other kinds."""
         spec = self.after or self.before
-        return None if self.key[0] not in {"RecordSet", "DNSEndpoint"} or spec is None else place_of(self.key, spec)
+        return None if not (self.key[0] == "RecordSet" or self.of_source) or spec is None else place_of(self.key, spec)
 
     @property
     def is_refused(self) -> bool:
@@ -144,7 +150,7 @@ def _record(key: Key, spec: Document, domains: Mapping[ZoneKey, str]) -> Claimed
     placed = claims.record(_claim(key, spec), domains)
     return replace(
         placed,
-        name=spec["name"] if key[0] == "DNSEndpoint" and "zoneRef" not in spec else placed.name,
+        name=spec["name"] if key[0] != "RecordSet" and "zoneRef" not in spec else placed.name,
         ttl=ttl,
         values=values_of(spec, key[1]),
         set_identifier=members.identifier(spec),

@@ -5,17 +5,19 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from kubectl_dns.endpoints import stored
 from kubectl_dns.imports.documents import documents
 from kubectl_dns.imports.expansion import Expansion
 from kubectl_dns.imports.files import decoded, hints
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.source_kinds import GATEWAY_API, KINDS
 from kubectl_dns.plans.spelling import closest, meant_kind
+from kubectl_dns.sources import stored
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api._references import OTHER_ZONE
-from libdnsapi.api.externaldns.dnsprovider import DNS_PROVIDERS
-from libdnsapi.api.names import API_VERSION
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
+from libdnsapi.api.names import API_VERSION, GROUP
 
 RESOURCES = {"RecordSet": "recordsets", "Zone": "zones", "ZoneClass": "zoneclasses"}
 OTHER_KINDS = {
@@ -24,7 +26,19 @@ OTHER_KINDS = {
     **{row.identity_kind: row.api_version for row in BUILT_IN},
 }
 """The `apiVersion` of our other kinds that people write."""
-_CLUSTER_SCOPED = {"Provider", "ClusterDNSProvider"}
+_CLUSTER_SCOPED = {"Provider", "ClusterDNSProvider", "Namespace"}
+_INPUTS = {
+    (group, kind): (group, plural)
+    for group, kind, plural in (
+        *((kind.group, kind.name, kind.resource) for kind in KINDS if kind.flag),
+        *((one.group, one.kind, one.plural) for one in (DNS_PROVIDERS, CLUSTER_DNS_PROVIDERS)),
+        (GROUP, "Zone", "zones"),
+        (GATEWAY_API, "Gateway", "gateways"),
+        (GATEWAY_API, "ListenerSet", "listenersets"),
+        ("", "Namespace", "namespaces"),
+        ("", "ConfigMap", "configmaps"),
+    )
+}
 ENDINGS = {".yaml", ".yml", ".json"}
 Key = tuple[str, str, str]
 """Kind, namespace and name."""
@@ -54,6 +68,8 @@ class Manifests:
     """Those of the `others` that have one of OTHER_KINDS. They are only checked, and only without a cluster."""
     endpoints: Mapping[Key, Document] = field(default_factory=dict)
     """The DNSEndpoints, except those of other controllers."""
+    inputs: Mapping[tuple[str, str], Mapping[tuple[str, str], Document]] = field(default_factory=dict)
+    """The source objects and what decides about them, by group and plural, then by namespace and name."""
 
 
 def read(paths: Sequence[str], namespace: str, *, recursive: bool = False) -> Manifests:
@@ -68,6 +84,7 @@ def parsed(texts: Iterable[tuple[str, str]], namespace: str) -> Manifests:
     labels: dict[str, Mapping[str, str]] = {}
     unnamed: list[Unnamed] = []
     unplanned: dict[Key, Document] = {}
+    inputs: dict[tuple[str, str], dict[tuple[str, str], Document]] = {}
     others = 0
     for file, one in _documents(texts):
         metadata = _object(one.get("metadata"))
@@ -75,6 +92,11 @@ def parsed(texts: Iterable[tuple[str, str]], namespace: str) -> Manifests:
             given = _object(metadata.get("labels"))
             labels[str(metadata.get("name", ""))] = {name: str(value) for name, value in given.items()}
         own = namespace if metadata.get("namespace", "") == "" else metadata["namespace"]
+        if (resource := _INPUTS.get(_group_and_kind(one))) and isinstance(name := metadata.get("name"), str):
+            home = "" if one["kind"] in _CLUSTER_SCOPED else str(own)
+            document = {**one, "metadata": {**metadata, "namespace": home}}
+            inputs.setdefault(resource, {}).setdefault((home, name), document)
+            files.setdefault((one["kind"], home, name), file)
         if not (kind := _endpoint_kind(one) or meant_kind(one, RESOURCES)):
             others += 1
             if _is_other_kind(one):
@@ -93,14 +115,30 @@ def parsed(texts: Iterable[tuple[str, str]], namespace: str) -> Manifests:
         else:
             objects[key], files[key] = {**one, "metadata": {**metadata, "namespace": own}}, file
     endpoints = {key: objects.pop(key) for key in list(objects) if key[0] == stored.KIND}
-    return Manifests(objects, labels, others, files, unnamed, unplanned, endpoints)
+    return Manifests(objects, labels, others, files, unnamed, unplanned, endpoints, inputs)
+
+
+def source_keys(found: Manifests) -> list[Key]:
+    """Return the keys of the source objects among manifests, also those of other controllers."""
+    kinds = (kind for kind in KINDS if kind.flag)
+    return [(kind.name, *key) for kind in kinds for key in found.inputs.get((kind.group, kind.resource), ())]
 
 
 def _endpoint_kind(document: Document) -> str:
     """Return the kind of a DNSEndpoint that the sources would read, even a misspelt one. Otherwise return ""."""
     is_near = str(document.get("apiVersion")).partition("/")[0] == DNS_PROVIDERS.group
     is_meant = is_near and closest(str(document.get("kind")), [stored.KIND], 0.9)
-    return stored.KIND if is_meant and stored.is_for_us({"metadata": _object(document.get("metadata"))}) else ""
+    return stored.KIND if is_meant and is_for_us(document) else ""
+
+
+def is_for_us(document: Document) -> bool:
+    """Return False if an object's annotation assigns it to another controller. It may have the wrong form."""
+    given = _object(_object(document.get("metadata")).get("annotations"))
+    return Annotations({name: str(value) for name, value in given.items()}).is_for_us
+
+
+def _group_and_kind(document: Document) -> tuple[str, str]:
+    return str(document.get("apiVersion")).rpartition("/")[0], str(document.get("kind"))
 
 
 def _is_other_kind(document: Document) -> bool:

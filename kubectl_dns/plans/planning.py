@@ -10,11 +10,13 @@ from kubectl_dns.plans import (
     evaluation,
     targets,
     texts,
+    unmanaged,
+    wildcards,
 )
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
-from kubectl_dns.plans.endpoints import EndpointPlan
 from kubectl_dns.plans.evaluation import Planned
 from kubectl_dns.plans.manifests import Key, Manifests
+from kubectl_dns.plans.sources import SourcePlan
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,19 +34,21 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     gone: list[Key] = [key for key in old.objects if key not in new.objects]
     if prune:
         gone += [key for key in dry_run.labelled(cluster, prune) if key not in new.objects and key not in gone]
-    entries = EndpointPlan(cluster, new, old, prune)
+    entries = SourcePlan(cluster, new, old, prune)
     gone += [key for key in entries.gone if key not in gone]
     planned = evaluation.online(cluster, entries.with_record_sets(new), old, gone, ask=ask)
-    return _completed(entries.merged(*planned), new, is_online=True)
+    planned = wildcards.warn_of_lost_hosts(unmanaged.judge_changes(cluster, planned))
+    return _completed(entries.merged(*planned), new, entries.previewed, is_online=True)
 
 
 def offline(new: Manifests, old: Manifests) -> Plan:
     """Check manifests, and compare them with the old ones."""
-    entries = EndpointPlan(None, new, old)
-    return _completed(entries.merged(*evaluation.offline(entries.with_record_sets(new), old)), new, is_online=False)
+    entries = SourcePlan(None, new, old)
+    planned = wildcards.warn_of_lost_hosts(evaluation.offline(entries.with_record_sets(new), old))
+    return _completed(entries.merged(*planned), new, entries.previewed, is_online=False)
 
 
-def _completed(planned: Planned, new: Manifests, *, is_online: bool) -> Plan:
+def _completed(planned: Planned, new: Manifests, previewed: int, *, is_online: bool) -> Plan:
     judged, notes, domains = planned
     found = [one.in_file(new.files.get(one.key, "")) for one in judged]
     for one in new.unnamed:
@@ -52,6 +56,6 @@ def _completed(planned: Planned, new: Manifests, *, is_online: bool) -> Plan:
         found.append(PlannedChange(PlannedAction.CREATE, one.key, after=after, file=one.file).refused(one.problem))
     notes = [*notes, *changes.guarded(found), *(targets.dangling(found) if is_online else ())]
     checked = 0 if is_online else len(new.unplanned)
-    others = {"only checked": checked, "skipped": new.others - checked}
+    others = {"only checked": checked, "skipped": new.others - checked - previewed}
     summary = texts.summary(found) + "".join(f" {n} of other kinds {how}." for how, n in others.items() if n)
     return Plan(found, notes, texts.marked(domains), summary)

@@ -46,8 +46,8 @@ def totals(changes: Sequence[PlannedChange]) -> Document:
 
 
 def _actions(changes: Sequence[PlannedChange]) -> Counter[PlannedAction]:
-    """Count the actions, without refused ones. What an unchecked DNSEndpoint would do is unknown."""
-    known = (one for one in changes if (one.key[0], one.verdict) != ("DNSEndpoint", PlanVerdict.UNKNOWN))
+    """Count the actions, without refused ones. What an unchecked source object would do is unknown."""
+    known = (one for one in changes if not (one.of_source and one.verdict is PlanVerdict.UNKNOWN))
     return Counter(one.action for one in known if one.verdict is not PlanVerdict.REFUSED)
 
 
@@ -84,6 +84,7 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
         "kind": change.key[0],
         "object": {"namespace": change.key[1], "name": change.key[2]},
         **({"entry": change.entry or None} if change.key[0] == "DNSEndpoint" else {}),
+        **({"assumed": change.is_assumed, "addressKnown": not change.lacks_address} if change.of_source else {}),
         "zone": as_reference(either.zone) if either and (either.zone[1] or change.key[0] == "RecordSet") else None,
         "name": either and either.name,
         "type": either and either.type,
@@ -120,8 +121,10 @@ def _what(one: PlannedChange, domains: Domains) -> str:
     else:
         content = _content(named, one.after or one.before or {})
     zone = f", Zone {'/'.join(named.zone)}" if isinstance(domains.get(named.zone), RepeatedDomain) else ""
-    if one.key[0] == "DNSEndpoint":
-        owner = f"DNSEndpoint {owner}"
+    if one.of_source:
+        owner = f"{one.key[0]} {owner}"
+    if one.lacks_address:
+        return f"{named.name}  address not known yet  ({owner}{zone})"
     return f"{named.name} {named.title}  {content}  ({owner}{zone})"
 
 

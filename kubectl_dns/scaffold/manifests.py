@@ -11,6 +11,7 @@ from kubectl_dns.scaffold.model import ZoneRequest
 from kubectl_dns.scaffold.providers.table import SETUPS
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION
+from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.dns.bodies import RDATA_TYPES
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._compatibility import LATEST_LEVEL
@@ -80,7 +81,7 @@ def _zone(request: ZoneRequest, class_name: str) -> Document:
     if request.owners:
         spec["allowedRecordSets"] = [*map(teams.rule, request.owners)]
     zone = _document(request, "Zone", request.name, spec)
-    zone["metadata"]["annotations"] = {KEEP_WILDCARDS_ANNOTATION: "true"}
+    zone["metadata"]["annotations"] = {KEEP_WILDCARDS_ANNOTATION: "true", LIST_UNMANAGED_ANNOTATION: "true"}
     return zone
 
 

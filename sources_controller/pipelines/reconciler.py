@@ -56,6 +56,7 @@ class PipelineReconciler:
         *,
         client: Kubernetes,
         stores: PipelineStores,
+        written: Callable[[ObjectKey, bytes], object],
         tables: PipelineTables,
         record_sets: Store[RecordSet],
         changed: Callable[[frozenset[ObjectKey]], None],
@@ -69,6 +70,7 @@ class PipelineReconciler:
     ) -> None:
         """Set up the reconciler of pipelines. `changed` is called with the pipelines that changed.
 
+        `written` puts a pipeline that was written into its cache.
         `home` is the controller's own namespace. `idle` returns which field of a pipeline's spec selects nothing.
         `blocked_by` returns the unreachable webhook for which its RecordSets wait.
         `kept_names` returns its names that keep an address which no load balancer reports.
@@ -79,6 +81,7 @@ class PipelineReconciler:
         self._kept_names = kept_names
         self._client = client
         self._stores = stores
+        self._written = written
         self._tables = tables
         self._record_sets = record_sets
         self._changed = changed
@@ -161,10 +164,7 @@ class PipelineReconciler:
         }
         resource = pipeline_resource(source.key)
         raw = await self._client.merge_patch(resource, source.key, patch, subresource="status")
-        if source.metadata.namespace:
-            self._stores.pipelines.observe(raw)
-        else:
-            self._stores.cluster_pipelines.observe(raw)
+        self._written(source.key, raw)
 
     # Managed pipelines.
 

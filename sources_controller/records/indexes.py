@@ -4,9 +4,9 @@ from collections.abc import Iterable
 
 from libdnsapi._sources.objects.endpoints import HostKey
 from libdnsapi._sources.records.previews import is_preview_owner
-from libdnsapi._sources.records.published import contributors_of, group_of, is_ours
+from libdnsapi._sources.records.published import contributors_of, group_of, host_of, is_ours
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, PIPELINE_LABEL, POLICY_ANNOTATION
+from libdnsapi.api.externaldns.names import PIPELINE_LABEL, POLICY_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
@@ -19,12 +19,6 @@ from sources_controller.records.reconciler import (
     KEPT_BY_HOSTNAME,
     PREVIEW_OWNERS,
 )
-
-
-def host_of(record_set: RecordSet) -> HostKey | None:
-    """Return the host name that a RecordSet of ours publishes; None for others' RecordSets."""
-    hostname = record_set.metadata.annotations.get(HOSTNAME_ANNOTATION)
-    return HostKey(record_set.metadata.namespace, hostname) if hostname and is_ours(record_set) else None
 
 
 def by_zone(record_sets: Store[RecordSet], hosts: Iterable[HostKey]) -> list[HostKey]:

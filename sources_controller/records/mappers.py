@@ -13,6 +13,7 @@ from libdnsapi._sources.records.adjustments import becomes_adjustable
 from libdnsapi._sources.records.published import (
     contributors_of,
     group_of,
+    host_of,
     is_live,
     is_ours,
     leaves_alias_behind,
@@ -35,7 +36,6 @@ from sources_controller.pipelines.deletion_notice import deletion_notice
 from sources_controller.pipelines.differences import changed_domains
 from sources_controller.pipelines.reconciler import TABLE
 from sources_controller.records.bulks import Bulks
-from sources_controller.records.indexes import host_of
 from sources_controller.records.outcomes import is_progress, is_refused, outcome_findings, still_stands
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_GROUP, BY_HOST, KEPT_BY_HOSTNAME
 

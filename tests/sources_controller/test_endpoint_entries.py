@@ -2,8 +2,6 @@
 
 import pytest
 
-from kubectl_dns.endpoints import reading, stored
-from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
@@ -71,7 +69,6 @@ async def test_a_bad_entry_keeps_its_record_blocks_no_other_and_is_named(
         "apps/new A": ["192.0.2.4"],
     }
     assert {(path, note.partition(": ")[0]) for path, note in warnings(world)} == {("spec.endpoints[2]",) * 2}
-    assert [one.indexes for one in reading.asked(edited) if one.problems] == [(2,)], "the plugin agrees"
 
 
 async def test_a_bad_entry_keeps_its_values_in_a_record_set_that_it_shares(world: World) -> None:
@@ -95,7 +92,7 @@ async def test_a_bad_text_entry_causes_no_second_policy(world: World) -> None:
     assert world.records() == {"apps/@ TXT": ["v=spf1 -all", "token"]}
 
 
-async def test_the_sources_write_what_the_plugin_reads_and_an_edit_touches_one_record_set(world: World) -> None:
+async def test_the_sources_write_each_entry_and_an_edit_touches_one_record_set(world: World) -> None:
     entries = [
         entry("@", "MX", "10 mail.example.com", "20 Backup.example.net."),
         entry("@", "TXT", '"v=spf1 mx -all"'),
@@ -109,14 +106,22 @@ async def test_the_sources_write_what_the_plugin_reads_and_an_edit_touches_one_r
     ]
     await started(world, *entries)
 
-    made = {(stored.hostname(one), one["spec"]["type"]): one for one in world.record_sets()}
-    asked = reading.asked(endpoint(*entries))
-    assert (made.keys(), warnings(world)) == ({(one.name, one.type) for one in asked}, [])
-    for one in asked:
-        found = made[one.name, one.type]
-        assert {RecordType(one.type).body: found["spec"][RecordType(one.type).body]} == one.content
-        assert (found["spec"]["ttl"], stored.follows(found, one.digest)) == (one.ttl or 300, True)
-    assert world.records()["apps/s2._domainkey TXT"] == [DKIM]
+    assert warnings(world) == []
+    assert world.records() == {
+        "apps/@ MX": [
+            {"preference": 10, "exchange": "mail.example.com"},
+            {"preference": 20, "exchange": "backup.example.net"},
+        ],
+        "apps/@ TXT": ["v=spf1 mx -all", "verification=1"],
+        "apps/@ CAA": [{"flags": 0, "tag": "issue", "value": "letsencrypt.org"}],
+        "apps/s1._domainkey TXT": [DKIM],
+        "apps/s2._domainkey TXT": [DKIM],
+        "apps/s3._domainkey CNAME": ["s3._domainkey.example.net"],
+        "apps/_sip._tcp SRV": ["10 5 5060 sip.example.com."],
+        "apps/*.apps A": ["192.0.2.1"],
+        "apps/*.apps AAAA": ["2001:db8::1"],
+    }
+    assert [one["spec"]["type"] for one in world.record_sets() if one["spec"]["ttl"] != 300] == ["SRV"]
 
     writes = world.recordset_writes()
     world.put(DNS_ENDPOINTS, endpoint(*entries[1:], entry("@", "MX", "10 mail.example.com")))

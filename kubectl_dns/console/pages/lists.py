@@ -11,10 +11,14 @@ from kubectl_dns.history.writes import shown_time
 from kubectl_dns.inputs.typed_names import dns_name
 from kubectl_dns.listings.filters import RecordFilter
 from kubectl_dns.objects import waiting
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.inventory import Inventory
 from libdnsapi.api.states import State
 
 PROBLEMS = "Needs attention"
 """A choice beside the states."""
+_DOUBTS = 3
+"""For how many Zones a search says that it lacks their unmanaged records."""
 _URL = re.compile(r"^https?://([^/:?#]+).*")
 
 
@@ -44,7 +48,11 @@ def names(visit: Visit) -> Page:
     alternatives = [one.tests() for one in readings]
     within = (one for one in (visit.snapshot.records_in(zone) if zone else every) if namespace in ("", one.owner[0]))
     every = [*every, *visit.snapshot.copies]
-    found = [one for one in within if any(all(test(one) for test in tests) for tests in alternatives)]
+
+    def is_found(record: ClaimedRecord) -> bool:
+        return any(all(test(record) for test in tests) for tests in alternatives)
+
+    found = [*filter(is_found, within)]
     where = {"zone": zone, "namespace": namespace or visit.snapshot.namespace}
     choices = {
         "zone": sorted(map("/".join, {one.zone for one in every})),
@@ -53,12 +61,24 @@ def names(visit: Visit) -> Page:
         "state": [PROBLEMS, *State],
     }
     commands = [_records_command(visit, one, **where) for one in readings]
-    return Page(
-        "names",
-        "Names",
-        commands,
-        {"rows": visit.rows(found), "choices": choices, "search": search, "is_name": len(readings) > 1},
-    )
+    is_wider = bool(search or zone) and not (namespace or state)
+    listed = _read_inventories(visit) if is_wider else []
+    others = (record for inventory in listed for record in inventory.records)
+    values = {
+        "rows": visit.rows(found),
+        "unmanaged": visit.rows([one for one in others if is_found(one)], "unmanaged"),
+        "doubts": [inventory.doubt for inventory in listed if inventory.doubt][:_DOUBTS],
+        "choices": choices,
+        "search": search,
+        "is_name": len(readings) > 1,
+    }
+    return Page("names", "Names", commands, values)
+
+
+def _read_inventories(visit: Visit) -> list[Inventory]:
+    """Return the unmanaged records of the chosen Zone, or else of all known ones."""
+    view = visit.snapshot.view.through(visit.cached)
+    return [view.inventory(place.zone) for place in view.known if visit.chosen_zone in ("", "/".join(place.zone))]
 
 
 def _readings(search: str, chosen: RecordFilter) -> list[RecordFilter]:

@@ -79,9 +79,9 @@ def _values(visit: Visit) -> list[str]:
 def _pasted(visit: Visit) -> Manifests:
     text = decoded(visit.fields.get("yaml", "").encode()).replace("\n\ufeff", "\n")  # several files of a Windows editor
     found = manifests.parsed([("the pasted text", text)], visit.namespace)
-    number = len(found.objects) + len(found.unnamed) + len(found.endpoints)
+    number = len(found.objects) + len(found.unnamed) + len({*found.endpoints, *manifests.source_keys(found)})
     if not number:
-        raise CommandError("the pasted text has no Zone, ZoneClass, RecordSet or DNSEndpoint")
+        raise CommandError("the pasted text has no Zone, ZoneClass, RecordSet or source object")
     if number > MOST_OBJECTS:
         hint = "For more, run: kubectl dns plan --filename FILE"
         raise CommandError(f"a preview takes at most {MOST_OBJECTS} objects, and these are {number}", hint)

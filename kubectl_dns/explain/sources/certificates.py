@@ -3,9 +3,9 @@
 from kubectl_dns.client.cluster import conditions
 from kubectl_dns.explain.explanation import Action, ExplanationResult, Step
 from kubectl_dns.explain.sources.findings import Finding, fine
-from kubectl_dns.explain.sources.reading import SourceReader
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.source_kinds import Request, items, token_name
+from kubectl_dns.sources.reading import SourceReader
 from kubectl_dns.terminal import manual
 from libdnsapi.api.advice import AUTHOR
 from libdnsapi.api.names import GROUP

@@ -5,21 +5,15 @@ from datetime import datetime
 
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.explain.sources.findings import Finding, advice
-from kubectl_dns.explain.sources.reading import SourceReader
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.objects.source_kinds import Request, SourceName, requests_of
-from libdnsapi.api._source_advice import SOURCES
+from kubectl_dns.objects.source_kinds import Request, SourceName
+from kubectl_dns.sources.reading import SourceReader
+from libdnsapi.api._source_advice import REMARKS, SOURCES
 
 _REPORTERS = ("dnsapi-sources", "dnsapi-core")
 """The sources run alone, or in the process of core."""
 _PROGRESS = {"RecordSetCreated", "RecordSetProgrammed"}
 """The reasons that end all earlier causes."""
-_HARMLESS = {
-    *("AnnotationNotSupported", "AnnotationsDisagree", "InvalidHostnameSource", "InvalidOption", "InvalidTTL"),
-    *("OptionAdjusted", "PropertyNotSupported", "SeveralHostnameTargets", "TagsRefused", "TTLWithoutEffect"),
-    *("RecordSetDeleted", "TargetOfAnotherObject"),
-}
-"""The reasons that keep no name from being published."""
 _IN_STATUS = {
     "IngressWithoutAddress",
     "LoadBalancerWithoutAddress",
@@ -42,11 +36,11 @@ def cause(request: Request, reader: SourceReader, *, is_judged: bool = False) ->
 
     With `is_judged`, Events about faults that the object itself can show are left out.
     """
-    reasons = SOURCES.keys() - _HARMLESS - _IN_STATUS - (_OF_THE_OBJECT if is_judged else set())
+    reasons = SOURCES.keys() - REMARKS - _IN_STATUS - (_OF_THE_OBJECT if is_judged else set())
     metadata = request.source.document["metadata"]
     events = reader.events(metadata["namespace"], f"involvedObject.uid={metadata.get('uid')}")
     ours = [one for one in events if one.get("reason") in reasons and one.get("reportingComponent") in _REPORTERS]
-    names = {one.name for one in requests_of(request.source)} if ours else set()
+    names = {request.name, *request.siblings}
     last = max((one for one in ours if _concerns(one.get("message", ""), request, names)), key=_time, default=None)
     return None if last is None or last["reason"] in _PROGRESS else _finding(last, reader)
 
@@ -59,7 +53,7 @@ def of_unread_kinds(name: str, namespace: str, reader: SourceReader) -> dict[Sou
         about = one["involvedObject"]
         if about["kind"] in unread and name in _WORD.findall(one.get("message", "").lower()):
             last[SourceName(about["kind"], namespace, about["name"])] = one
-    causes = SOURCES.keys() - _PROGRESS - _HARMLESS
+    causes = SOURCES.keys() - _PROGRESS - REMARKS
     return {key: _finding(one, reader) for key, one in last.items() if one.get("reason") in causes}
 
 
@@ -71,13 +65,14 @@ def _finding(last: Document, reader: SourceReader) -> Finding:
 
 def _concerns(message: str, request: Request, names: set[str]) -> bool:
     """Return False for a message about other names or entries of the object. It may have a name without its domain."""
+    indexes = set(request.outcome.entries if request.outcome else ())
     if entries := _ENTRY.findall(message):
-        return str(request.index) in entries
+        return not indexes.isdisjoint(map(int, entries))
     words = set(_WORD.findall(message.lower()))
     if full := words & names:
         return request.name in full
     shortened = {name for name in names for word in words if name.startswith(f"{word}.")}
-    return request.name in shortened or (not shortened and request.index is None)
+    return request.name in shortened or (not shortened and not indexes)
 
 
 def _time(event: Document) -> datetime:

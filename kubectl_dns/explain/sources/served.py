@@ -6,10 +6,10 @@ from dataclasses import replace
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.explain.sources import events, marks, statuses
 from kubectl_dns.explain.sources.findings import Finding, advice, fine
-from kubectl_dns.explain.sources.reading import SourceReader
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
+from kubectl_dns.sources.reading import SourceReader
 
 SHOWN = 5
 """The maximum number of objects in the steps of one RecordSet."""
@@ -41,7 +41,12 @@ def findings(claim: Document, requests: Sequence[Request], reader: SourceReader)
     if made_by := marks.pipeline(claim):
         yield _pipeline(claim, made_by)
         sound = [one for one in own[:SHOWN] if not statuses.judged(one, reader).step.stops]
-        told = next(filter(None, (events.cause(one, reader, is_judged=one.index is not None) for one in sound)), None)
+        told = next(
+            filter(
+                None, (events.cause(one, reader, is_judged=bool(one.outcome and one.outcome.entries)) for one in sound)
+            ),
+            None,
+        )
         yield from [Finding(replace(told.step, result=ExplanationResult.INFO))] if told else []
 
 

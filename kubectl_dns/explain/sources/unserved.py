@@ -8,15 +8,14 @@ from kubectl_dns.explain.availability import Place
 from kubectl_dns.explain.explanation import Action, ExplanationResult, Step
 from kubectl_dns.explain.groups import Pair
 from kubectl_dns.explain.sources import certificates, events, statuses
-from kubectl_dns.explain.sources.findings import Finding, fails, fine
-from kubectl_dns.explain.sources.reading import SourceReader
+from kubectl_dns.explain.sources.findings import Finding, advice, fails, fine
+from kubectl_dns.explain.surroundings import Surroundings
 from kubectl_dns.objects import grants
-from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, GATEWAY_API, Request, SourceName
+from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, GATEWAY_API, Request, Source, SourceName
+from kubectl_dns.sources.reading import SourceReader
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.advice import AUTHOR, OPERATOR
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES, EXTERNALDNS_GROUP
+from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns import _rdata
 
@@ -50,28 +49,13 @@ class Unserved:
         return next((step for step in self.steps if step.stops), None)
 
 
-@dataclass(frozen=True, slots=True)
-class Surroundings:
-    """What the user may read of DNS objects."""
-
-    reader: SourceReader
-    zones: Sequence[Document]
-    listed: Sequence[Document]
-    records: Sequence[ClaimedRecord]
-    has_all_zones: bool
-    may_list: bool
-    """False if a RecordSet may exist, because the user may not list any."""
-
-    def places(self, namespace: str) -> list[Place]:
-        """Return the known Zones, with the grants of a namespace."""
-        return availability.places(self.zones, self.listed, self.reader.granted(namespace))
-
-
 def explained(request: Request, around: Surroundings) -> Unserved:
     """Return the steps from an object to the first thing that it lacks."""
     source, own = request.source, statuses.judged(request, around.reader)
+    if request.outcome is not None and not request.name:
+        return Unserved("", "", source.key, [own])
     if not request.name:
-        return Unserved("", "", source.key, [*_without_name(request, own)])
+        return Unserved("", "", source.key, [_without_name(source)])
     if source.kind is CERTIFICATE:
         found = [*_for_a_token(request, own, around)]
         return Unserved(request.name, request.type, source.key, found, certificates.is_issued(request))
@@ -79,8 +63,6 @@ def explained(request: Request, around: Surroundings) -> Unserved:
     is_outside = any(one.step.id == "zone" and one.step.stops for one in zone)
     pipeline = _pipeline(request, around, has_fault=own.step.stops, is_outside=is_outside)
     found = [own, pipeline._replace(action=None) if is_outside else pipeline, *zone]
-    if other := availability.instead(request.name, around.records):
-        found.append(Finding(Step("answer", _INFO, other)))
     return Unserved(request.name, request.type, source.key, found)
 
 
@@ -102,12 +84,11 @@ def misnamed(name: str, type_: str, pairs: Sequence[Pair], known: Sequence[Place
             yield Unserved(name, record.type, key, [Finding(step, refusals.relative_name(name, place))])
 
 
-def _without_name(request: Request, own: Finding) -> Iterator[Finding]:
-    source = request.source
-    if source.kind.group == GATEWAY_API and own.step.stops:
-        yield own
+def _without_name(source: Source) -> Finding:
     action = f"Write a full name into it, or into its annotation {ANNOTATION_PREFIXES[0]}hostname."
-    yield fails("", f"{source.key} has no host name", action)
+    if source.kind.group == GATEWAY_API:
+        action += " A route gets the names of its listeners only while its Gateway accepts it."
+    return fails("", f"{source.key} has no host name", action)
 
 
 def _for_a_token(request: Request, own: Finding, around: Surroundings) -> Iterator[Finding]:
@@ -132,21 +113,23 @@ def _pipeline(request: Request, around: Surroundings, *, has_fault: bool, is_out
     """Return what is known of the pipelines. A fault of the object, or a name outside all Zones, is cause enough."""
     if not around.may_list:
         return Finding(Step("pipeline", _UNKNOWN, "you may not list RecordSets, so it may have one"))
-    reader, namespace = around.reader, request.source.key.namespace
-    if told := events.cause(request, reader, is_judged=has_fault):
+    outcome, is_assumed = request.outcome, around.forecaster.is_assumed
+    cause = outcome.cause if outcome is not None and outcome.cause != outcome.fault else None
+    flag, namespace = f"--source={request.source.kind.flag}", request.source.key.namespace
+    if cause is not None and not is_assumed:
+        if not around.forecaster.pipelines.table(namespace).candidates(namespace):
+            step = Step(
+                "pipeline", _FAIL, f"there is no ClusterDNSProvider, and no DNSProvider in {namespace}", cause.reason
+            )
+            return Finding(step, Action(OPERATOR, f"Create a pipeline, and run the sources with {flag}."))
+        return Finding(Step("pipeline", _FAIL, cause.note, cause.reason), advice(cause.reason))
+    told = events.cause(request, around.reader, is_judged=has_fault)
+    if told and not (outcome and outcome.fault and outcome.fault.reason == told.step.reason):
         return told
     if has_fault or is_outside:
         return Finding(Step("pipeline", _INFO, "no RecordSet was made for it"))
-    shared = reader.listed(EXTERNALDNS_GROUP, "clusterdnsproviders", "")
-    flag = f"--source={request.source.kind.flag}"
-    if shared == [] and reader.listed(EXTERNALDNS_GROUP, "dnsproviders", namespace) == []:
-        step = Step(
-            "pipeline", _FAIL, f"there is no ClusterDNSProvider, and no DNSProvider in {namespace}", "NoPipeline"
-        )
-        return Finding(step, Action(OPERATOR, f"Create a pipeline, and run the sources with {flag}."))
-    message = "no pipeline has made a RecordSet for it" + ("; you may not read ClusterDNSProviders" * (shared is None))
-    if named := request.source.annotation("cluster-provider") or request.source.annotation("provider"):
-        message += f"; its annotation names the pipeline {named}"
+    message = "no pipeline has made a RecordSet for it" + "; you may not read ClusterDNSProviders" * is_assumed
+    message += f". If there is only the pipeline that `init` writes: {cause.note}" if cause else ""
     action = (
         f"If the object is new, wait some seconds. Otherwise check that the sources run with {flag}, and that a "
         f"pipeline covers {request.name} and selects {request.source.key}."

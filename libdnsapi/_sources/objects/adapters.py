@@ -129,6 +129,7 @@ class Adapter(Generic[T]):
         With `legacy_ingress`, the annotation `ingress` provides targets.
         """
         self.kind = watch.kind.kind
+        self.watched = watch.kind
         self._watch = watch
         self._claimants = claimants
         self._evaluate = evaluate

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from libdnsapi._sources.objects.readings import WITH_OPT_IN
 from libdnsapi._sources.objects.routing_wish import ANNOTATION, SETTINGS
 from libdnsapi.api._durations import TTL_ANNOTATION, read_seconds
+from libdnsapi.api._source_advice import REMARKS
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns._open_endpoints import CONTROLLER
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
@@ -93,6 +94,11 @@ class SourceFinding:
     """The index of the DNSEndpoint's entry that it is about."""
     subject: Subject = field(default=Subject(), compare=False)
     """The record that it is about. The Event of a DNSEndpoint names the entries that ask for it."""
+
+    @property
+    def refuses(self) -> bool:
+        """False for a remark about a record that is published all the same."""
+        return self.reason not in REMARKS
 
 
 class Annotations:

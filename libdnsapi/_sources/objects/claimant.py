@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
 
-from libdnsapi._sources.objects.annotations import Annotations, SourceFinding
+from libdnsapi._sources.objects.annotations import Annotations, SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import (
     ALIAS_TYPES,
     ALREADY_REPORTED,
@@ -238,6 +238,7 @@ class Claimant:
                 f"{name} is not published, because this object has no address for it{hint}",
                 quiet=bool(targets) or not options.asked,
                 lacks_targets=True,
+                subject=Subject(name),
             )
             for name, targets in wanted.items()
             if not rules.nets.only(targets)

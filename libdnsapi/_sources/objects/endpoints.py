@@ -1,7 +1,7 @@
 """Endpoints: the names and values that a source object asks for, before a pipeline and Zone are chosen. Pure."""
 
 import ipaddress
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import Enum, auto
@@ -16,6 +16,7 @@ from libdnsapi._sources.objects.underscores import ALLOWED_WITH, narrow_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._endpoint_entries import family
 from libdnsapi.dns._hostnames import canonical, hostname_problem, is_host_target, is_record_name, target_address
 from libdnsapi.dns.names import is_subdomain
 
@@ -181,6 +182,8 @@ class SourceEndpoint:
     """The digest of its entries in a DNSEndpoint."""
     incomplete: bool = False
     """True if a bad entry of the same DNSEndpoint may have more values for this name and type."""
+    entry: int | None = field(default=None, compare=False)
+    """The index of its entry in a DNSEndpoint."""
 
     def is_for(self, reading: Reading) -> bool:
         """Whether the endpoint applies to pipelines with these `spec.compatibility` settings."""
@@ -207,6 +210,9 @@ class SourceHold:
     def as_cause(self) -> WithheldCause:
         """Return this hold as the cause for withholding a name. The hold itself tracks the grace time."""
         return WithheldCause(self.reason, self.note, over=True)
+
+
+UNREADABLE = SourceHold("Unreadable", "the object does not have the form of its kind")
 
 
 @dataclass(frozen=True, slots=True)
@@ -255,6 +261,24 @@ class SourceEvaluation:
         """Return the evaluation with these host names noted as ones that only ExternalDNS publishes."""
         more = tuple((name, difference) for name in sorted(set(names)))
         return replace(self, omitted=self.omitted + more) if more else self
+
+
+def concerned_entries(finding: SourceFinding, entries: Sequence[Subject]) -> list[int]:
+    """Return the indexes of the entries that a problem is about."""
+    if finding.entry is not None:
+        return [finding.entry]
+    subject = finding.subject
+    if not subject.name or not (finding.warning or finding.reason == NOT_SELECTED):
+        return []
+    found = {index: one for index, one in enumerate(entries) if one.name == subject.name}
+    narrowing: tuple[Callable[[Subject], bool], ...] = (
+        lambda one: bool(subject.type) and family(one.type) == family(subject.type),
+        lambda one: bool(subject.identifier) and one.identifier == subject.identifier,
+        lambda one: bool(subject.type) and one.type == subject.type,
+    )
+    for fits in narrowing:
+        found = {index: one for index, one in found.items() if fits(one)} or found
+    return list(found)
 
 
 def interchangeable(type_: RecordType) -> tuple[RecordType, ...]:

@@ -33,6 +33,7 @@ from libdnsapi.dns.validations import RecordSetValidation
 _LATEST = datetime.max.replace(tzinfo=UTC)
 _AT_CLOUDFLARE = frozenset({RecordSetValidation.FORBID_CNAME_APEX})
 """Validations that Cloudflare's Provider disables."""
+_EXAMPLES = {RecordType.MX: "10 mail.example.com", RecordType.CAA: '0 issue "ca.example.net"'}
 _ALIAS_NEEDS = (
     "the hosted zone for an alias is unknown. Set it in the annotation external-dns.kubernetes.io/alias-hosted-zone-id"
 )
@@ -380,7 +381,8 @@ def _content_problem(
     try:
         content = RecordContent.model_validate(fields)
     except ValueError:
-        return "its values do not have the form of this type, or there are too many of them"
+        example = f"; write each like {_EXAMPLES[type_]}" if type_ in _EXAMPLES else ""
+        return f"its values do not have the form of this type, or there are too many of them{example}"
     stored = (one.spec for one in merged.live)
     problems = (
         *content_problems(name, type_, content, disabled),

@@ -156,11 +156,13 @@ class HostPlan:
     """The RecordSets that keep such an address, with the objects that lack one."""
     awaits_switch: bool = False
     """True if a preview cannot end before that of another namespace has."""
+    wanted: list[DesiredRecordSet] = field(default_factory=list)
+    """What the objects ask for, also if it exists already or must wait."""
 
 
 def plan_desired(snapshot: HostSnapshot, wanted: Desired) -> HostPlan:
     """Decide how the published RecordSets of a name become the wanted ones."""
-    plan = HostPlan(findings=wanted.findings, waits=wanted.waits)
+    plan = HostPlan(findings=wanted.findings, waits=wanted.waits, wanted=wanted.record_sets)
     plan.findings += unpublished(snapshot.host.hostname, wanted, snapshot.existing, snapshot.table)
     plan.frozen = {
         source for source, _, _ in wanted.frozen if any(comes_from(one, source) for one in snapshot.existing)

@@ -59,6 +59,7 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
     published = tuple(one for key, one in existing.items() if key not in previews)
     real = replace(snapshot, endpoints=endpoints, table=publishing, existing=published)
     plan = plan_desired(real, wanted)
+    plan.wanted = [*plan.wanted, *compared]
     if first := in_order(inheritances(real, wanted, table)):
         return replace(plan, actions=first)  # these writes queue the name again
     plan_keeping(plan, real, wanted)

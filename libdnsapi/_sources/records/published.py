@@ -3,12 +3,13 @@
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi._sources.objects.endpoints import HostKey, SourceKey
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
+    HOSTNAME_ANNOTATION,
     MANAGED_BY,
     MANAGED_BY_LABEL,
     PIPELINE_ANNOTATION,
@@ -90,6 +91,12 @@ def contributors_of(record_set: RecordSet) -> tuple[str, ...]:
 def _is_object_of(contributor: str, namespace: str) -> bool:
     parts = contributor.split("/")
     return len(parts) == 3 and all(parts) and parts[1] == namespace  # noqa: PLR2004 — kind, namespace, name
+
+
+def host_of(record_set: RecordSet) -> HostKey | None:
+    """Return the host name that a RecordSet of ours publishes; None for others' RecordSets."""
+    hostname = record_set.metadata.annotations.get(HOSTNAME_ANNOTATION)
+    return HostKey(record_set.metadata.namespace, hostname) if hostname and is_ours(record_set) else None
 
 
 def pipeline_key(record_set: RecordSet) -> ObjectKey | None:

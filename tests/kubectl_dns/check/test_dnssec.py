@@ -48,7 +48,7 @@ def test_a_wrong_public_ds_fails_the_command_only_if_dns_is_asked(
     monkeypatch: pytest.MonkeyPatch, option: str, status: int
 ) -> None:
     MemoryCluster(monkeypatch, child())
-    monkeypatch.setattr(findings, "findings", lambda cluster, _: [findings.zones(cluster)])
+    monkeypatch.setattr(findings, "findings", lambda cluster, _, **__: [findings.zones(cluster)])
     monkeypatch.setattr(pods, "findings", lambda _: [])
     with serving({(LAB, "DS"): [WRONG], (LAB, "NS"): [f"{SERVER}."]}) as server:
         monkeypatch.setattr(dns.resolver, "default_resolver", resolver_at(server))

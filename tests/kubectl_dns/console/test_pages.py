@@ -107,6 +107,26 @@ def test_names_lists_what_records_finds(client: Client, fields: Document, first_
     assert {row[0].partition(".")[0] for row in rows} == first_labels
 
 
+def test_a_search_finds_unmanaged_records_or_says_that_it_lacks_them(
+    start: Start, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    counting = changed(DELAYING, status__unmanagedRecordSets=1)
+    cluster = RecordedCluster(monkeypatch, counting)
+    assert "and does not list them" in start(cluster).get("names", q="203.0.113.9").text
+
+    entry = {"name": "legacy.example.com", "type": "A", "content": {"ttl": 60, "a": {"addresses": ["203.0.113.9"]}}}
+    spec = {"zoneRef": {"name": "public"}, "provider": counting["spec"]["provider"], "page": 1, "pages": 1}
+    inventory = {"metadata": {"namespace": "dns", "name": "one"}, "spec": spec | {"recordSets": [entry], "omitted": 0}}
+    cluster.objects["zoneinventories", "dns", "one"] = inventory
+    cluster.objects["zones", "dns", "public"]["metadata"]["annotations"] = {"dns.appthrust.io/list-unmanaged": "true"}
+    client = start(cluster)
+
+    row = ["legacy.example.com", "A", "60", "203.0.113.9", ZONE]
+    assert client.get("names", q="203.0.113.0/24").table("Unmanaged records") == [row]
+    assert "1 record set" in client.get("zone", zone=ZONE).text
+    assert "is unmanaged in Zone" in client.get("name", name="legacy.example.com").text
+
+
 @pytest.mark.parametrize("name", ["api.example.com", "www.example.com", "rset/team-a/lost", "free.example.com"])
 def test_a_name_has_the_steps_of_explain_and_the_changes_of_history(client: Client, name: str) -> None:
     seen = client.get("name", name=name)

@@ -14,6 +14,7 @@ import yaml
 from kubectl_dns.client.admission import ABSENT
 from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.terminal.errors import RequestError
+from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 
@@ -28,7 +29,14 @@ SERVED = {
 
 @cache
 def _recorded() -> list[Document]:
-    return list(yaml.safe_load_all(Path(__file__).with_name("mistakes.yaml").read_text()))
+    """Return the objects, with the fields that the file leaves out because all RecordSets have them."""
+    documents = list(yaml.safe_load_all(Path(__file__).with_name("mistakes.yaml").read_text()))
+    for record_set in (one for one in documents if one["kind"] == "RecordSet"):
+        for condition in record_set["status"]["conditions"]:
+            condition.setdefault("lastTransitionTime", "2026-12-31T23:00:00Z")
+        if HOSTNAME_ANNOTATION in record_set["metadata"].get("annotations", ()):
+            record_set["metadata"]["labels"] = {MANAGED_BY_LABEL: MANAGED_BY}
+    return documents
 
 
 class Team(MemoryCluster):

@@ -6,7 +6,7 @@ import pytest
 from kubectl_dns.commands import reconcile
 from kubectl_dns.commands.wait import verdict
 from kubectl_dns.explain import dns_queries, subjects
-from kubectl_dns.explain.availability import nobody, nowhere, places, places_of
+from kubectl_dns.explain.availability import nowhere, places, places_of
 from kubectl_dns.explain.explanation import Explanation, steps
 from kubectl_dns.explain.explanation import ExplanationResult as Result
 from kubectl_dns.explain.offers import SAMPLES
@@ -143,21 +143,6 @@ def test_name_servers_are_asked_for_the_values(spec: Document, served: list[str]
         step = dns_queries.step(record, [dns_queries.ask(server, record)])
 
     assert step.result is result
-
-
-@pytest.mark.parametrize(
-    ("name", "said"),
-    [
-        ("x.labs.shop.example", "RecordSet team-a/labs-a delegates labs.shop.example away"),
-        ("x.apps.shop.example", "*.apps.shop.example of RecordSet team-a/*.apps-a answers for this name"),
-        ("x.shop.example", "No RecordSet asks for x.shop.example here."),
-    ],
-)
-def test_a_name_that_nobody_asks_for_may_still_have_an_answer(name: str, said: str) -> None:
-    listed = [record_set("labs", type="NS"), record_set("*.apps")]
-    domains = {("dns", "shop"): "shop.example"}
-
-    assert said in nobody(name, claims.records(listed, domains), "here")
 
 
 def test_a_name_belongs_to_the_closest_zone_or_the_zones_are_named() -> None:

@@ -81,7 +81,7 @@ def test_for_a_private_zone_only_the_resolver_is_asked_and_only_informs(
         ([], "so clients may get no answer"),
         (
             [changed(INNER, spec__name="*", status__fqdn="*.example.com")],
-            "of RecordSet team-a/inner answers for this name",
+            "(RecordSet team-a/inner) may answer for this name",
         ),
     ],
 )
@@ -100,7 +100,7 @@ def test_a_free_name_is_offered_in_each_zone_of_its_domain(monkeypatch: pytest.M
     MemoryCluster(monkeypatch, PUBLIC, PRIVATE, changed(INNER, spec__name="*", status__fqdn="*.example.com"))
     said = called("explain", "new.example.com", "--no-dns", "-n", "team-a").err.splitlines()
 
-    assert "in all namespaces. In private Zone dns/inside, *.example.com of RecordSet team-a/inner" in said[0]
+    assert "in all namespaces. In private Zone dns/inside, *.example.com (RecordSet team-a/inner)" in said[0]
     assert ("in Zone dns/public" in said[1], "in private Zone dns/inside" in said[2]) == (True, True)
 
 

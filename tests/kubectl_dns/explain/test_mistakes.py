@@ -29,7 +29,7 @@ MISTAKES = {
     ),
     "a route that its Gateway refuses": (
         "blog.web.shop.test",
-        ["Gateway gateways/public does not accept HTTPRoute web/blog (NotAllowedByListeners"],
+        ["HTTPRoute web/blog", "Gateway gateways/public does not accept the route (NotAllowedByListeners"],
         "ask the Gateway's owner to admit it",
     ),
     "a route without its Gateway's namespace": (
@@ -39,24 +39,28 @@ MISTAKES = {
     ),
     "a load balancer that is pending": (
         "db.web.shop.test",
-        ["the load balancer of Service web/db has no address"],
+        ["Service web/db: the load balancer of Service db has no address"],
         "author. Wait if the Service is new",
     ),
-    "a ClusterIP Service": ("cache.web.shop.test", ["web/cache has the type ClusterIP"], "author. Change its type"),
+    "a ClusterIP Service": (
+        "cache.web.shop.test",
+        ["Service web/cache", "A ClusterIP Service is"],
+        "author. Change its type",
+    ),
     "a Service without a name": ("service/plain", ["has no host name"], "external-dns.kubernetes.io/hostname"),
     "a bad address in a DNSEndpoint": (
         "bad.web.shop.test",
-        ['spec.endpoints[1] of DNSEndpoint web/records: "192.0.2.300" is not a valid A value'],
-        "author. Correct spec.endpoints[1].targets",
+        ['DNSEndpoint web/records: spec.endpoints[1].targets: target "192.0.2.300" is neither'],
+        "author. Correct the target",
     ),
     "a bad entry beside a good one of its name": (
         "good.web.shop.test",
-        ["good.web.shop.test A is live", '"mail.example.net" is not a valid MX value'],
-        "author. Correct spec.endpoints[2].targets",
+        ["good.web.shop.test A is live", "spec.endpoints[2].targets: ", "write each like 10 mail.example.com"],
+        "author. Correct what the message names",
     ),
     "a name that no pipeline covers": (
         "try.labs.test",
-        ["Ingress web/lab has the address 192.0.2.1", "no pipeline has made a RecordSet for it"],
+        ["Ingress web/lab has the target 192.0.2.1", "no pipeline has made a RecordSet for it"],
         "check that the sources run with --source=ingress, and that a pipeline covers try.labs.test",
     ),
     "a misspelt Zone": (
@@ -96,7 +100,7 @@ MISTAKES = {
     "a stranger's record at the provider": (
         "legacy.web.shop.test",
         ["Ingress web/legacy asks for it", "which no RecordSet of this Zone owns", "ask its owner for the annotation"],
-        "author. Follow the message",
+        "owner of the Zone. Ask the owner of Zone dns-platform/shop.test to do what the message says",
     ),
     "a Certificate whose token is not allowed": (
         "certificate/www",
@@ -136,7 +140,7 @@ def test_a_misspelt_pipeline_is_known_from_its_event_and_its_absence_is_no_cause
     assert "names ClusterDNSProvider mian, which does not exist" in told.out
     assert "author. Correct the annotation." in told.out
     assert "no pipeline has made a RecordSet for it" in later.out
-    assert "its annotation names the pipeline mian" in later.out
+    assert "`init` writes: pinned.web.shop.test: an annotation names ClusterDNSProvider mian" in later.out
     assert "Event" not in later.out
 
 

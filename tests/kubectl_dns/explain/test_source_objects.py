@@ -5,9 +5,9 @@ import json
 import pytest
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.explain.sources.entries import judged
-from kubectl_dns.objects.source_kinds import KINDS, Source, requests_of
+from kubectl_dns.objects.source_kinds import KINDS
 from libdnsapi._sources.kinds.table import KINDS as SOURCE_FLAGS
+from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.explain.team import Team, explain
 
 NAME = "new.web.shop.test"
@@ -27,6 +27,9 @@ def made(kind: str, spec: Document, status: Document | None = None, name: str = 
     given = {PREFIX + key.replace("_", "-"): value for key, value in annotations.items()}
     metadata = {"namespace": "web", "name": name, "uid": name, "annotations": given}
     return {"kind": kind, "metadata": metadata, "spec": spec, "status": status or {}}
+
+
+GATEWAY = made("Gateway", {"listeners": [{"name": "http", "port": 80, "protocol": "HTTP"}]}, name="own")
 
 
 def event(reason: str, message: str, minute: int = 0, by: str = "dnsapi-sources") -> Document:
@@ -97,17 +100,29 @@ def test_an_object_that_cannot_be_explained_is_an_error(typed: str, said: str) -
         ([made("Ingress", {}, hostname=f"a.example, {NAME}.", target="lb.example")], "has the target lb.example"),
         (
             [made("Ingress", {"rules": [{"host": NAME}]}, ADDRESS, controller="other")],
-            "leaves Ingress web/new to other",
+            "assigns it to another controller",
         ),
-        ([made("Service", {"type": "ClusterIP"}, internal_hostname=NAME)], "no pipeline has made"),
+        (
+            [made("Service", {"type": "ClusterIP", "clusterIP": "10.0.0.1"}, internal_hostname=NAME)],
+            "no pipeline has made",
+        ),
         ([made("HTTPRoute", {"hostnames": [NAME]})], "names no Gateway"),
-        ([made("HTTPRoute", ROUTE, ACCEPTED), made("Gateway", {}, name="own")], "but has no address"),
-        ([made("HTTPRoute", ROUTE), made("Gateway", {}, name="own")], "has not answered"),
+        ([made("HTTPRoute", ROUTE, ACCEPTED), GATEWAY], "Gateway web/own has no address"),
+        ([made("HTTPRoute", ROUTE), GATEWAY], "has not answered"),
         ([made("VirtualService", {"hosts": ["reviews", NAME]})], "VirtualService web/new asks for it"),
-        ([made("IngressRoute", {"routes": [{"match": f"Host(`{NAME}`)"}, {"match": "("}]})], "no address of its own"),
-        ([made("Route", {"host": NAME})], "no router admits Route web/new"),
-        ([made("DNSEndpoint", {"endpoints": [{"dnsName": NAME, "recordType": "a"}]})], "unknown record type a"),
-        ([made("DNSEndpoint", {"endpoints": ["text", {"dnsName": NAME}]})], "spec.endpoints[1] of DNSEndpoint"),
+        (
+            [made("IngressRoute", {"routes": [{"match": f"Host(`{NAME}`)"}, {"match": "("}]})],
+            "Set the annotation target",
+        ),
+        ([made("Route", {"host": NAME})], "no router admits the Route"),
+        (
+            [made("DNSEndpoint", {"endpoints": [{"dnsName": NAME, "recordType": "a"}]})],
+            "record type a is not supported; write recordType: A",
+        ),
+        (
+            [made("DNSEndpoint", {"endpoints": ["text", {"dnsName": NAME}]})],
+            "DNSEndpoint web/new: spec.endpoints[1].targets",
+        ),
     ],
 )
 def test_an_object_says_itself_what_it_lacks(objects: list[Document], said: str, team: Team) -> None:
@@ -135,7 +150,7 @@ def test_an_object_says_itself_what_it_lacks(objects: list[Document], said: str,
 def test_an_entry_is_checked_without_its_event(type_: str, target: str, is_valid: bool, team: Team) -> None:
     team.add(made("DNSEndpoint", {"endpoints": [{"dnsName": NAME, "recordType": type_, "targets": [target]}]}))
 
-    assert ("is not a valid" not in explain(NAME).out) == is_valid
+    assert ("FAIL  source" not in explain(NAME).out) == is_valid
 
 
 @pytest.mark.parametrize(
@@ -241,12 +256,16 @@ def test_a_bad_entry_warns_and_leaves_its_earlier_record_live(team: Team) -> Non
     assert (done.status, "warn  source    InvalidTarget" in done.out) == (0, True)
 
 
-def test_a_mistyped_address_is_no_host_name_for_explain_either() -> None:
-    source = Source(
-        next(one for one in KINDS if one.name == "DNSEndpoint"),
-        made("DNSEndpoint", {"endpoints": [{"dnsName": NAME, "recordType": "CNAME", "targets": ["192.0.2.1o"]}]}),
-    )
+def test_a_mistyped_address_is_no_host_name_for_explain_either(team: Team) -> None:
+    team.add(made("DNSEndpoint", {"endpoints": [{"dnsName": NAME, "recordType": "CNAME", "targets": ["192.0.2.1o"]}]}))
 
-    (request,) = requests_of(source)
+    assert 'spec.endpoints[0].targets: target "192.0.2.1o" is neither' in explain(NAME).out
 
-    assert '"192.0.2.1o" is not a valid CNAME value' in str(judged(request))
+
+def test_what_a_filter_leaves_out_is_no_problem_for_a_team_either(team: Team) -> None:
+    team.add(made("Ingress", {"rules": [{"host": NAME}]}, ADDRESS))
+    for reason, is_listed in (("NotSelected", False), ("RecordSetRefused", True)):
+        team.drop("events")
+        team.add(event(reason, f"{NAME} is not published"))
+
+        assert (NAME in called("records", "--problems", "--namespace=web").out) == is_listed

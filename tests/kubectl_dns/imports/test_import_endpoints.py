@@ -1,11 +1,14 @@
 """`import` reads a DNSEndpoint's texts as the sources controller publishes them."""
 
 import json
+from pathlib import Path
 
 import pytest
+import yaml
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns._endpoint_entries import body_of
+from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.imports.test_import import made, specs
 
 
@@ -45,3 +48,30 @@ def test_the_same_escape_in_a_zone_file_is_decimal() -> None:
 
     assert specs(result)["www", "TXT"]["txt"] == {"values": ["aI"]}
     assert specs(result)["www", "CAA"]["caa"] == {"records": [{"flags": 0, "tag": "issue", "value": "aI"}]}
+
+
+NEW, OLD = "external-dns.kubernetes.io/", "external-dns.alpha.kubernetes.io/"
+
+
+@pytest.mark.parametrize(
+    ("annotations", "ttl", "note"),
+    [
+        ({f"{NEW}ttl": "60", f"{OLD}ttl": "3600"}, 60, ""),
+        ({f"{NEW}ttl": "1.5h"}, 5400, ""),
+        ({f"{NEW}ttl": "1d"}, 86400, "they use their default TTL"),
+        ({f"{NEW}controller": "other"}, 300, "leaves it to another controller"),
+    ],
+)
+def test_annotations_are_read_as_the_sources_read_them_or_the_difference_is_named(
+    annotations: dict[str, str], ttl: int, note: str, tmp_path: Path
+) -> None:
+    entry = {"dnsName": "www.example.com", "recordType": "A", "targets": ["192.0.2.1"]}
+    document = {"apiVersion": "externaldns.k8s.io/v1alpha1", "kind": "DNSEndpoint", "spec": {"endpoints": [entry]}}
+    (tmp_path / "web.yaml").write_text(
+        yaml.safe_dump(document | {"metadata": {"name": "web", "annotations": annotations}})
+    )
+
+    ended = called("import", tmp_path / "web.yaml", "--zone=dns/public", "--domain=example.com")
+
+    assert yaml.safe_load(ended.out)["spec"]["ttl"] == ttl
+    assert ("differs from what the sources publish" in ended.err, note in ended.err) == (bool(note), True)

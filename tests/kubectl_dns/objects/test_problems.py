@@ -60,7 +60,11 @@ def failing(reason: str) -> Document:
         ((PUBLIC, TYPO), "Pending", "ZoneNotResolved"),
         ((PUBLIC, failing("ProviderIdentityNotReady")), "Pending", "ProviderIdentityNotReady"),
         ((PUBLIC, failing("ProviderConflict")), "Conflict", "ProviderConflict"),
-        ((PUBLIC, claim("www", status__warnings=[{"reason": "HiddenByDelegation"}])), "Live", "HiddenByDelegation"),
+        (
+            (PUBLIC, claim("www", status__warnings=[{"reason": "HiddenByDelegation", "message": "Why."}])),
+            "Live",
+            "HiddenByDelegation",
+        ),
     ],
 )
 def test_records_and_check_agree_on_what_needs_a_person(
@@ -72,7 +76,9 @@ def test_records_and_check_agree_on_what_needs_a_person(
 
     assert item["problem"] == problem
     assert [row.split()[-2:] for row in rows] == ([[state, problem]] if problem else [])
-    assert findings.records(cluster, "a").hint == ("kubectl dns records --problems --all-namespaces" if problem else "")
+    assert next(findings.records(cluster, "a")).hint == (
+        "kubectl dns records --problems --all-namespaces" if problem else ""
+    )
 
 
 @pytest.mark.parametrize(

@@ -51,7 +51,7 @@ def test_only_a_wait_for_a_person_is_a_problem(
     (row,) = json.loads(called("records", "-A", "-o=json").out)["items"]
 
     assert (row["unclaimed"], row["state"], bool(row["problem"])) == ("waiting", state, state == "Held")
-    assert (findings.records(cluster, "a").result == "ok") == (state == "Leaving")
+    assert (next(findings.records(cluster, "a")).result == "ok") == (state == "Leaving")
     assert advice in called(*EXPLAIN.split()).out
 
 

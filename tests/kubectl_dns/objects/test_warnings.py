@@ -75,7 +75,8 @@ def test_a_published_record_that_may_mislead_clients_needs_attention(
 def test_check_warns_of_records_that_wait_for_a_restore(
     reason: str, record_sets: list, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    found = findings.records(MemoryCluster(monkeypatch, zone("public", warnings=warnings(reason)), *record_sets), "a")
+    cluster = MemoryCluster(monkeypatch, zone("public", warnings=warnings(reason)), *record_sets)
+    found = next(findings.records(cluster, "a"))
 
     assert (found.result, found.hint) == ("wait", "kubectl dns restore --dry-run")
     assert f"dns/public has the warning {reason}" in found.message

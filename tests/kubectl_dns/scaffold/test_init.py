@@ -49,7 +49,10 @@ def test_every_provider_gets_a_protected_zone_after_the_objects_that_it_needs() 
     for row, found in zip(BUILT_IN, map(printed, ALL), strict=True):
         assert [one["kind"] for one in found.values()] == ["Namespace", row.identity_kind, "ZoneClass", "Zone"]
         assert found["Zone"]["spec"]["protection"] == {}
-        assert found["Zone"]["metadata"]["annotations"] == {"dns.appthrust.io/keep-wildcard-answers": "true"}
+        assert found["Zone"]["metadata"]["annotations"] == {
+            "dns.appthrust.io/keep-wildcard-answers": "true",
+            "dns.appthrust.io/list-unmanaged": "true",
+        }
         assert "allowedRecordSets" not in found["Zone"]["spec"]
 
 

@@ -74,7 +74,7 @@ def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules)
     )
     for index, (entry, digest) in enumerate(zip(source.spec.endpoints, digests(source), strict=True)):
         made, problems = _entry(entry, claimant, options, rules)
-        endpoints += (replace(one, entry_digest=digest) for one in made)
+        endpoints += (replace(one, entry_digest=digest, entry=index) for one in made)
         findings += tuple(replace(one, entry=index) for one in problems)
         for one in made:
             if not (one.values or one.lack) and entry.record_type.strip().upper() in ("", one.type):
@@ -192,7 +192,9 @@ def _remarks(entry: EndpointEntry, reading: Reading) -> tuple[SourceFinding, ...
 def _misfits(entry: EndpointEntry, misfits: list[SourceEndpoint]) -> tuple[SourceFinding, ...]:
     return tuple(
         SourceFinding(
-            "InvalidTarget", f"{entry.dns_name[:80]}: {one.values[0]} is not a valid {entry.record_type} value"
+            "InvalidTarget",
+            f"{entry.dns_name[:80]}: {one.values[0]} is not a valid {entry.record_type} value;"
+            f" it needs recordType: {one.type}",
         )
         for one in misfits
     )

@@ -1,5 +1,6 @@
 """`plan` and `wait` for the DNSEndpoint of a team that knows a Zone only from its ZoneGrant."""
 
+import asyncio
 import json
 from collections.abc import Callable
 from pathlib import Path
@@ -10,15 +11,14 @@ import pytest
 
 from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.commands import wait
-from kubectl_dns.endpoints import reading
 from kubectl_dns.plans import dry_run
 from kubectl_dns.terminal.errors import RequestError
-from libdnsapi.api.externaldns import names
 from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
-from libdnsapi.api.externaldns.names import ENTRIES_ANNOTATION
+from libdnsapi.api.meta import NAMESPACES
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.explain.test_new_tenant import Tenant
-from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
+from tests.kubectl_dns.memory_cluster import MemoryCluster, claim
+from tests.kubectl_dns.sources.beside import Beside
 
 Plan = Callable[..., Ended]
 
@@ -36,10 +36,9 @@ WWW, API = entry("www", "A", "192.0.2.1"), entry("api", "A", "192.0.2.2")
 
 
 class Team(Tenant):
-    """Has DNSEndpoints and their Events. With `pipelines`, the user may read everything."""
+    """Has DNSEndpoints and their Events."""
 
     events: tuple[Document, ...] = ()
-    pipelines: list[Document] | None = None
     has_kind = True
 
     def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
@@ -49,32 +48,29 @@ class Team(Tenant):
             raise RequestError("not found", 404)
         if "dryRun" in path and (method == "DELETE" or "/dnsendpoints" in path):
             return ClusterAnswer({})
-        if self.pipelines is not None and (items := {"clusterdnsproviders?": self.pipelines, "zones?": [PUBLIC]}):
-            for resource in (one for one in items if f"v1alpha1/{one}" in path):
-                return ClusterAnswer({"items": items[resource], "metadata": {}})
         return super().request(method, path, body, content_type)
 
     def apply(self, *entries: object) -> None:
         self.objects["dnsendpoints", "team-a", "web"] = endpoint(*entries)
 
     def publish(self, *entries: object) -> None:
-        """Play the sources, core and the provider."""
+        """Apply the entries, and store the RecordSets that the real sources make of them, with a default TTL of 60."""
         self.apply(*entries)
-        for one in reading.asked(endpoint(*entries)):
-            name = f"{one.name}-{one.type.lower()}"
-            made = claim(name, spec__name=one.name.removesuffix(".example.com"), status__fqdn=one.name)
-            made["spec"] |= {"ttl": one.ttl or 60, **one.content}
-            made["metadata"]["labels"] = {names.MANAGED_BY_LABEL: names.MANAGED_BY}
-            made["metadata"]["annotations"] = {
-                names.CONTRIBUTORS_ANNOTATION: "DNSEndpoint/team-a/web",
-                names.HOSTNAME_ANNOTATION: one.name,
-                ENTRIES_ANNOTATION: one.digest,
-            }
-            self.objects["recordsets", "team-a", name] = made
+        for made in asyncio.run(_run_sources(endpoint(*entries))):
+            self.objects["recordsets", "team-a", made["metadata"]["name"]] = made
 
     @property
     def www(self) -> Document:
-        return self.objects["recordsets", "team-a", "www.team-a.example.com-a"]
+        return next(one for key, one in self.objects.items() if key[0] == "recordsets" and key[2].startswith("www"))
+
+
+async def _run_sources(document: Document) -> list[Document]:
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        sources = Beside(monkeypatch, defaults={"ttl": 60})
+        sources.world.put(NAMESPACES, {"metadata": {"name": "team-a"}})
+        await sources.apply(document)
+        await sources.world.stop()
+        return sources.world.record_sets()
 
 
 @pytest.fixture
@@ -119,11 +115,10 @@ def test_a_plan_shows_new_changed_and_removed_entries_and_what_it_cannot_know(te
 @pytest.mark.parametrize(
     ("bad", "note"),
     [
-        (entry("www", "A", "192.0.2.1", "192.0.2.300"), 'spec.endpoints[1].targets[1]: "192.0.2.300" is neither'),
+        (entry("www", "A", "192.0.2.1", "192.0.2.300"), 'spec.endpoints[1].targets: target "192.0.2.300" is neither'),
         (entry("www", "A", "example.net"), "it needs recordType: CNAME"),
         (WWW | {"recordTTL": "5m"}, "spec.endpoints[1]: www.team-a.example.com: recordTTL must be a number"),
         (WWW | {"dnsName": "www..example.com"}, "spec.endpoints[1].dnsName: "),
-        ({"dnsName": WWW["dnsName"], "target": "192.0.2.1"}, "spec.endpoints[1].target: is an unknown field"),
         ("www", "spec.endpoints[1]: must be an object"),
     ],
 )
@@ -144,6 +139,21 @@ def test_a_bad_entry_is_refused_alone_and_deletes_nothing(team: Team, plan: Plan
     assert ended.status == 1
 
 
+def test_an_entry_without_targets_is_refused_once_a_default_of_the_pipeline_is_ruled_out(
+    team: Team, plan: Plan
+) -> None:
+    typo = {"dnsName": WWW["dnsName"], "target": "192.0.2.1"}
+    ended = plan(typo)
+    assert (ended.status, "spec.endpoints[0].target: is an unknown field" in ended.out) == (1, True)
+    assert plan({"dnsName": WWW["dnsName"]}).status == 2
+
+    team.apply(typo)
+    assert waited().status == 4
+    event = {"involvedObject": {"fieldPath": "spec.endpoints[0]"}, "action": "Publish", "reason": "InvalidTarget"}
+    team.events = (event | {"message": "it has no target"},)
+    assert waited().status == 1
+
+
 @pytest.mark.usefixtures("team")
 def test_a_cname_excludes_other_entries_unless_it_may_become_an_alias(plan: Plan) -> None:
     text = entry("www", "TXT", "token")
@@ -151,8 +161,8 @@ def test_a_cname_excludes_other_entries_unless_it_may_become_an_alias(plan: Plan
     refused = plan(text, entry("www", "CNAME", "example.net"))
     alias = plan(text, entry("www", "CNAME", "web-1.eu-west-1.elb.amazonaws.com"))
 
-    assert (refused.status, "belongs to spec.endpoints[" in refused.out) == (1, True)
-    assert (alias.status, "may publish this host name as an alias" in alias.out) == (0, True)
+    assert (refused.status, "spec.endpoints[1]: example.net is not published" in refused.out) == (1, True)
+    assert (alias.status, "A  ALIAS web-1.eu-west-1.elb.amazonaws.com" in alias.out) == (0, True)
 
 
 def test_a_name_outside_of_the_grants_is_refused(team: Team, plan: Plan) -> None:
@@ -163,21 +173,6 @@ def test_a_name_outside_of_the_grants_is_refused(team: Team, plan: Plan) -> None
         assert (ended.status, "spec.endpoints[0].dnsName: www.example.org is in no Zone" in ended.out) == (1, True)
     del team.objects["zonegrants", "team-a", "public"]
     assert (plan(outside).status, waited().status) == (2, 4)
-
-
-@pytest.mark.parametrize(
-    ("spec", "expected"),
-    [
-        ({"rdataTypes": ["SRV"], "defaults": {"ttl": 60}}, "+ _a._tcp.team-a.example.com SRV  60 0 0 1 a.example.net."),
-        ({}, "spec.endpoints[0].recordType: the pipeline does not publish SRV"),
-        ({"sources": ["ingress"]}, "no pipeline that reads this namespace's DNSEndpoints"),
-    ],
-)
-def test_the_platform_plans_with_its_pipelines(team: Team, plan: Plan, spec: Document, expected: str) -> None:
-    status = {"observedGeneration": 1, "zones": [{"ref": {"namespace": "dns", "name": "public"}}]}
-    team.pipelines = [{"metadata": {"generation": 1}, "spec": spec, "status": status}]
-
-    assert expected in plan(entry("_a._tcp", "SRV", "0 0 1 a.example.net")).out
 
 
 def test_without_the_kind_both_commands_name_the_chart_value(team: Team, plan: Plan) -> None:

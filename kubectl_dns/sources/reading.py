@@ -1,18 +1,26 @@
 """Reads source objects and what explains them, with the user's rights. Nothing is read twice."""
 
-from collections.abc import Iterator
 from datetime import datetime
 from http import HTTPStatus
 from urllib.parse import quote, urlencode
 
 from kubectl_dns.client.cluster import Cluster, Document, collection
 from kubectl_dns.objects import claims, grants
-from kubectl_dns.objects.source_kinds import KINDS, Kind, Source, SourceName
-from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
+from kubectl_dns.objects.source_kinds import Kind, Source, SourceName
+from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
+from libdnsapi.api.names import GROUP, VERSION
 
 MAX_LOOKUPS = 20
-"""The maximum number of requests for the details of objects: their Events and Gateways."""
+"""The maximum number of requests for the Events of objects."""
 _EVENTS = 500
+_FIXED_VERSIONS = {
+    "": "v1",
+    **{group: f"{group}/v1" for group in ("apps", "networking.k8s.io", "discovery.k8s.io")},
+    **{group: f"{group}/{VERSION}" for group in (GROUP, *(row.group for row in BUILT_IN))},
+}
+"""The groups that need no discovery."""
 
 
 class SourceReader:
@@ -32,7 +40,7 @@ class SourceReader:
 
     def named(self, kind: Kind, text: str, namespace: str) -> Source:
         """Return the object `[NAMESPACE/]NAME`. Raises CommandError."""
-        if not (version := kind.api_version or self._version(kind.group, kind.resource)):
+        if not (version := self._version(kind.group, kind.resource)):
             raise CommandError(f"this cluster serves no {kind.resource}.{kind.group}")
         namespace, name = claims.named(text, namespace)
         if not name or "/" in name:
@@ -45,19 +53,15 @@ class SourceReader:
             hint = "For another namespace, add --namespace."
             raise CommandError(f"there is no {kind.name} {namespace}/{name}", hint) from error
 
-    def sources(self, namespace: str, *, everywhere: bool = False) -> Iterator[Source]:
-        """Yield the source objects of a namespace. With `everywhere`, those of all namespaces if that is allowed."""
-        for kind in KINDS:
-            if version := kind.api_version or self._version(kind.group, kind.resource):
-                is_wide = everywhere and self._list(kind.resource, "", version) is not None
-                yield from self._of_kind(kind, "" if is_wide else namespace, version)
-
-    def _of_kind(self, kind: Kind, namespace: str, version: str) -> list[Source]:
-        if (listed := self._list(kind.resource, namespace, version)) is None:
-            self.unread.append(kind)
+    def sources(self, kind: Kind, namespace: str, *, everywhere: bool = False) -> list[Source]:
+        """Return the objects of a kind in a namespace. With `everywhere`, those of all that may be read."""
+        is_wide = everywhere and self.listed(kind.group, kind.resource, "") is not None
+        scope = "" if is_wide else namespace
+        if (listed := self.listed(kind.group, kind.resource, scope)) is None:
+            self.unread += [kind] if kind not in self.unread else []
             return []
         found = [Source(kind, one) for one in listed]
-        self._searched.add((kind.name, namespace))
+        self._searched.add((kind.name, scope))
         self._seen.update(one.key for one in found)
         return found
 
@@ -66,14 +70,16 @@ class SourceReader:
         return key not in self._seen and not self._searched.isdisjoint({(key.kind, key.namespace), (key.kind, "")})
 
     def listed(self, group: str, resource: str, namespace: str) -> list[Document] | None:
-        """Return the objects of a custom kind, or None if they may not be listed."""
+        """Return the objects of a namespace ("" for all), or None if they may not be listed."""
         version = self._version(group, resource)
         return self._list(resource, namespace, version) if version else []
 
-    def find(self, group: str, resource: str, key: tuple[str, str]) -> Document | int:
-        """Return an object of a custom kind, or the HTTP status that says why not."""
-        version = self._version(group, resource)
-        return self._look_up(f"{collection(resource, key[0], version)}/{quote(key[1])}") if version else FORBIDDEN
+    def named_object(self, group: str, resource: str, key: tuple[str, str]) -> list[Document] | None:
+        """Return a list with this object if it exists, or None if it may not be read."""
+        if not (version := self._version(group, resource)):
+            return []
+        found = self._get(f"{collection(resource, key[0], version)}/{quote(key[1], safe='')}")
+        return [found] if not isinstance(found, int) else [] if found == NOT_FOUND else None
 
     def events(self, namespace: str, selector: str) -> list[Document]:
         """Return the Events that a field selector matches, or none if they may not be read."""
@@ -93,8 +99,11 @@ class SourceReader:
 
     def _version(self, group: str, resource: str) -> str:
         """Return the apiVersion that serves a resource, or "". A list cannot tell: rights are checked first."""
-        served = self._get("/apis")
-        groups = () if isinstance(served, int) else served.get("groups", ())
+        if group in _FIXED_VERSIONS:
+            return _FIXED_VERSIONS[group]
+        if isinstance(served := self._get("/apis"), int):
+            return f"{group}/{VERSION}" if group == EXTERNALDNS_GROUP else ""
+        groups = served.get("groups", ())
         for version in (each["groupVersion"] for one in groups if one["name"] == group for each in one["versions"]):
             found = self._get(f"/apis/{version}")
             if not isinstance(found, int) and any(one["name"] == resource for one in found["resources"]):
@@ -103,6 +112,8 @@ class SourceReader:
 
     def _list(self, resource: str, namespace: str, version: str) -> list[Document] | None:
         key = resource, namespace, version
+        if namespace and (every := self._lists.get((resource, "", version))) is not None:
+            return [one for one in every if one["metadata"].get("namespace") == namespace]
         if key not in self._lists:
             try:
                 self._lists[key] = self._cluster.list(resource, namespace, version, exact=bool(namespace))

@@ -1,1 +1,0 @@
-"""DNSEndpoints for `plan` and `wait`: what they ask for, and the RecordSets that the sources made of them."""

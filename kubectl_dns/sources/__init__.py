@@ -1,0 +1,1 @@
+"""Reads source objects, and predicts their RecordSets with the rules of the sources themselves."""

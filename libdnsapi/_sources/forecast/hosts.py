@@ -1,0 +1,243 @@
+"""Plans host names until nothing changes. It assumes that core accepts and publishes each new RecordSet."""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from libdnsapi._sources.forecast.outcomes import (
+    OTHER_CONTROLLER,
+    UNKNOWN_ADDRESS,
+    Fate,
+    Outcome,
+    PlannedHost,
+    group_requests,
+    judge_request,
+)
+from libdnsapi._sources.forecast.pipelines import Pipelines
+from libdnsapi._sources.forecast.reading import SourceObjects
+from libdnsapi._sources.objects.annotations import UNSUPPORTED, SourceFinding
+from libdnsapi._sources.objects.endpoints import UNREADABLE, HostKey, Lack, SourceEndpoint, SourceEvaluation, SourceKey
+from libdnsapi._sources.pipelines.model import PipelineTable
+from libdnsapi._sources.records.plan import Action, Create, Delete, HostSnapshot, Mark, Update
+from libdnsapi._sources.records.previews import plan_host
+from libdnsapi._sources.records.published import comes_from, contributors_of, host_of, pipeline_key
+from libdnsapi._sources.records.recordsets import DesiredRecordSet
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.dns._wildcards import ADDRESS_TYPES
+
+UNREAD_INPUT = "NotReadable"
+MAX_ROUNDS = 6
+"""A change of type takes three rounds, and one more after a pipeline was replaced."""
+_LATER = "9999-01-01T00:00:00Z"
+_LIVE = [
+    {"type": type_, "status": "True", "reason": type_, "message": "", "lastTransitionTime": _LATER}
+    for type_ in ("Accepted", "Programmed")
+]
+
+
+@dataclass(slots=True)
+class Forecast:
+    """What the sources make of some objects. `before` and `after` have our RecordSets of the objects' names."""
+
+    outcomes: list[Outcome] = field(default_factory=list)
+    remarks: dict[SourceKey, list[SourceFinding]] = field(default_factory=dict)
+    """The findings about whole objects, such as an annotation that is ignored."""
+    before: dict[ObjectKey, RecordSet] = field(default_factory=dict)
+    after: dict[ObjectKey, RecordSet] = field(default_factory=dict)
+
+
+def forecast(
+    objects: SourceObjects,
+    pipelines: Pipelines,
+    record_sets: Iterable[RecordSet],
+    sources: Collection[SourceKey],
+    *,
+    assume_addresses: bool = False,
+) -> Forecast:
+    """Predict the RecordSets of these objects. Their namespaces must be evaluated; a missing object is a deleted one.
+
+    With `assume_addresses`, a name that only lacks an address, and has no record, gets `UNKNOWN_ADDRESS`.
+    """
+    run = _Run(objects, pipelines, record_sets, assuming=sources if assume_addresses else ())
+    for source in sources:
+        run.add_source(source)
+    return run.result
+
+
+class _Run:
+    def __init__(
+        self,
+        objects: SourceObjects,
+        pipelines: Pipelines,
+        record_sets: Iterable[RecordSet],
+        assuming: Collection[SourceKey],
+    ) -> None:
+        self._objects = objects
+        self._pipelines = pipelines
+        self._assuming = set(assuming)
+        self._stored: dict[HostKey, list[RecordSet]] = {}
+        self._published: dict[str, set[HostKey]] = {}
+        self._samples: dict[str, dict[object, RecordSet]] = {}
+        self._endpoints: dict[HostKey, tuple[SourceEndpoint, ...]] = {}
+        self._planned: dict[HostKey, PlannedHost] = {}
+        self.result = Forecast()
+        for record_set in record_sets:
+            if (host := host_of(record_set)) is not None:
+                self._stored.setdefault(host, []).append(record_set)
+                sort = pipeline_key(record_set), bool(record_set.spec.set_identifier)
+                self._samples.setdefault(host.namespace, {})[sort] = record_set
+                for contributor in contributors_of(record_set):
+                    self._published.setdefault(contributor, set()).add(host)
+
+    def add_source(self, source: SourceKey) -> None:
+        for host in self._published.get(str(source), ()):
+            self._plan(host)
+        evaluation = self._objects.evaluations.get(source)
+        if source in self._objects.dismissed:
+            cause = SourceFinding(OTHER_CONTROLLER, "its annotation `controller` assigns it to another controller")
+            for request, _ in group_requests([self._objects.dismissed[source]]):
+                self.result.outcomes.append(replace(request, fate=Fate.NOT_OURS, cause=cause, fault=cause))
+            return
+        if evaluation is not None and evaluation.hold == UNREADABLE:
+            cause = SourceFinding(UNREADABLE.reason, UNREADABLE.note)
+            self.result.outcomes.append(Outcome(source, cause=cause, fault=cause))
+        if evaluation is None or not (evaluation.names or evaluation.findings):
+            return
+        table = self._pipelines.table(source.namespace)
+        versions = table.in_use(evaluation)
+        is_ignored = evaluation.metadata is not None and table.ignores(source, evaluation.metadata)
+        for request, endpoints in group_requests([self._with_addresses(version) for version in versions]):
+            outcome = self._judge(request, endpoints, versions) if endpoints else request
+            is_ours = not is_ignored and (endpoints or table.candidates(source.namespace))
+            self.result.outcomes.append(outcome if is_ours else replace(outcome, fate=Fate.NOT_OURS))
+        if not is_ignored:
+            self.result.remarks[source] = [*_find_remarks(versions[0], table)]
+
+    def _judge(
+        self, request: Outcome, endpoints: Sequence[SourceEndpoint], versions: Sequence[SourceEvaluation]
+    ) -> Outcome:
+        host = self._plan(HostKey(request.source.namespace, request.name))
+        outcome = judge_request(request, endpoints, versions, host, is_assumed=self._pipelines.real is None)
+        unread = self._objects.unread_inputs.get(request.source)
+        if not (unread and outcome.fault and _needs_unread_input(outcome.fault.reason)):
+            return outcome
+        if outcome.cause != outcome.fault:
+            return replace(outcome, fault=None)
+        note = f"you may not read the {' or '.join(sorted(unread))} that gives {request.name} its address"
+        if outcome.stored:
+            return replace(outcome, fate=Fate.WRITTEN, cause=None, fault=None)
+        return replace(outcome, fate=Fate.UNKNOWN, cause=SourceFinding(UNREAD_INPUT, note), fault=None)
+
+    def _with_addresses(self, evaluation: SourceEvaluation) -> SourceEvaluation:
+        return replace(evaluation, withheld=tuple(map(self._with_address, evaluation.withheld)))
+
+    def _with_address(self, endpoint: SourceEndpoint) -> SourceEndpoint:
+        source, cause = endpoint.source, endpoint.withheld
+        if source not in self._assuming or cause is None:
+            return endpoint
+        is_unread = source in self._objects.unread_inputs and _needs_unread_input(cause.reason)
+        host = HostKey(source.namespace, endpoint.name)
+        has_record = any(comes_from(one, source) for one in self._stored.get(host, ()))
+        # The placeholder must not mix with the values of other objects, or displace them.
+        has_values = any(
+            one.values and not one.withheld for one in self._find_endpoints(host) if one.type in ADDRESS_TYPES
+        )
+        if not (endpoint.lack is Lack.ADDRESS or is_unread) or has_record or has_values:
+            return endpoint
+        return replace(endpoint, type=RecordType.A, values=(UNKNOWN_ADDRESS,), withheld=None, lack=None, written=False)
+
+    def _plan(self, host: HostKey) -> PlannedHost:
+        if host in self._planned:
+            return self._planned[host]
+        stored = self._stored.get(host, [])
+        planned = self._planned[host] = PlannedHost(PipelineTable(), stored)
+        self.result.before |= {one.key: one for one in stored}
+        self.result.after |= {one.key: one for one in stored}
+        samples = [*self._samples.get(host.namespace, {}).values()]
+        endpoints = tuple(map(self._with_address, self._find_endpoints(host)))
+        for planned.table, existing in self._pipelines.tables(host, endpoints, stored, samples):
+            unseen = frozenset(self._find_unseen(host, existing, planned.table))
+            snapshot = HostSnapshot(host, endpoints, planned.table, tuple(existing), unseen, keeps_addresses=True)
+            after = _settle(snapshot, planned)
+            for record_set in existing:
+                del self.result.after[record_set.key]
+            self.result.after |= after
+        return planned
+
+    def _find_endpoints(self, host: HostKey) -> tuple[SourceEndpoint, ...]:
+        if host not in self._endpoints:
+            readings = self._pipelines.table(host.namespace).readings(host.namespace, host.hostname)
+            self._endpoints[host] = self._objects.evaluations.endpoints(host, readings)
+        return self._endpoints[host]
+
+    def _find_unseen(self, host: HostKey, existing: Iterable[RecordSet], table: PipelineTable) -> Iterator[str]:
+        """Yield the objects whose records must stay, because they are held or may not be read."""
+        for record_set in existing:
+            reading = table.reading_of(pipeline_key(record_set))
+            for source in map(SourceKey.parse, contributors_of(record_set)):
+                if self._objects.is_unseen(source) or self._objects.evaluations.is_held(source, host, reading):
+                    yield str(source)
+
+
+def _needs_unread_input(reason: str) -> bool:
+    """Return True for a cause that an object has only because its Gateway, pods or the like count as missing."""
+    return reason in {
+        *("GatewayNotFound", "NotAdmitted", "NoTarget", "TargetFromUnresolved"),
+        *("NodesWithoutAddress", "PodsWithoutAddress", "GatewayWithoutAddress"),
+    }
+
+
+def _find_remarks(evaluation: SourceEvaluation, table: PipelineTable) -> Iterator[SourceFinding]:
+    # An annotation that a pipeline selects by is no mistake.
+    selects = any(one.selection.objects.annotation_keys for one in table.candidates(evaluation.source.namespace))
+    for finding in evaluation.findings:
+        if finding.entry is None and not finding.refuses and not (selects and finding.reason == UNSUPPORTED):
+            yield finding
+
+
+def _settle(snapshot: HostSnapshot, planned: PlannedHost) -> dict[ObjectKey, RecordSet]:
+    """Plan a name until nothing changes, and return its RecordSets. `planned` gets the last plan's results."""
+    record_sets = {one.key: one for one in snapshot.existing}
+    plan = plan_host(snapshot)
+    for _ in range(MAX_ROUNDS):
+        before = dict(record_sets)
+        for action in plan.actions:
+            _apply(action, record_sets)
+        if record_sets == before:
+            break
+        plan = plan_host(replace(snapshot, existing=tuple(record_sets.values())))
+    planned.wanted += plan.wanted
+    planned.findings += plan.findings
+    return record_sets
+
+
+def _apply(action: Action, record_sets: dict[ObjectKey, RecordSet]) -> None:
+    match action:
+        case Create(desired=desired) | Update(desired=desired) if desired.refusal is None:
+            record_sets[desired.key] = _as_stored(desired, record_sets.get(desired.key))
+        case Mark(key=key, metadata=patch):
+            record_sets[key] = _with_metadata(record_sets[key], patch)
+        case Delete(key=key):
+            del record_sets[key]
+        case _:
+            pass
+
+
+def _as_stored(desired: DesiredRecordSet, old: RecordSet | None) -> RecordSet:
+    new = RecordSet.model_validate(desired.body() | {"status": {"conditions": [*_LIVE]}})
+    if old is not None:
+        changes = {"labels": desired.labels, "annotations": desired.annotations}
+        return _with_metadata(old.model_copy(update={"spec": new.spec}), changes)
+    fields = {"finalizers": [RECORDSET_FINALIZER], "creationTimestamp": _LATER}
+    return new.model_copy(update={"metadata": new.metadata.model_validate(new.metadata.to_json() | fields)})
+
+
+def _with_metadata(record_set: RecordSet, patch: Mapping[str, Any]) -> RecordSet:
+    changed = {}
+    for name in ("labels", "annotations"):
+        merged = getattr(record_set.metadata, name) | patch.get(name, {})
+        changed[name] = {key: value for key, value in merged.items() if value is not None}
+    return record_set.model_copy(update={"metadata": record_set.metadata.model_copy(update=changed)})

@@ -1,0 +1,121 @@
+"""The pipelines of a forecast: the real ones, or an assumed one for a user who may not read them."""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from functools import cached_property
+
+from libdnsapi._sources.forecast.reading import NAMESPACES, SourceObjects
+from libdnsapi._sources.objects.endpoints import HostKey, SourceEndpoint
+from libdnsapi._sources.objects.readings import COMPATIBLE
+from libdnsapi._sources.objects.watches import WatchedKind
+from libdnsapi._sources.pipelines.accounts.table import ACCOUNT_TYPES
+from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable, Policy, TargetZone
+from libdnsapi._sources.pipelines.tables import PipelineStores, PipelineTables
+from libdnsapi._sources.records.published import pipeline_key
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import ZONES, Zone
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS, ClusterDNSProvider, DNSProvider
+from libdnsapi.api.externaldns.names import ORPHANED_LABEL, OWNER_ANNOTATION, POLICY_ANNOTATION
+from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType
+from libdnsapi.dns._alias_zones import alias_zone
+
+ASSUMED = ObjectKey("", "assumed")
+_KEEPING: tuple[Policy, ...] = ("upsert-only", "create-only")
+KnownZones = Callable[[str], Sequence[TargetZone]]
+"""Returns the Zones that a namespace is known to use."""
+
+
+def _kind(resource: ResourceType, model: type[KubernetesObject]) -> WatchedKind:  # type: ignore[type-arg]
+    return WatchedKind(resource.kind, resource.group, resource.plural, model)
+
+
+class Pipelines:
+    """Gives each host name the table of pipelines to plan it with."""
+
+    def __init__(self, objects: SourceObjects, known_zones: KnownZones, *, allows_routing: bool = False) -> None:
+        """Read nothing yet. With `allows_routing`, the assumed pipeline publishes routing policies."""
+        self._allows_routing = allows_routing
+        self._objects = objects
+        self._known_zones = known_zones
+        self._assumed: dict[str, Pipeline] = {}
+
+    @cached_property
+    def real(self) -> PipelineTable | None:
+        """The table of the sources, or None if the user may not read all that it is made of."""
+        store = self._objects.store
+        shared = store(_kind(CLUSTER_DNS_PROVIDERS, ClusterDNSProvider))
+        own, zones = store(_kind(DNS_PROVIDERS, DNSProvider)), store(_kind(ZONES, Zone))
+        if not (shared.may_list() and own.may_list() and zones.may_list()):
+            return None
+        accounts = ACCOUNT_TYPES.items()
+        identities = {name: store(_kind(one.identities.resource, one.identities.model)) for name, one in accounts}
+        stores = PipelineStores(own, shared, zones, store(NAMESPACES), identities)
+        # The namespace of managed Zones is a flag of the controller. Their pipelines' statuses show it.
+        managed = (source for source in stores.objects() if source.spec.is_managed and not source.key.namespace)
+        home = next((zone.ref.namespace for source in managed for zone in source.status.zones or ()), "")
+        running = {flag: frozenset(one.kind for one in some) for flag, some in self._objects.adapters.items()}
+        return PipelineTables(stores, home, lambda: running).table()
+
+    def table(self, namespace: str) -> PipelineTable:
+        """Return the pipelines of a namespace, as far as that does not depend on a name."""
+        return self.real if self.real is not None else PipelineTable({ASSUMED: self._assume(namespace)})
+
+    def tables(
+        self,
+        host: HostKey,
+        endpoints: Sequence[SourceEndpoint],
+        existing: Sequence[RecordSet],
+        near: Sequence[RecordSet],
+    ) -> Iterator[tuple[PipelineTable, Sequence[RecordSet]]]:
+        """Yield each table for a name, with the name's RecordSets that it decides about.
+
+        `near` has one RecordSet of the namespace for each pipeline and kind of routing. They correct the assumption.
+        """
+        if self.real is not None:
+            yield self.real, existing
+            return
+        assumed = self._assume(host.namespace)
+        assumed = replace(
+            assumed, routing_policies=self._allows_routing or any(one.spec.set_identifier for one in near)
+        )
+        by_pipeline: dict[ObjectKey, list[RecordSet]] = {}
+        for record_set in existing:
+            if (key := pipeline_key(record_set)) is not None and ORPHANED_LABEL not in record_set.metadata.labels:
+                by_pipeline.setdefault(key, []).append(record_set)
+        for key, own in by_pipeline.items():
+            yield PipelineTable({key: _as_shown_by(own, replace(assumed, key=key), host.hostname)}), own
+        if not by_pipeline:
+            named = [key for endpoint in endpoints for key in _named_pipelines(endpoint)]
+            key = next((key for key in named if key in map(pipeline_key, near)), ASSUMED)
+            yield PipelineTable({key: replace(assumed, key=key)} if assumed.zones else {}), ()
+
+    def _assume(self, namespace: str) -> Pipeline:
+        """Return the pipeline that `kubectl dns init --pipeline` writes, for all known Zones and kinds of sources."""
+        if namespace not in self._assumed:
+            zones, types = tuple(self._known_zones(namespace)), frozenset(RecordType)
+            self._assumed[namespace] = Pipeline(ASSUMED, "", zones, rdata_types=types, reading=COMPATIBLE)
+        return self._assumed[namespace]
+
+
+def _named_pipelines(endpoint: SourceEndpoint) -> list[ObjectKey]:
+    wish = endpoint.options.wish
+    own = [ObjectKey(endpoint.source.namespace, name) for name in wish.providers]
+    return own + [ObjectKey("", name) for name in wish.cluster_providers]
+
+
+def _as_shown_by(record_sets: Sequence[RecordSet], assumed: Pipeline, hostname: str) -> Pipeline:
+    """Return a pipeline with the settings and the Zones that its RecordSets of one name show."""
+    annotations, known = record_sets[0].metadata.annotations, {zone.key: zone for zone in assumed.zones}
+    zones = {}
+    for record_set in record_sets:
+        domain, key = hostname.removeprefix(f"{record_set.spec.name}."), record_set.zone_key
+        zones[key] = known.get(key) or TargetZone(key, domain, record_set.spec.provider)
+    policy: Policy = next((one for one in _KEEPING if one == annotations.get(POLICY_ANNOTATION)), "sync")
+    return replace(
+        assumed,
+        owner_id=annotations.get(OWNER_ANNOTATION, ""),
+        policy=policy,
+        zones=tuple(zones.values()),
+        prefer_cname=any(one.spec.cname and alias_zone(one.spec.cname.target, None) for one in record_sets),
+    )
