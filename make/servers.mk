@@ -2,7 +2,7 @@
 
 .PHONY: served apiserver dns-servers charts charts-others alerts e2e gitops certificates kubernetes-versions faults
 .PHONY: acceptance faults-and-upgrade upgrade upgrade-first upgrade-later soak browser dnssec dnssec-short
-.PHONY: followers followers-short shared-stack
+.PHONY: followers followers-short judge shared-stack
 
 # These need promtool.
 ALERT_TESTS := tests/charts/test_alerts.py tests/charts/incidents \
@@ -84,6 +84,10 @@ followers: $(VENV) ## Unbound and BIND resolve while a Zone follows another, thr
 followers-short: $(VENV)
 	$(call say,followers with real resolvers: the short scenarios)
 	@$(FOLLOWERS) $(filter-out %/test_long.py,$(wildcard e2e/followers/test_*.py))
+
+judge: $(VENV) ## Unbound judges what kubectl dns says of a generated zone; NAMES=2000 SEED=2 for another one
+	$(call say,a resolver judges the commands)
+	@$(FOLLOWERS) e2e/followers/test_judge.py
 
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others
