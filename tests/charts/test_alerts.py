@@ -136,3 +136,26 @@ def test_rules_without_the_prometheus_operator_are_had_as_the_page_tells(helm: P
     assert promtool("check", "rules", "--lint-fatal", str(rules)) == ""
     assert "DnsapiCoreAbsent" in rules.read_text()
     assert "Route53" not in rules.read_text()
+
+
+@pytest.mark.parametrize(
+    ("series", "fires"),
+    [
+        ({"kube_cronjob_created": "0x120", "kube_cronjob_status_last_successful_time": "0+60x120"}, False),
+        ({"kube_cronjob_created": "0x120", "kube_cronjob_status_last_successful_time": "600x120"}, True),
+        ({"kube_cronjob_created": "6000x120"}, False),
+        ({"kube_cronjob_created": "0x120"}, True),
+        ({}, True),
+    ],
+    ids=["it passes", "it has stopped passing", "it is new", "it has never passed", "it is gone"],
+)
+def test_the_example_alerts_unless_the_check_from_outside_passes(series: Series, fires: bool, tmp_path: Path) -> None:
+    spec = yaml.safe_load((ROOT / "examples" / "check" / "alert.yaml").read_text())["spec"]
+    (rules := tmp_path / "rules.json").write_text(json.dumps(spec))
+    (rule,) = spec["groups"][0]["rules"]
+    expected = [{"exp_labels": rule["labels"], "exp_annotations": rule["annotations"]}] * fires
+    labels = '{namespace="dns-platform", cronjob="dns-check"}'
+    listed = [{"series": name + labels, "values": values} for name, values in series.items()]
+    asked = {"alertname": rule["alert"], "eval_time": "120m", "exp_alerts": expected}
+
+    assert answered(rules, tmp_path, {"interval": "1m", "input_series": listed, "alert_rule_test": [asked]}) == ""
