@@ -48,6 +48,7 @@ nav:
       - Change providers: how-to/change-providers.md
       - History and undo: how-to/history.md
       - Import: how-to/import.md
+      - Unmanaged records: how-to/unmanaged.md
       - Migrate: how-to/migrate.md
       - More:
           - Keep records: how-to/retain.md

@@ -15,6 +15,14 @@ async def test_names_that_clusters_know_stay() -> None:
     settings = Route53Settings(_cli_parse_args=["--secret-namespaces=platform"])
     manager = Manager(names.process, FakeKubernetes(), settings)
     assemble(CONTROLLER, settings, manager)
-    assert set(manager.queue_views(0)) == {"route53identity", "zoneclass", "zoneunit", "in-use", "history", "dnssec"}
+    assert set(manager.queue_views(0)) == {
+        "route53identity",
+        "zoneclass",
+        "zoneunit",
+        "in-use",
+        "history",
+        "inventory",
+        "dnssec",
+    }
     metrics = {family.name for family in manager.metrics.registry.collect()}
     assert {"route53_api_calls", "route53_zone_programmed", "route53_drift"} <= metrics
