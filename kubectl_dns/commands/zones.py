@@ -78,7 +78,7 @@ def _say_problems(found: ProblemList, listed: Sequence[ListedZone], namespace: s
         is_own = namespace and all(one.subject.namespace == namespace for one in found.items)
         scope = f"--namespace {namespace}" if is_own else "--all-namespaces"
         output.say(f"{output.count(len(found.items), 'problem')}: kubectl dns records --problems {scope}")
-    for sentence in found.unseen:
+    for sentence in found.unseen if listed or found.items else ():  # a list of grants says nothing of health
         output.say(sentence)
 
 
