@@ -14,6 +14,7 @@ from core_controller.zoneunit.caches import CoreCaches
 from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.pacing.limits import BACKFILL_PAUSE
 from core_controller.zoneunit.plan import plan
+from core_controller.zoneunit.plan.actions import WriteRecordSetStatus
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
@@ -81,6 +82,9 @@ class Renewal:
             return
         try:
             snapshot = await self._gatherer.snapshot(claim.zone_key, (claim.spec.name,), self._clock.now())
-            await self._applier.tell(claim.zone_key, plan(replace(snapshot, renews=True)))
+            decided = plan(replace(snapshot, renews=True))
+            # The Zone's own pass writes its status. From here, an older one could arrive later.
+            writes = tuple(action for action in decided.actions if isinstance(action, WriteRecordSetStatus))
+            await self._applier.tell(claim.zone_key, replace(decided, actions=writes))
         except DnsapiError as error:
             log.debug("status could not be updated", key=str(key), error=type(error).__name__)
