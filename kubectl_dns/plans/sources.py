@@ -18,8 +18,9 @@ from kubectl_dns.sources.forecasts import Forecaster
 from kubectl_dns.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL
-from libdnsapi.api.names import ROUTE53_PROVIDER, VERSION
+from libdnsapi.api.names import VERSION
 
 NO_PIPELINES = (
     "Source objects: this plan cannot see the pipelines. It assumes that one publishes these names and types, with a "
@@ -141,9 +142,9 @@ class SourcePlan:
 
 
 def _stand_ins(names: set[str]) -> Iterator[Place]:
-    """Yield a Zone for each top-level domain. Without a cluster, any name may have a Zone."""
+    """Yield a Zone of the default provider for each top-level domain. Without a cluster, any name may have a Zone."""
     for domain in sorted({name.rpartition(".")[2] for name in names}):
-        yield Place(domain, (NO_ZONE, domain), {"name": ROUTE53_PROVIDER, "version": VERSION})
+        yield Place(domain, (NO_ZONE, domain), {"name": BUILT_IN[0].group, "version": VERSION})
 
 
 def _labelled(cluster: Cluster, selector: str) -> list[Key]:

@@ -471,7 +471,8 @@ class Service(Protocol):
     async def version(self, zone_id: str, *, priority: Priority = Priority.DRIFT) -> str:
         """Return a value that changes whenever the zone changes, with one cheap call.
 
-        Empty if the provider has none. If it is a number that each call raises by one, our own changes cause no list.
+        Empty if the provider has none. Prefer a number that each change raises by one: only that shows a stranger's
+        change beside our own.
         """
         del zone_id, priority
         return ""

@@ -230,8 +230,8 @@ def _find_causes(
         left_out = [unselected(endpoints[0], pipeline).withheld for pipeline in routing.unselected]
         findings = [*routing.findings, *(SourceFinding(one.reason, one.note) for one in left_out if one), *findings]
     holds = [SourceFinding(one.hold.reason, one.hold.note) for one in versions if one.hold and not one.hold.lost_names]
-    causes = (one.withheld for one in endpoints if one.withheld not in (None, ALREADY_REPORTED))
-    withheld = [SourceFinding(cause.reason, cause.note) for cause in causes if cause is not None]
+    causes = [one.withheld for one in endpoints if one.withheld is not None]
+    withheld = [SourceFinding(cause.reason, cause.note) for cause in causes if cause != ALREADY_REPORTED]
     fallback = SourceFinding("NoTarget", f"{endpoints[0].name} gets no record from this object")
     return [*(one for one in findings if one.refuses), *withheld, *holds, *findings] or [fallback]
 

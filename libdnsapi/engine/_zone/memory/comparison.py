@@ -9,6 +9,9 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.runtime.backoff import Random
 
+_LARGEST_RISE = 100_000
+"""A version that moves further between two reads is no count of changes."""
+
 
 @dataclass(slots=True)
 class Comparison:
@@ -36,11 +39,13 @@ class Comparison:
     def version_read(self, version: str) -> None:
         """Store the zone's version after our own changes, if they alone explain it.
 
-        Otherwise the old version stays, so that the next look at the version finds the change of somebody else.
+        Otherwise the old version stays, so that the next look at the version finds the change of somebody else. A hash
+        or an exact time cannot tell the two apart, and is stored; only the regular complete list finds such a change.
         """
         self.outdated = False
         own_changes = self._accepted - self._accepted_at_version
-        if version.isdecimal() and self.version.isdecimal() and int(version) == int(self.version) + own_changes:
+        rise = int(version) - int(self.version) if version.isdecimal() and self.version.isdecimal() else None
+        if rise is None or abs(rise) > _LARGEST_RISE or rise == own_changes:
             self.version, self._accepted_at_version = version, self._accepted
 
     def batch_accepted(self) -> None:
