@@ -67,6 +67,7 @@ EXPECTED: dict[str, set[Right]] = {
         (DNS, "zoneunits/status", "update"),
         (DNS, "zoneunitslices/status", "update"),
         (DNS, "zonehistories", "create delete list patch"),
+        (DNS, "zoneinventories", "create delete list update"),
         (ROUTE53, "route53identities", READ_PATCH),
         (ROUTE53, "route53identities/status", "update"),
         EVENTS,
@@ -261,14 +262,19 @@ def test_the_category_dns_holds_what_a_viewer_may_read(render: Render) -> None:
     shown = {(kind.resource.group, kind.resource.plural) for kind in KINDS if "dns" in kind.categories}
 
     assert shown == readable
-    assert [kind.resource.kind for kind in KINDS if "dns-all" not in kind.categories] == ["ZoneGrant", "ZoneHistory"]
+    assert [kind.resource.kind for kind in KINDS if "dns-all" not in kind.categories] == [
+        "ZoneGrant",
+        "ZoneHistory",
+        "ZoneInventory",
+    ]
 
 
 def test_only_the_platform_role_reads_histories_and_no_role_for_people_writes_them(render: Render) -> None:
     roles = [one for one in of_kind(render(), "ClusterRole") if re.search("tenant|platform", one["metadata"]["name"])]
     rights = {(one["metadata"]["name"], *right) for one in roles for rule in one["rules"] for right in flattened(rule)}
 
-    assert {right for right in rights if "zonehistories" in right} == {("dnsapi-platform", DNS, "zonehistories", READ)}
+    for resource in ("zonehistories", "zoneinventories"):
+        assert {right for right in rights if resource in right} == {("dnsapi-platform", DNS, resource, READ)}
 
 
 def test_zone_grants_add_rights_only_where_they_are_enabled(render: Render) -> None:
