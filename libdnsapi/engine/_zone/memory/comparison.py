@@ -44,9 +44,11 @@ class Comparison:
         """
         self.outdated = False
         own_changes = self._accepted - self._accepted_at_version
-        rise = int(version) - int(self.version) if version.isdecimal() and self.version.isdecimal() else None
-        if rise is None or abs(rise) > _LARGEST_RISE or rise == own_changes:
-            self.version, self._accepted_at_version = version, self._accepted
+        if version.isdecimal():
+            rise = int(version) - int(self.version) if self.version.isdecimal() else None
+            if rise is None or (abs(rise) <= _LARGEST_RISE and rise != own_changes):
+                return
+        self.version, self._accepted_at_version = version, self._accepted
 
     def batch_accepted(self) -> None:
         """Count a call that has raised the zone's version."""
