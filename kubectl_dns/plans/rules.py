@@ -63,7 +63,15 @@ def _zone(change: PlannedChange, spec: Document, references: References, around:
         return change.refused(f"ZoneClass {key} does not allow Zones of namespace {namespace}.")
     if allowed.domain_names and not any(is_subdomain(zone.domain_name, one) for one in allowed.domain_names):
         return change.refused(f"ZoneClass {key} does not allow the domain {zone.domain_name}.")
-    return change
+    is_class_kept = not references.is_changed(("ZoneClass", *key))
+    return change.warned(*_class_doubts(change, around.stored(("ZoneClass", *key)))) if is_class_kept else change
+
+
+def _class_doubts(change: PlannedChange, zone_class: object) -> Iterator[str]:
+    """Yield why a new Zone will wait. It is no refusal, because the files may bring the missing identity."""
+    said = conditions(zone_class).get(ConditionType.ACCEPTED) if isinstance(zone_class, dict) else None
+    if said and said["status"] != "True" and change.action is PlannedAction.CREATE:
+        yield f"The Zone waits until its ZoneClass is accepted. {said['reason']}: {said.get('message', '')}"
 
 
 def _record_set(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
