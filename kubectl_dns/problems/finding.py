@@ -1,4 +1,4 @@
-"""Collects the problems of RecordSets and of source objects. None depends on an Event, which expires."""
+"""Collects the problems of RecordSets and of source objects. Events expire, so they only add to what is found."""
 
 from collections.abc import Iterator, Sequence
 
@@ -7,7 +7,7 @@ from kubectl_dns.explain.explanation import Explanation, ExplanationResult, is_z
 from kubectl_dns.explain.groups import Pair
 from kubectl_dns.explain.sources import marks
 from kubectl_dns.explain.view import View
-from kubectl_dns.objects.source_kinds import CERTIFICATE, SourceName
+from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, SourceName
 from kubectl_dns.problems.model import Problem, ProblemList
 from libdnsapi.api.advice import AUTHOR, ZONE_OWNER
 from libdnsapi.api.reasons import WarningReason
@@ -55,8 +55,9 @@ def _explain_record(pair: Pair, view: View) -> Problem:
 
 
 def _find_limits(view: View, namespace: str, pairs: Sequence[Pair]) -> Iterator[str]:
-    if unread := ", ".join(kind.name for kind in view.around.reader.unread if kind is not CERTIFICATE):
-        yield f"Not checked, because you may not list them in {namespace or view.namespace}: {unread}."
+    reader, kinds = view.around.reader, (kind for kind in KINDS if kind is not CERTIFICATE)
+    if unread := ", ".join(kind.name for kind in kinds if reader.listed(kind.group, kind.resource, namespace) is None):
+        yield f"Not checked, because you may not list them in {namespace or 'all namespaces'}: {unread}."
     if closed := sorted({record.zone for _, record in pairs if record.is_published} - view.zones.keys()):
         names = ", ".join("/".join(key) for key in closed[:3]) + " and others" * bool(closed[3:])
         yield f"Not checked, because you may not read the Zone: the delegation and signing of {names}."
