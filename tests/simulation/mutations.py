@@ -44,11 +44,14 @@ class Mutation(NamedTuple):
 
     rule: str
     function: str
+    """Begins with a key of PACKAGES."""
     old: str
     new: str
     provider: str
     story: str = ""
+    """A test in a file test_*stories.py, for a race that too few random stories have."""
     seed: int = 0
+    """Is played first, because its story noticed the edit last time. If it no longer does, all seeds from 0 follow."""
 
     @contextmanager
     def applied(self) -> Iterator[None]:
@@ -67,7 +70,8 @@ class Mutation(NamedTuple):
             function.__code__ = original
 
 
-MUTATIONS = [Mutation(**row) for row in yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text())]
+RULE_FILES = sorted(Path(__file__).with_name("safety_rules").glob("*.yaml"))
+MUTATIONS = [Mutation(**row) for file in RULE_FILES for row in yaml.safe_load(file.read_text())]
 
 
 def try_out(mutation: Mutation) -> tuple[bool, str]:
@@ -84,7 +88,7 @@ def try_out(mutation: Mutation) -> tuple[bool, str]:
         or failure.story.play() is not None
     ):
         return False, f"seed {failure.seed} fails for another reason: {failure.error}"
-    advice = "" if failure.seed == mutation.seed else " (record this seed in mutations.yaml)"
+    advice = "" if failure.seed == mutation.seed else " (record this seed in safety_rules/)"
     return True, f"seed {failure.seed} breaks: {failure.error.promise}{advice}"
 
 

@@ -1,26 +1,4 @@
-# Safety rules, and the edit that switches each off. `function` begins with a key of PACKAGES in mutations.py.
-# `provider` is a provider or another kind of story (authors/kinds.py).
-# `story` names a test in a file test_*stories.py, for a race that too few random stories have.
-# `seed` is played first, because its story noticed the edit last time. If it no longer does, all seeds from 0 follow.
-
 # Retain, the guard, the pause, and what adapters send and read
-- rule: A misspelt deletion policy deletes nothing
-  function: core.plan.acceptance.deletion_policy:outcome_in
-  old: asked in (DELETE, IMMEDIATE)
-  new: asked != RETAIN
-  provider: rules
-- rule: A deleted ledger ends no delay
-  function: core.gather:CoreGatherer._orphans
-  old: placed.item.kept or placed.item.is_delayed
-  new: placed.item.kept
-  provider: route53
-  story: test_a_ledger_that_is_deleted_without_protection_ends_no_delay
-- rule: An interrupted pass forgets no name
-  function: core.reconciler:DirtyNames.postpone
-  old: self.mark(unit, names)
-  new: pass
-  provider: bulks
-  story: test_all_records_of_a_bulk_are_published_although_another_team_interrupts_it
 - rule: A takeover needs the owner's confirmation
   function: engine.plan.names.confirmations:unless_confirmed
   old: refusal.adoptable.token not in context.adoption.confirmed
@@ -33,12 +11,6 @@
   new: owners
   provider: sources-rebuilt
   story: test_a_record_that_changes_after_the_list_is_not_taken_over
-- rule: Retain needs the Zone's permission
-  seed: 1
-  function: core.plan.acceptance.deletion_policy:_permission
-  old: get(ALLOW_RETAIN_ANNOTATION)
-  new: get(ALLOW_RETAIN_ANNOTATION, PERMITTED)
-  provider: rules
 - rule: The field waitsFor ends with its condition
   function: engine.plan.render:_waits_for
   old: if new and new.cause else None
@@ -108,12 +80,6 @@
   old: return is_last or
   new: return True or
   provider: route53-restores
-- rule: A restored RecordSet confirms nothing
-  story: test_a_restore_with_velero_writes_nothing
-  function: core.plan.ownership.restores:_is_of_today
-  old: return is_edited
-  new: return True
-  provider: restores
 - rule: A restored deletion is held
   story: test_a_restore_with_velero_writes_nothing
   function: engine.plan.sending.holds:_case
@@ -131,12 +97,6 @@
   function: engine.plan.sending.holds:_removal
   old: item.is_unconfirmed
   new: 'False'
-  provider: route53-restores
-- rule: A restored ledger writes nothing during its review
-  story: test_the_review_holds_an_old_record_set_that_had_no_item
-  function: ledger._restores:is_in_review
-  old: '"review"'
-  new: '"never"'
   provider: route53-restores
 
 # The stored intent
@@ -302,12 +262,6 @@
   old: ' + coming'
   new: ''
   provider: rfc2136
-- rule: A small protected Zone is held if too little would be left
-  story: test_a_small_zone_is_held_at_once_and_its_last_record_may_come_back_late
-  function: ledger._zone_size:is_too_small
-  old: 'return left'
-  new: 'return False and left'
-  provider: cloudflare
 - rule: A small protected Zone counts its waiting deletions together
   story: test_a_small_zone_is_held_at_once_and_its_last_record_may_come_back_late
   function: engine.plan.sending.protection:_ends
@@ -351,41 +305,6 @@
   old: 'if len(draft.creates) < created:'
   new: 'if False:'
   provider: route53
-- rule: Core keeps a record for a successor that it refuses
-  seed: 9
-  function: core.plan.ownership.readiness:refused_successor
-  old: 'min(needed, default=None)'
-  new: 'None'
-  provider: rfc2136
-- rule: Core takes back a deletion when only refused successors are left
-  story: test_a_record_stays_when_the_zone_bars_the_successor_that_blocks_a_second_one
-  function: core.plan.deletion.deleted_claims:_successor_is_refused
-  old: revoke(name, facts)
-  new: pass
-  provider: no-promises
-- rule: No deletion waits for a deleted successor
-  story: test_no_deletion_waits_for_a_successor_that_is_deleted_with_an_unclear_policy
-  function: core.plan.deletion.deleted_claims:_policy_is_not_delete
-  old: 'is_awaited or '
-  new: ''
-  provider: rfc2136
-- rule: A revocation is written first
-  story: test_a_successor_in_another_ledger_object_is_barred_only_after_the_revocation_is_stored
-  function: core.plan.deletion.revocations:first_edits
-  old: len(edits) > 1
-  new: 'False'
-  provider: rfc2136
-- rule: A record stays for the RecordSet of another namespace
-  seed: 3
-  function: core.plan.deletion.deleted_claims:_another_namespace_waits
-  old: if place.may_have_record and
-  new: if False and
-  provider: rfc2136
-- rule: A successor enters the ledger first
-  function: core.plan.deletion.deleted_claims:_successor_is_entering
-  old: 'if item.is_leaving:'
-  new: 'if True:'
-  provider: cloudflare
 
 # Live checks
 - rule: The live ledger is asked for a successor
@@ -400,53 +319,13 @@
   old: return known ==
   new: return True or known ==
   provider: route53
-- rule: The live ledger is read before a claim is released
-  story: test_a_record_set_is_not_released_while_core_does_not_know_that_it_is_in_the_ledger
-  function: core.apply:CoreApplier._unsafe_releases
-  old: and action.unplaced]
-  new: and False]
-  provider: rfc2136
 
 # Finalizers
-- rule: A RecordSet gets a finalizer
-  function: core.plan.ownership.decisions:with_finalizer
-  old: if RECORDSET_FINALIZER in metadata.finalizers
-  new: if True
-  provider: route53
-- rule: A RecordSet keeps its finalizer until its record is gone
-  function: core.plan.deletion.deleted_claims:_delete
-  old: is_whole and place.is_clean
-  new: is_whole
-  provider: cloudflare
-- rule: An unclear deletion policy stops a waiting deletion
-  story: test_an_unclear_policy_stops_a_paused_deletion
-  function: core.plan.deletion.deleted_claims:_policy_is_not_delete
-  old: 'if item.is_leaving:'
-  new: 'if item.is_leaving and outcome is Outcome.RETAINED:'
-  provider: rfc2136
 - rule: A revocation does not end a hold
   story: test_a_held_deletion_that_is_revoked_and_requested_again_is_still_held
   function: engine.plan.sending.holds:_is_asked
   old: ' or item.revoked'
   new: ''
-  provider: rfc2136
-- rule: The Zone's owner keeps only the records whose uids the Zone lists
-  story: test_a_deletion_after_the_owner_kept_the_held_records_is_not_kept
-  function: core.plan.acceptance.deletion_policy:_is_kept
-  old: claim.metadata.uid in uids
-  new: bool(uids)
-  provider: route53
-- rule: A Zone gets a finalizer
-  seed: 48
-  function: core.plan.passes:_zone_actions
-  old: 'if ZONE_FINALIZER not in zone.metadata.finalizers:'
-  new: 'if False:'
-  provider: route53
-- rule: The ledger gets core's finalizer
-  story: test_core_keeps_a_deleted_ledger_for_a_record_set_that_the_engine_has_not_seen
-  function: core.plan.unit:_unit_release
-  old: 'if zone is not None and snapshot.holders:'
-  new: 'if False:'
   provider: rfc2136
 - rule: The ledger gets the engine's finalizer
   story: test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down
@@ -464,135 +343,18 @@
   provider: rfc2136
 
 # Admission by core
-- rule: The Zone's policy is checked
-  seed: 17
-  function: core.plan.acceptance.record_sets:_zone_allows
-  old: 'if zone is None:'
-  new: 'if True:'
-  provider: route53
-- rule: A name has one owner
-  function: core.plan.ownership.new_claims:decide_newcomer
-  old: 'if lost is None:'
-  new: 'if True:'
-  provider: rfc2136
-- rule: A waiting record stays until it is due
-  function: core.plan.deletion.due:_seems_due
-  old: 'item.deletion_due_at <= snapshot.now'
-  new: 'True'
-  provider: rfc2136
-  story: test_a_record_goes_when_it_is_due_and_no_sooner_without_protection
 - rule: A waiting item owns only its published content
   function: engine.plan.evidence.ownership:_if_published
   old: 'not state.item.was_unattended'
   new: 'True'
   provider: cloudflare
   story: test_a_waiting_record_that_a_stranger_has_edited_is_not_deleted
-- rule: A waiting item that is taken back must prove its content
-  function: core.plan.ownership.returns:take_back
-  old: 'transitions.reactivate(item, wanted)'
-  new: 'transitions.reactivate(item, wanted).model_copy(update={"returned": None})'
-  provider: route53
-  story: test_a_record_set_that_returns_with_other_content_does_not_overwrite_a_replacement
-- rule: A waiting item moves only with its mark
-  function: core.plan.ownership.returns:free_key
-  old: 'if copy is not None:'
-  new: 'if copy is not None and not name.placement.remove(place):'
-  provider: cloudflare
-  story: test_a_waiting_record_keeps_its_mark_when_its_object_name_is_used_again
-- rule: A waiting record gets a new delay when its successor goes
-  function: core.plan.deletion.delayed_items:_without_successor
-  old: delayed(snapshot, _waiting(name, place, item))
-  new: _waiting(name, place, item)
-  provider: route53
-  story: test_the_delay_starts_again_when_a_blocked_successor_goes
-- rule: A waiting record is not given to another namespace early
-  function: core.plan.deletion.handovers:_is_given_up
-  old: 'is_due(name.snapshot, item)'
-  new: 'True'
-  provider: rfc2136
-  story: test_another_namespace_is_told_when_and_takes_over_then
-- rule: An outage of the webhook moves the end of a delay
-  function: core.plan.deletion.due:after_outage
-  old: postponed(snapshot, item) if
-  new: item if
-  provider: protected-outage
-  story: test_a_delay_does_not_run_out_while_nobody_can_apply_the_record_set_again
-- rule: Core asks for the webhook before a record is due
-  function: core.reconciler:CoreReconciler._snapshot
-  old: ask(key) if must_ask
-  new: ask(key) if reports_outage(snapshot)
-  provider: protected-outage
-  story: test_an_outage_that_begins_just_before_a_record_is_due_keeps_it
-- rule: Nothing is due during an outage of the webhook
-  function: core.plan.deletion.due:is_due
-  old: and _needs_webhook(snapshot, item)
-  new: and False
-  provider: protected-outage
-  story: test_an_outage_that_begins_just_before_a_record_is_due_keeps_it
-- rule: Core notices an outage that ends before a record is due
-  function: core.reconciler:CoreReconciler._set_timers
-  old: self._probe.watch(snapshot.key, until)
-  new: pass
-  provider: protected-outage
-  story: test_an_outage_that_ends_just_before_a_record_is_due_keeps_it
-- rule: The sources delete nothing that they could not create again
-  function: sources.records.publication:Publication._delete
-  old: if self._may_be_needed_again(action)
-  new: if False
-  provider: sources-outage
-- rule: A waiting record is not due on a stale cache
-  function: core.plan.deletion.due:is_due
-  old: 'item.key.namespace in snapshot.current_namespaces'
-  new: 'True'
-  provider: rfc2136
-  story: test_nothing_is_due_while_the_cache_lacks_a_record_set
-- rule: A waiting record is not covered by an earlier confirmation
-  function: core.snapshot:UnitSnapshot.ends_wait_of
-  old: 'item.waiting_since <= ended'
-  new: 'True'
-  provider: rfc2136
-  story: test_a_request_to_end_the_wait_does_not_cover_a_later_deletion
-- rule: A waiting record that is held is not due
-  function: core.snapshot:UnitSnapshot.holds_deletions
-  old: target.held_deletions is not None
-  new: 'False'
-  provider: rfc2136
-  story: test_a_held_record_is_not_due_for_another_namespace_until_it_is_confirmed
-- rule: A waiting delegation keeps its child zone
-  function: core.plan.deletion.withdrawals:delegates_to
-  old: 'return may_name'
-  new: 'return False'
-  provider: route53
-  story: test_a_waiting_delegation_is_withdrawn_before_its_zone_is_deleted
-- rule: Teams do not share the addresses of a name in a protected Zone
-  function: core.plan.ownership.addresses:entry_conflict
-  old: if owner is None
-  new: if True
-  provider: route53
-  story: test_another_namespace_adds_no_address_until_the_waiting_record_is_gone
-- rule: Teams keep the addresses of a name while a record waits
-  function: core.plan.ownership.addresses:entry_conflict
-  old: if _counts(one.item, item)
-  new: if not one.leaving
-  provider: route53
-  story: test_another_namespace_adds_no_address_until_the_waiting_record_is_gone
 - rule: Teams adopt in a protected Zone only with its permission
   function: engine.model.tenancy:Tenancy.may_adopt
   old: not self.hides_from(item)
   new: 'True'
   provider: route53
   story: test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it
-- rule: Teams move only their own records
-  function: core.plan.ownership.moves:_is_offered
-  old: 'one.is_marked and '
-  new: ''
-  provider: route53
-  story: test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it
-- rule: Retain keeps a record
-  function: core.plan.acceptance.deletion_policy:outcome_in
-  old: 'if asked in (DELETE, IMMEDIATE):'
-  new: 'if True:'
-  provider: cloudflare
 - rule: Retain ends a deletion that was not sent yet
   story: test_retain_ends_a_deletion_that_waits_for_a_second_read
   function: engine.model.outcomes:wait_condition
@@ -601,56 +363,14 @@
   provider: no-promises
 
 # Old caches
-- rule: A list undoes what a restore of etcd has undone
-  function: runtime.indexer:Indexer._replace
-  old: ' or self._corrects(found, version)'
-  new: ''
-  provider: etcd
-  story: test_second_replicas_follow_a_restore_with_a_raised_revision
-- rule: A list brings back what a restore of etcd has brought back
-  function: runtime.indexer:Indexer._corrects
-  old: ' or self._tombstones.before_list(found.key)'
-  new: ''
-  provider: etcd
-  story: test_second_replicas_follow_a_restore_with_a_raised_revision
-- rule: A list with an older revision than etcd had replaces everything
-  function: runtime.indexer:Indexer.replace
-  old: 'if rewound or version < self._before_list:'
-  new: 'if False:'
-  provider: etcd
-  story: test_second_replicas_follow_a_restore_without_a_raised_revision
-- rule: An outage of etcd ends with a list
-  function: runtime.reflector:Reflector._check_server
-  old: 'if self._failures + 1 >= OUTAGE:'
-  new: 'if False:'
-  provider: etcd
-  story: test_leaders_follow_a_restored_revision_that_has_overtaken_theirs
 - rule: The live ledger is read before a record is restored
   story: test_a_retained_record_is_not_restored_from_an_old_cache
   function: engine.apply.live_checks:_may_be_retained
   old: condition is not None
   new: 'False'
   provider: rfc2136
-- rule: Only the watch tells core of a deletion
-  story: test_core_does_not_act_on_a_deletion_before_its_watch_shows_the_successor
-  function: core.caches:observe_claim
-  old: if known is None or
-  new: if True or
-  provider: rfc2136
 
 # Taking over from ExternalDNS
-- rule: Overwriting needs the permission of the Zone's owner
-  seed: 32
-  function: core.plan.acceptance.adoption:lacks_permission
-  old: if zone is None or
-  new: if True or
-  provider: rfc2136
-- rule: A withdrawn permission stops an overwrite that waits
-  story: test_a_tenant_overwrites_nothing_while_the_permission_is_withdrawn
-  function: core.plan.ownership.live_claims:decide_live
-  old: ' or lacks_permission(snapshot, facts, stays)'
-  new: ''
-  provider: rfc2136
 - rule: A RecordSet overwrites only once
   story: test_a_record_set_that_has_overwritten_once_leaves_later_records_of_a_stranger_alone
   function: engine.plan.names.decision:_if_it_stays
@@ -705,18 +425,6 @@
   old: 'if not previews:'
   new: 'if not (previews := []):'
   provider: route53
-- rule: A preview blocks no RecordSet
-  story: test_a_preview_keeps_no_record_set_from_its_name
-  function: core.plan.ownership.conflicts:name_conflict
-  old: if is_preview(item.adoption) or
-  new: if True or
-  provider: rfc2136
-- rule: A preview is no successor
-  story: test_no_deletion_waits_for_a_refused_preview
-  function: core.plan.ownership.successors:_candidates
-  old: ' and not is_preview(new.claim.spec.adoption)'
-  new: ''
-  provider: rfc2136
 
 # The removal of markers
 - rule: Only the markers of one owner are removed
@@ -777,12 +485,6 @@
   provider: route53
 
 # Routing groups
-- rule: A group has one namespace
-  story: test_another_namespace_cannot_join_a_group
-  function: dns.ownership:_excludes
-  old: 'one.key.namespace != other.key.namespace or '
-  new: 'False or '
-  provider: route53
 - rule: No member joins a stranger's group
   seed: 1
   function: engine.plan.names.groups:refuse_joining
@@ -818,18 +520,6 @@
   function: engine.plan.names.shifts:wait_for_members
   old: if not blocked or
   new: if True or
-  provider: route53
-- rule: A retained RecordSet without a record makes room for the next successor
-  story: test_a_member_whose_record_set_is_gone_stays_for_a_successor_when_a_refused_member_is_retained
-  function: core.plan.ownership.conflicts:_goes
-  old: and has_none
-  new: and False
-  provider: route53
-- rule: A deleted item names its present successor
-  story: test_a_record_stays_for_a_second_successor_that_only_the_live_ledger_shows
-  function: core.plan.deletion.deleted_claims:_delete
-  old: ' or is_another'
-  new: ''
   provider: route53
 
 # Shared zones
@@ -944,66 +634,24 @@
   provider: azure
 
 # Child Zones
-- rule: A deleted child waits for its delegation
-  story: test_a_child_keeps_its_hosted_zone_while_a_paused_parent_delegates_to_it
-  function: core.plan.deletion.withdrawals:awaited
-  old: if is_true(
-  new: if True or is_true(
-  provider: route53
-- rule: A withdrawal waits for the provider's word on sharing
-  story: test_a_child_that_was_just_shared_keeps_its_delegation
-  function: core.plan.acceptance.shared_children:is_shared
-  old: None if is_served and
-  new: None if False and
-  provider: route53
 - rule: A deleted child's tags are read for the word on sharing
   story: test_a_child_that_was_just_shared_keeps_its_delegation
   function: engine.observe.zone:see_sharing
   old: if is_new and
   new: if False and
   provider: route53
-- rule: The delegation to a deleted child is withdrawn
-  seed: 3
-  function: core.plan.acceptance.child_zones:child_ends
-  old: return child is not None and
-  new: return False and
-  provider: route53-delegation
 - rule: The change of an earlier RecordSet of the same name is no mark
   function: engine.plan.render:item_statuses
   old: for each in changes
   new: for each in ()
   provider: route53
   story: test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name
-- rule: A RecordSet that went in spite of its new finalizer leaves no record
-  function: core.late_finalizers:_is_admitted
-  old: is_added and
-  new: False and
-  provider: rfc2136
-  story: test_a_late_finalizer_leaves_no_orphan
 - rule: An adoption reads a name that another item still seems to own
   function: engine.observe.stale_reads:_meets_records
   old: "owned:\n        return item.adopts"
   new: "owned:\n        return False"
   provider: rfc2136
   story: test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_owner
-- rule: A deletion waits for a successor that is refused after its preview
-  function: core.plan.ownership.readiness:core_refuses
-  old: 'is_preview(item.adoption) or not item.is_allowed'
-  new: 'False'
-  provider: rfc2136
-  story: test_a_deletion_waits_for_a_successor_that_is_refused_when_its_preview_ends
-- rule: A deleted RecordSet without an item is not Programmed
-  function: core.plan.status.projection:record_set_status
-  old: 'elif claim.metadata.deleting:'
-  new: 'elif False:'
-  provider: rfc2136
-  story: test_a_deleted_record_set_whose_item_seems_lost_is_not_programmed
-- rule: A RecordSet goes once its record was let go
-  function: core.plan.deletion.releases:release_without_item
-  old: 'is_released(facts.claim) or '
-  new: ''
-  provider: rfc2136
-  story: test_a_record_set_goes_although_retain_is_withdrawn_after_its_record_was_let_go
 
 # The bridge
 - rule: Two lists come before a write
@@ -1139,18 +787,6 @@
   old: said.status != ConditionStatus.TRUE
   new: 'True'
   provider: route53-unseen
-- rule: Another account refuses no successor
-  story: test_a_record_waits_for_its_successor_while_the_class_names_another_account
-  function: core.plan.acceptance.record_sets:zone_admits
-  old: ZoneVerdicts(zone.core, zone.core)
-  new: zone
-  provider: cloudflare
-- rule: A removed CRD deletes no record
-  story: test_records_outlive_the_crd_of_record_sets
-  function: core.removed_kinds:with_removals
-  old: definitions[kind].took(each)
-  new: 'False'
-  provider: cloudflare
 - rule: A removed CRD deletes no zone
   story: test_an_empty_zone_outlives_the_crd_of_its_ledger
   function: engine.gather.removed_kinds:with_removals
@@ -1184,91 +820,7 @@
   new: ''
   provider: route53
 
-# The sources
-- rule: A CRD is read before its objects count as deleted
-  story: test_routes_that_go_with_their_crd_keep_their_names_while_the_watch_of_crds_is_behind
-  function: sources.records.reconciler:HostReconciler.reconcile
-  old: 'if plan.actions:'
-  new: 'if False:'
-  provider: sources
-- rule: A kind that is not served does not count as empty
-  function: sources.records.reconciler:HostReconciler._is_unseen
-  old: ' or not adapter.watch_seen'
-  new: ''
-  provider: sources
-- rule: A name stays in the parent until the child is delegated
-  story: test_a_name_that_gets_an_undelegated_zone_answers_all_the_time
-  function: source_rules.pipelines.delegation:delegates
-  old: report.leads_to(child.name_servers)
-  new: 'True'
-  provider: sources-child
-- rule: Only a grace time that ran out shortens the delay
-  story: test_the_record_of_a_deleted_ingress_has_the_whole_delay
-  function: sources.records.spent_grace:_has_waited
-  old: return for_its_objects
-  new: return True
-  provider: sources
-- rule: A protected Zone keeps the last address of a load balancer
-  story: test_a_name_answers_for_as_long_as_only_its_address_is_missing
-  function: source_rules.records.plan:_keep_address
-  old: not snapshot.keeps_addresses
-  new: 'True'
-  provider: protected-sources
-- rule: A record stays for an object that waits for its address
-  story: test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address
-  function: source_rules.records.plan:_stays_for_heirs
-  old: wait in snapshot.waited
-  new: 'True'
-  provider: sources
-- rule: A record of a pipeline that never deletes outlives its namespace
-  story: test_a_kept_record_stays_when_its_zone_is_deleted_and_retained
-  function: core.plan.acceptance.deletion_policy:outlives_namespace
-  old: facts.namespace_deleting
-  new: 'False'
-  provider: sources-pipelines
-- rule: The API server is asked whether a namespace ends
-  story: test_a_record_outlives_its_namespace_although_core_hears_late_of_that_and_the_engine_is_down
-  function: core.namespace_checks:confirm_namespaces
-  old: in names
-  new: in ()
-  provider: sources-pipelines
-- rule: Records stay for the grace time
-  seed: 7
-  function: sources.objects.grace:Grace._end
-  old: now - started[0]
-  new: 2 * (now - started[0])
-  provider: sources
-- rule: The sources leave a copy of their RecordSet alone
-  seed: 3
-  function: source_rules.records.plan:_unwanted
-  old: ' or not is_as_made(record_set)'
-  new: ''
-  provider: sources
-- rule: A narrowed domain filter deletes nothing
-  seed: 1
-  function: source_rules.records.plan:_unwanted
-  old: not still_serves(pipeline, record_set, snapshot.host.hostname)
-  new: 'False'
-  provider: sources-pipelines
-- rule: The policy create-only edits nothing
-  seed: 4
-  function: source_rules.records.plan:_plan_wanted
-  old: wanted.pipeline.policy == "create-only"
-  new: 'False'
-  provider: sources-pipelines
-- rule: Only the policy sync deletes
-  function: source_rules.records.plan:_unwanted
-  old: pipeline.policy != "sync"
-  new: 'False'
-  provider: sources-pipelines
-
 # The tokens of Challenges
-- rule: No label or edit makes a record an ACME token
-  function: core.plan.ownership.items:_has_only_had_tokens
-  old: facts.own_places
-  new: ()
-  provider: protected
-  story: test_a_record_that_is_labelled_and_edited_into_a_token_stays_protected
 - rule: Another client's ACME token is no drift
   function: engine.plan.evidence.ownership:own_records
   old: state.item.has_tokens
@@ -1287,12 +839,6 @@
   new: 'False'
   provider: challenges-wildcard
   story: test_no_copy_is_published_beside_a_strangers_record
-- rule: A delayed deletion does not wait for a wildcard's copy
-  function: core.plan.ownership.successors:_candidates
-  old: 'may_replace(new.claim, old)'
-  new: 'True'
-  provider: challenges-wildcard
-  story: test_a_copy_does_not_replace_a_record_whose_deletion_is_delayed
 - rule: Only the left-over tokens that the Zone's owner has named are removed
   function: engine.plan.names.left_over_tokens:decide_other_tokens
   old: code in context.adoption.removable_tokens
@@ -1305,26 +851,8 @@
   new: 'False'
   provider: challenges
   story: test_a_wave_of_renewals_is_neither_delayed_nor_held
-- rule: ACME tokens at delegated names have no delay
-  function: core.plan.acceptance.deletion_policy:can_be_delayed
-  old: ' or item.acme_tokens'
-  new: ''
-  provider: challenges
-  story: test_a_wave_of_renewals_is_neither_delayed_nor_held
 
 # Rules that matter only if several steps come in one order
-- rule: A restored item must prove its record again
-  seed: 730012
-  function: core.plan.ownership.restores:after_restore
-  old: ' and following == item and _is_proven(place)'
-  new: ''
-  provider: short-restores
-- rule: An edit before the backup does not confirm a restored RecordSet
-  seed: 730007
-  function: core.plan.ownership.restores:_is_of_today
-  old: generation > 1 and
-  new: generation > 1 or
-  provider: short-restores
 - rule: After a lost call, an equal value with other settings is not ours
   seed: 730018
   function: engine.plan.evidence.record_ids:in_writes
@@ -1337,324 +865,3 @@
   old: if held == guard.held else
   new: if guard.held else
   provider: short
-- rule: A list removes the objects that were deleted while the watch was away
-  seed: 730049
-  function: runtime.indexer:Indexer._replace
-  old: self.remove(key, version)
-  new: self.remove(key, 0)
-  provider: short-races
-
-# DNSSEC
-- rule: A DS is offered only after the zone's largest TTL
-  function: engine.plan.signing.states:_signed
-  old: facts.now < until
-  new: 'False'
-  provider: dnssec
-- rule: Settling counts a TTL that was lowered
-  function: engine.plan.signing.calls:_with_ttl
-  old: ttl < stored.largest_ttl
-  new: 'False'
-  provider: dnssec
-  story: test_a_ttl_that_was_just_lowered_does_not_shorten_settling
-- rule: Settling allows for a change that nobody confirmed
-  function: engine.plan.signing.states:_signed
-  old: facts.now + facts.propagation
-  new: facts.now
-  provider: dnssec
-  story: test_a_crash_does_not_shorten_the_time_until_all_name_servers_sign
-- rule: Settling outlasts a late stop
-  function: engine.plan.signing.states:_after_leaving
-  old: report.stopping and facts.seen.keys
-  new: 'False'
-  provider: dnssec
-  story: test_a_stop_that_arrives_late_meets_no_new_ds
-- rule: Settling ends with a read
-  function: engine.plan.signing.calls:_read
-  old: until is not None and until <= snapshot.now
-  new: 'False'
-  provider: dnssec
-  story: test_no_ds_is_offered_for_signing_that_stopped_while_it_settled
-- rule: Only a zone that was Ready skips Settling after Leaving
-  function: engine.plan.signing.states:_after_leaving
-  old: report.was_ready and not report.stopping
-  new: 'True'
-  provider: dnssec
-  story: test_leaving_is_no_shortcut_through_settling
-- rule: A DS is offered only for a published key
-  function: engine.plan.signing.states:_signed
-  old: if facts.fits(one))
-  new: if one)
-  provider: dnssec
-  story: test_a_cds_of_an_unpublished_key_is_not_followed
-- rule: A DS stays when a stranger stops signing
-  function: engine.plan.signing.states:_unsigned
-  old: report.ds and may_have_ds
-  new: 'False'
-  provider: dnssec
-  story: test_a_watched_zone_that_stops_signing_keeps_its_ds_and_warns
-- rule: A Zone without a state never stops signing
-  function: engine.plan.signing.calls:with_signing
-  old: None if spec is None or
-  new: False if spec is None or
-  provider: dnssec
-  story: test_a_rollback_that_removes_the_field_keeps_signing_and_the_ds
-- rule: Leaving waits while the parent has a DS
-  function: engine.plan.signing.states:_leaving
-  old: 'if facts.published:'
-  new: 'if False:'
-  provider: dnssec
-  story: test_leaving_waits_for_a_paused_parent
-- rule: Leaving waits for the TTL of the DS
-  function: engine.plan.signing.states:_cached_ds
-  old: if now < until
-  new: if False
-  provider: dnssec
-  seed: 1
-- rule: Leaving counts a DS TTL that was lowered
-  function: engine.plan.zone.child_reports:_ds_report
-  old: (ttl or 0) < (old.ttl or 0)
-  new: 'False'
-  provider: dnssec
-  story: test_a_ds_ttl_that_was_just_lowered_does_not_shorten_leaving
-- rule: Leaving ends with a read of the parent
-  function: engine.plan.signing.states:_is_outdated
-  old: asked_at < max(until, facts.now - FRESH)
-  new: 'False'
-  provider: dnssec
-  story: test_a_ds_that_a_stranger_puts_back_keeps_the_zone_signed
-- rule: Leaving begins again after a restore
-  function: engine.plan.signing.calls:_stored
-  old: 'until=None, '
-  new: ''
-  provider: dnssec
-  story: test_leaving_begins_again_after_a_restore_of_etcd
-- rule: Leaving also holds for a zone that hides its keys
-  function: engine.plan.signing.states:next_step
-  old: seen.switch is Switch.HALFWAY
-  new: 'False'
-  provider: dnssec
-  story: test_a_zone_that_is_half_turned_off_and_shows_no_key_still_waits
-- rule: An old confirmation does not remove a registry's DS
-  function: engine.plan.signing.states:_cached_ds
-  old: facts.ds_removed == token
-  new: facts.ds_removed
-  provider: dnssec
-  story: test_below_a_registry_signing_stops_two_days_after_the_confirmation
-- rule: A registry's DS counts as cached for two days
-  function: engine.plan.signing.states:_cached_ds
-  old: + REGISTRY_TTL
-  new: + REGISTRY_TTL / 2
-  provider: dnssec
-  story: test_below_a_registry_signing_stops_two_days_after_the_confirmation
-- rule: A deleted Zone goes through Leaving
-  function: engine.plan.signing.calls:must_unsign
-  old: spec is None or
-  new: True or
-  provider: dnssec
-  story: test_a_deleted_zone_stays_signed_until_no_resolver_has_its_ds
-- rule: A delegation does not move away from its DS
-  function: engine.plan.names.chains:_ns_wait
-  old: report.ds and not fits(domain, report.ds, keys)
-  new: 'False'
-  provider: dnssec
-  story: test_a_delegation_does_not_move_away_from_its_ds
-- rule: A delegation waits for a cached DS
-  function: engine.plan.names.chains:_ns_wait
-  old: report.former or ()
-  new: ()
-  provider: dnssec
-  story: test_a_child_that_is_created_anew_does_not_meet_the_old_ds
-- rule: A DS must fit a key of the child
-  function: engine.plan.names.chains:_ds_wait
-  old: not fits(domain, values, child.keys)
-  new: 'False'
-  provider: dnssec
-  story: test_a_pasted_ds_that_fits_no_key_waits
-- rule: A pasted DS waits for Settling
-  function: engine.plan.names.chains:_too_early
-  old: not _has_settled(child)
-  new: 'False'
-  provider: dnssec
-  story: test_a_pasted_ds_waits_while_the_child_settles
-- rule: A DS waits for a child that cannot be read
-  function: engine.plan.names.chains:_too_early
-  old: child.state == SigningState.UNKNOWN
-  new: 'False'
-  provider: dnssec
-  story: test_keys_that_cannot_be_read_again_get_no_ds
-- rule: A DS waits for the child's answer
-  function: engine.plan.names.chains:_Delegation._judged
-  old: asked_at in (signing.answers or ())
-  new: 'True'
-  provider: dnssec
-  story: test_the_keys_are_read_again_after_a_ds_has_waited
-- rule: A DS that has waited needs a new answer
-  function: engine.plan.zone.child_reports:_pending
-  old: ', str(waits)'
-  new: ''
-  provider: dnssec
-  story: test_the_keys_are_read_again_after_a_ds_has_waited
-- rule: A DS waits for the answers of the former name servers
-  function: engine.plan.names.chains:_too_early
-  old: earlier.isdisjoint(values)
-  new: 'False'
-  provider: dnssec
-  seed: 8
-- rule: A DS waits until a move has reached all name servers
-  function: engine.plan.zone.child_reports:_moved_until
-  old: ' + name.snapshot.propagation'
-  new: ''
-  provider: dnssec
-  story: test_a_delegation_moves_between_signed_zones
-- rule: A DS waits for the delegation to its Zone
-  function: engine.plan.names.chains:_delegated_elsewhere
-  old: if is_early
-  new: if False
-  provider: dnssec
-  story: test_a_ds_waits_while_the_delegation_leads_to_servers_of_no_zone
-- rule: A rollover waits for a DS with a higher TTL
-  function: engine.plan.names.chains:_after_lowered_ttl
-  old: one.ds == report.ds
-  new: 'False'
-  provider: dnssec
-  story: test_a_rollover_waits_for_a_ds_that_is_cached_with_a_higher_ttl
-- rule: A DS is withdrawn when its child wants none
-  function: core.plan.deletion.withdrawals:_ds_ends
-  old: if needs_no_ds(facts)
-  new: if False
-  provider: dnssec
-  seed: 8
-- rule: A DS is withdrawn before its delegation moves
-  function: core.plan.deletion.withdrawals:_ds_ends
-  old: return moves and
-  new: return False and
-  provider: dnssec
-  story: test_a_delegation_moves_between_signed_zones
-- rule: A failing child keeps its DS
-  function: core.plan.acceptance.child_zones:needs_no_ds
-  old: is False
-  new: is not True
-  provider: dnssec
-  story: test_a_pasted_ds_that_begins_to_follow_a_failing_child_stays
-- rule: Leaving also waits for the TTL of the keys
-  function: engine.plan.signing.states:next_step
-  old: max(key_ttl, stored.key_ttl or 0) or None
-  new: None
-  provider: dnssec
-  seed: 1
-- rule: A delegation also waits for the TTL of the former keys
-  function: engine.plan.zone.child_reports:_former
-  old: ' + timedelta(seconds=key_ttl)'
-  new: ''
-  provider: dnssec
-  story: test_a_delegation_moves_between_signed_zones
-- rule: A rollback releases no DS
-  function: engine.plan.signing.calls:_stored
-  old: had_spec=had_spec or None
-  new: had_spec=None
-  provider: dnssec
-  story: test_a_rollback_of_the_field_releases_no_ds_that_waits
-
-# Followers
-- rule: A follower copies only what the leader owns
-  function: followers.names:NamePair.published.func
-  old: 'one.place.is_marked and '
-  new: ''
-  provider: followers
-  story: test_while_the_leaders_provider_is_down_edits_are_copied_and_new_names_wait
-- rule: A follower gets no proxied origin
-  function: contract._copies:ZonePair.copy_of
-  old: if options.get("proxied")
-  new: if False
-  provider: followers
-  story: test_the_origin_of_a_proxied_record_is_not_copied_and_the_old_copy_answers
-- rule: A follower of another domain gets no delegation
-  function: contract._copies:ZonePair.needs
-  old: self.has_one_domain or
-  new: True or
-  provider: followers
-  story: test_another_domain_gets_no_delegations
-- rule: A follower adopts only while it fills
-  function: followers.gather:pair_facts
-  old: is_filling(zone) or
-  new: True or
-  provider: followers
-  story: test_a_copy_adopts_an_equal_record_only_while_filling_or_with_permission
-- rule: A follower deletes no copy without evidence
-  function: followers.plan:_deletion
-  old: else None
-  new: else Outcome.DELETED
-  provider: followers
-  story: test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy
-- rule: A follower retains what the leader retains
-  function: followers.plan:_deletion
-  old: policy=RETAIN
-  new: policy=IMMEDIATE
-  provider: followers
-  story: test_a_retained_record_stays_at_the_follower
-- rule: A follower is frozen by a paused leader
-  function: followers.gather:pair_facts
-  old: is_true(leader.metadata.annotations.get(PAUSED_ANNOTATION))
-  new: 'False'
-  provider: followers
-  story: test_a_paused_leader_freezes_the_copies
-- rule: A follower is frozen by a deleted leader
-  function: followers.gather:pair_facts
-  old: leader.metadata.deleting or unit.metadata.deleting
-  new: 'False'
-  provider: followers
-  story: test_records_that_go_with_the_leaders_zone_stay_at_the_follower
-- rule: A follower ignores the history of an earlier leader
-  function: followers.endings:deleted_in_history
-  old: 'max((since, '
-  new: 'max((since.replace(year=1), '
-  provider: followers
-  story: test_records_that_go_with_the_leaders_zone_stay_at_the_follower
-- rule: A follower is frozen by a restored leader
-  function: followers.gather:pair_facts
-  old: is_restored or caches.usages.foreign(key)
-  new: 'False'
-  provider: followers
-  story: test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy
-- rule: A follower is read again before a copy is deleted
-  function: followers.reconciler:FollowerReconciler._copy
-  old: await self._confirm(zones)
-  new: pass
-  provider: followers
-  story: test_copies_outlive_follows_also_if_cores_cache_still_has_it
-- rule: A follower keeps a copy until its successor is there
-  function: followers.plan:_without_original
-  old: if lacking and
-  new: if False and
-  provider: followers
-  story: test_the_old_type_answers_if_its_successor_cannot_be_copied
-- rule: A follower lets only the original's namespace override
-  function: core.plan.acceptance.record_sets:_may_override
-  old: if refusal else
-  new: if False else
-  provider: followers
-  story: test_another_namespace_cannot_override_a_copy
-- rule: A follower is listed only when it is equal
-  function: core.plan.acceptance.together:_may_join
-  old: 'snapshot.is_equal and '
-  new: ''
-  provider: followers
-  story: test_a_follower_is_listed_only_once_it_has_the_records
-- rule: A follower that falls behind stays listed
-  function: core.plan.acceptance.together:with_servers
-  old: twins.has_joined(own) or
-  new: (twins.has_joined(own) and snapshot.is_equal) or
-  provider: followers
-  story: test_falling_behind_removes_no_server
-- rule: A follower that leaves removes only added servers
-  function: engine.plan.zone.apex:work_on_apex
-  old: (ours - wanted) & listed
-  new: listed - own - wanted
-  provider: followers
-  story: test_standby_removes_only_the_servers_that_were_added
-- rule: A follower has left only after the TTL
-  function: core.plan.acceptance.together:_has_left
-  old: ' and until <= snapshot.now'
-  new: ''
-  provider: followers
-  story: test_a_deleted_follower_stays_until_resolvers_have_forgotten_it

@@ -1,0 +1,210 @@
+# DNSSEC
+- rule: A DS is offered only after the zone's largest TTL
+  function: engine.plan.signing.states:_signed
+  old: facts.now < until
+  new: 'False'
+  provider: dnssec
+- rule: Settling counts a TTL that was lowered
+  function: engine.plan.signing.calls:_with_ttl
+  old: ttl < stored.largest_ttl
+  new: 'False'
+  provider: dnssec
+  story: test_a_ttl_that_was_just_lowered_does_not_shorten_settling
+- rule: Settling allows for a change that nobody confirmed
+  function: engine.plan.signing.states:_signed
+  old: facts.now + facts.propagation
+  new: facts.now
+  provider: dnssec
+  story: test_a_crash_does_not_shorten_the_time_until_all_name_servers_sign
+- rule: Settling outlasts a late stop
+  function: engine.plan.signing.states:_after_leaving
+  old: report.stopping and facts.seen.keys
+  new: 'False'
+  provider: dnssec
+  story: test_a_stop_that_arrives_late_meets_no_new_ds
+- rule: Settling ends with a read
+  function: engine.plan.signing.calls:_read
+  old: until is not None and until <= snapshot.now
+  new: 'False'
+  provider: dnssec
+  story: test_no_ds_is_offered_for_signing_that_stopped_while_it_settled
+- rule: Only a zone that was Ready skips Settling after Leaving
+  function: engine.plan.signing.states:_after_leaving
+  old: report.was_ready and not report.stopping
+  new: 'True'
+  provider: dnssec
+  story: test_leaving_is_no_shortcut_through_settling
+- rule: A DS is offered only for a published key
+  function: engine.plan.signing.states:_signed
+  old: if facts.fits(one))
+  new: if one)
+  provider: dnssec
+  story: test_a_cds_of_an_unpublished_key_is_not_followed
+- rule: A DS stays when a stranger stops signing
+  function: engine.plan.signing.states:_unsigned
+  old: report.ds and may_have_ds
+  new: 'False'
+  provider: dnssec
+  story: test_a_watched_zone_that_stops_signing_keeps_its_ds_and_warns
+- rule: A Zone without a state never stops signing
+  function: engine.plan.signing.calls:with_signing
+  old: None if spec is None or
+  new: False if spec is None or
+  provider: dnssec
+  story: test_a_rollback_that_removes_the_field_keeps_signing_and_the_ds
+- rule: Leaving waits while the parent has a DS
+  function: engine.plan.signing.states:_leaving
+  old: 'if facts.published:'
+  new: 'if False:'
+  provider: dnssec
+  story: test_leaving_waits_for_a_paused_parent
+- rule: Leaving waits for the TTL of the DS
+  function: engine.plan.signing.states:_cached_ds
+  old: if now < until
+  new: if False
+  provider: dnssec
+  seed: 1
+- rule: Leaving counts a DS TTL that was lowered
+  function: engine.plan.zone.child_reports:_ds_report
+  old: (ttl or 0) < (old.ttl or 0)
+  new: 'False'
+  provider: dnssec
+  story: test_a_ds_ttl_that_was_just_lowered_does_not_shorten_leaving
+- rule: Leaving ends with a read of the parent
+  function: engine.plan.signing.states:_is_outdated
+  old: asked_at < max(until, facts.now - FRESH)
+  new: 'False'
+  provider: dnssec
+  story: test_a_ds_that_a_stranger_puts_back_keeps_the_zone_signed
+- rule: Leaving begins again after a restore
+  function: engine.plan.signing.calls:_stored
+  old: 'until=None, '
+  new: ''
+  provider: dnssec
+  story: test_leaving_begins_again_after_a_restore_of_etcd
+- rule: Leaving also holds for a zone that hides its keys
+  function: engine.plan.signing.states:next_step
+  old: seen.switch is Switch.HALFWAY
+  new: 'False'
+  provider: dnssec
+  story: test_a_zone_that_is_half_turned_off_and_shows_no_key_still_waits
+- rule: An old confirmation does not remove a registry's DS
+  function: engine.plan.signing.states:_cached_ds
+  old: facts.ds_removed == token
+  new: facts.ds_removed
+  provider: dnssec
+  story: test_below_a_registry_signing_stops_two_days_after_the_confirmation
+- rule: A registry's DS counts as cached for two days
+  function: engine.plan.signing.states:_cached_ds
+  old: + REGISTRY_TTL
+  new: + REGISTRY_TTL / 2
+  provider: dnssec
+  story: test_below_a_registry_signing_stops_two_days_after_the_confirmation
+- rule: A deleted Zone goes through Leaving
+  function: engine.plan.signing.calls:must_unsign
+  old: spec is None or
+  new: True or
+  provider: dnssec
+  story: test_a_deleted_zone_stays_signed_until_no_resolver_has_its_ds
+- rule: A delegation does not move away from its DS
+  function: engine.plan.names.chains:_ns_wait
+  old: report.ds and not fits(domain, report.ds, keys)
+  new: 'False'
+  provider: dnssec
+  story: test_a_delegation_does_not_move_away_from_its_ds
+- rule: A delegation waits for a cached DS
+  function: engine.plan.names.chains:_ns_wait
+  old: report.former or ()
+  new: ()
+  provider: dnssec
+  story: test_a_child_that_is_created_anew_does_not_meet_the_old_ds
+- rule: A DS must fit a key of the child
+  function: engine.plan.names.chains:_ds_wait
+  old: not fits(domain, values, child.keys)
+  new: 'False'
+  provider: dnssec
+  story: test_a_pasted_ds_that_fits_no_key_waits
+- rule: A pasted DS waits for Settling
+  function: engine.plan.names.chains:_too_early
+  old: not _has_settled(child)
+  new: 'False'
+  provider: dnssec
+  story: test_a_pasted_ds_waits_while_the_child_settles
+- rule: A DS waits for a child that cannot be read
+  function: engine.plan.names.chains:_too_early
+  old: child.state == SigningState.UNKNOWN
+  new: 'False'
+  provider: dnssec
+  story: test_keys_that_cannot_be_read_again_get_no_ds
+- rule: A DS waits for the child's answer
+  function: engine.plan.names.chains:_Delegation._judged
+  old: asked_at in (signing.answers or ())
+  new: 'True'
+  provider: dnssec
+  story: test_the_keys_are_read_again_after_a_ds_has_waited
+- rule: A DS that has waited needs a new answer
+  function: engine.plan.zone.child_reports:_pending
+  old: ', str(waits)'
+  new: ''
+  provider: dnssec
+  story: test_the_keys_are_read_again_after_a_ds_has_waited
+- rule: A DS waits for the answers of the former name servers
+  function: engine.plan.names.chains:_too_early
+  old: earlier.isdisjoint(values)
+  new: 'False'
+  provider: dnssec
+  seed: 8
+- rule: A DS waits until a move has reached all name servers
+  function: engine.plan.zone.child_reports:_moved_until
+  old: ' + name.snapshot.propagation'
+  new: ''
+  provider: dnssec
+  story: test_a_delegation_moves_between_signed_zones
+- rule: A DS waits for the delegation to its Zone
+  function: engine.plan.names.chains:_delegated_elsewhere
+  old: if is_early
+  new: if False
+  provider: dnssec
+  story: test_a_ds_waits_while_the_delegation_leads_to_servers_of_no_zone
+- rule: A rollover waits for a DS with a higher TTL
+  function: engine.plan.names.chains:_after_lowered_ttl
+  old: one.ds == report.ds
+  new: 'False'
+  provider: dnssec
+  story: test_a_rollover_waits_for_a_ds_that_is_cached_with_a_higher_ttl
+- rule: A DS is withdrawn when its child wants none
+  function: core.plan.deletion.withdrawals:_ds_ends
+  old: if needs_no_ds(facts)
+  new: if False
+  provider: dnssec
+  seed: 8
+- rule: A DS is withdrawn before its delegation moves
+  function: core.plan.deletion.withdrawals:_ds_ends
+  old: return moves and
+  new: return False and
+  provider: dnssec
+  story: test_a_delegation_moves_between_signed_zones
+- rule: A failing child keeps its DS
+  function: core.plan.acceptance.child_zones:needs_no_ds
+  old: is False
+  new: is not True
+  provider: dnssec
+  story: test_a_pasted_ds_that_begins_to_follow_a_failing_child_stays
+- rule: Leaving also waits for the TTL of the keys
+  function: engine.plan.signing.states:next_step
+  old: max(key_ttl, stored.key_ttl or 0) or None
+  new: None
+  provider: dnssec
+  seed: 1
+- rule: A delegation also waits for the TTL of the former keys
+  function: engine.plan.zone.child_reports:_former
+  old: ' + timedelta(seconds=key_ttl)'
+  new: ''
+  provider: dnssec
+  story: test_a_delegation_moves_between_signed_zones
+- rule: A rollback releases no DS
+  function: engine.plan.signing.calls:_stored
+  old: had_spec=had_spec or None
+  new: had_spec=None
+  provider: dnssec
+  story: test_a_rollback_of_the_field_releases_no_ds_that_waits

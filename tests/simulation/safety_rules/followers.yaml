@@ -1,0 +1,103 @@
+# Followers
+- rule: A follower copies only what the leader owns
+  function: followers.names:NamePair.published.func
+  old: 'one.place.is_marked and '
+  new: ''
+  provider: followers
+  story: test_while_the_leaders_provider_is_down_edits_are_copied_and_new_names_wait
+- rule: A follower gets no proxied origin
+  function: contract._copies:ZonePair.copy_of
+  old: if options.get("proxied")
+  new: if False
+  provider: followers
+  story: test_the_origin_of_a_proxied_record_is_not_copied_and_the_old_copy_answers
+- rule: A follower of another domain gets no delegation
+  function: contract._copies:ZonePair.needs
+  old: self.has_one_domain or
+  new: True or
+  provider: followers
+  story: test_another_domain_gets_no_delegations
+- rule: A follower adopts only while it fills
+  function: followers.gather:pair_facts
+  old: is_filling(zone) or
+  new: True or
+  provider: followers
+  story: test_a_copy_adopts_an_equal_record_only_while_filling_or_with_permission
+- rule: A follower deletes no copy without evidence
+  function: followers.plan:_deletion
+  old: else None
+  new: else Outcome.DELETED
+  provider: followers
+  story: test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy
+- rule: A follower retains what the leader retains
+  function: followers.plan:_deletion
+  old: policy=RETAIN
+  new: policy=IMMEDIATE
+  provider: followers
+  story: test_a_retained_record_stays_at_the_follower
+- rule: A follower is frozen by a paused leader
+  function: followers.gather:pair_facts
+  old: is_true(leader.metadata.annotations.get(PAUSED_ANNOTATION))
+  new: 'False'
+  provider: followers
+  story: test_a_paused_leader_freezes_the_copies
+- rule: A follower is frozen by a deleted leader
+  function: followers.gather:pair_facts
+  old: leader.metadata.deleting or unit.metadata.deleting
+  new: 'False'
+  provider: followers
+  story: test_records_that_go_with_the_leaders_zone_stay_at_the_follower
+- rule: A follower ignores the history of an earlier leader
+  function: followers.endings:deleted_in_history
+  old: 'max((since, '
+  new: 'max((since.replace(year=1), '
+  provider: followers
+  story: test_records_that_go_with_the_leaders_zone_stay_at_the_follower
+- rule: A follower is frozen by a restored leader
+  function: followers.gather:pair_facts
+  old: is_restored or caches.usages.foreign(key)
+  new: 'False'
+  provider: followers
+  story: test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy
+- rule: A follower is read again before a copy is deleted
+  function: followers.reconciler:FollowerReconciler._copy
+  old: await self._confirm(zones)
+  new: pass
+  provider: followers
+  story: test_copies_outlive_follows_also_if_cores_cache_still_has_it
+- rule: A follower keeps a copy until its successor is there
+  function: followers.plan:_without_original
+  old: if lacking and
+  new: if False and
+  provider: followers
+  story: test_the_old_type_answers_if_its_successor_cannot_be_copied
+- rule: A follower lets only the original's namespace override
+  function: core.plan.acceptance.record_sets:_may_override
+  old: if refusal else
+  new: if False else
+  provider: followers
+  story: test_another_namespace_cannot_override_a_copy
+- rule: A follower is listed only when it is equal
+  function: core.plan.acceptance.together:_may_join
+  old: 'snapshot.is_equal and '
+  new: ''
+  provider: followers
+  story: test_a_follower_is_listed_only_once_it_has_the_records
+- rule: A follower that falls behind stays listed
+  function: core.plan.acceptance.together:with_servers
+  old: twins.has_joined(own) or
+  new: (twins.has_joined(own) and snapshot.is_equal) or
+  provider: followers
+  story: test_falling_behind_removes_no_server
+- rule: A follower that leaves removes only added servers
+  function: engine.plan.zone.apex:work_on_apex
+  old: (ours - wanted) & listed
+  new: listed - own - wanted
+  provider: followers
+  story: test_standby_removes_only_the_servers_that_were_added
+- rule: A follower has left only after the TTL
+  function: core.plan.acceptance.together:_has_left
+  old: ' and until <= snapshot.now'
+  new: ''
+  provider: followers
+  story: test_a_deleted_follower_stays_until_resolvers_have_forgotten_it

@@ -1,0 +1,106 @@
+# Admission by core
+- rule: The sources delete nothing that they could not create again
+  function: sources.records.publication:Publication._delete
+  old: if self._may_be_needed_again(action)
+  new: if False
+  provider: sources-outage
+
+# Old caches
+- rule: A list undoes what a restore of etcd has undone
+  function: runtime.indexer:Indexer._replace
+  old: ' or self._corrects(found, version)'
+  new: ''
+  provider: etcd
+  story: test_second_replicas_follow_a_restore_with_a_raised_revision
+- rule: A list brings back what a restore of etcd has brought back
+  function: runtime.indexer:Indexer._corrects
+  old: ' or self._tombstones.before_list(found.key)'
+  new: ''
+  provider: etcd
+  story: test_second_replicas_follow_a_restore_with_a_raised_revision
+- rule: A list with an older revision than etcd had replaces everything
+  function: runtime.indexer:Indexer.replace
+  old: 'if rewound or version < self._before_list:'
+  new: 'if False:'
+  provider: etcd
+  story: test_second_replicas_follow_a_restore_without_a_raised_revision
+- rule: An outage of etcd ends with a list
+  function: runtime.reflector:Reflector._check_server
+  old: 'if self._failures + 1 >= OUTAGE:'
+  new: 'if False:'
+  provider: etcd
+  story: test_leaders_follow_a_restored_revision_that_has_overtaken_theirs
+
+# The sources
+- rule: A CRD is read before its objects count as deleted
+  story: test_routes_that_go_with_their_crd_keep_their_names_while_the_watch_of_crds_is_behind
+  function: sources.records.reconciler:HostReconciler.reconcile
+  old: 'if plan.actions:'
+  new: 'if False:'
+  provider: sources
+- rule: A kind that is not served does not count as empty
+  function: sources.records.reconciler:HostReconciler._is_unseen
+  old: ' or not adapter.watch_seen'
+  new: ''
+  provider: sources
+- rule: A name stays in the parent until the child is delegated
+  story: test_a_name_that_gets_an_undelegated_zone_answers_all_the_time
+  function: source_rules.pipelines.delegation:delegates
+  old: report.leads_to(child.name_servers)
+  new: 'True'
+  provider: sources-child
+- rule: Only a grace time that ran out shortens the delay
+  story: test_the_record_of_a_deleted_ingress_has_the_whole_delay
+  function: sources.records.spent_grace:_has_waited
+  old: return for_its_objects
+  new: return True
+  provider: sources
+- rule: A protected Zone keeps the last address of a load balancer
+  story: test_a_name_answers_for_as_long_as_only_its_address_is_missing
+  function: source_rules.records.plan:_keep_address
+  old: not snapshot.keeps_addresses
+  new: 'True'
+  provider: protected-sources
+- rule: A record stays for an object that waits for its address
+  story: test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address
+  function: source_rules.records.plan:_stays_for_heirs
+  old: wait in snapshot.waited
+  new: 'True'
+  provider: sources
+- rule: Records stay for the grace time
+  seed: 7
+  function: sources.objects.grace:Grace._end
+  old: now - started[0]
+  new: 2 * (now - started[0])
+  provider: sources
+- rule: The sources leave a copy of their RecordSet alone
+  seed: 3
+  function: source_rules.records.plan:_unwanted
+  old: ' or not is_as_made(record_set)'
+  new: ''
+  provider: sources
+- rule: A narrowed domain filter deletes nothing
+  seed: 1
+  function: source_rules.records.plan:_unwanted
+  old: not still_serves(pipeline, record_set, snapshot.host.hostname)
+  new: 'False'
+  provider: sources-pipelines
+- rule: The policy create-only edits nothing
+  seed: 4
+  function: source_rules.records.plan:_plan_wanted
+  old: wanted.pipeline.policy == "create-only"
+  new: 'False'
+  provider: sources-pipelines
+- rule: Only the policy sync deletes
+  function: source_rules.records.plan:_unwanted
+  old: pipeline.policy != "sync"
+  new: 'False'
+  provider: sources-pipelines
+
+# Rules that matter only if several steps come in one order
+- rule: A list removes the objects that were deleted while the watch was away
+  seed: 730049
+  function: runtime.indexer:Indexer._replace
+  old: self.remove(key, version)
+  new: self.remove(key, 0)
+  provider: short-races
