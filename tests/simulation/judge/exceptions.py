@@ -66,6 +66,11 @@ class Excuse(Enum):
     WAITS_BEHIND_RETAIN = "A successor waits while its predecessor's deletion policy is misspelt or not permitted."
     DS_WAITS_BEHIND_NS = "A new DS waits while the deletion of its NS is held."
     MEMBERS_CONFLICT_IN_PAUSE = "A member conflicts with what a pause holds back."
+    OWN_SUCCESSOR_FIRST = "A successor in the record's own namespace replaces it, whoever else waits for the name."
+    NAME_STILL_TAKEN = "No record stays for another namespace's RecordSet that a third one keeps out."
+    ORDER_BEFORE_GAP = "A record that must go at once does not wait for another namespace's RecordSet that is blocked."
+    KEPT_GOES_WITH_ZONE = "A confirmed deletion of the Zone also takes its kept records."
+    GAP_BEFORE_FREEZE = "A frozen follower still gets the copy that keeps a name answering."
 
     # Another design would avoid these. Add none: keep a new fault in test_known_faults.py.
     SPLIT_TEXT_STAYS = "The engine puts back only into an empty place, so a split text stays after a second fault."
