@@ -224,7 +224,7 @@ class Assembly:
             grace=self._withheld,
             waits=Grace[HostKey, Wait](manager.clock, settings.gateway_address_grace),
             frozen=self._frozen,
-            deleted=DeletedMembers(manager.clock),
+            deleted=DeletedMembers(manager.clock, self._zones),
             kept_names=kept_names,
             naming=settings.naming,
             keeps_addresses=settings.keeps_addresses,

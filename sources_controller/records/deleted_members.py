@@ -1,25 +1,43 @@
 """Remembers the members that were deleted in protected Zones. Their records still answer, and count for `families`.
 
-The sources may not read ledgers. So a member is forgotten after the delay, even if it is held, and at a restart.
+The sources may not read ledgers, but a Zone's status says when its first waiting record is due. While that record
+could be a member's, the member counts as waiting. Any group that is older than this process may have lost a member
+just before the start.
 """
 
-from datetime import datetime
+from datetime import datetime, timedelta
+from functools import cached_property
 
 from libdnsapi._sources.objects.endpoints import HostKey
+from libdnsapi._sources.records.families import UNKNOWN_MEMBER
 from libdnsapi._sources.records.plan import Delete, HostPlan, HostSnapshot
 from libdnsapi._sources.records.published import competes, has_record, set_key
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import Zone
 from libdnsapi.runtime.clock import Clock
-from sources_controller.objects.grace import End
+from libdnsapi.runtime.store import Store
+
+STATUS_LAG = timedelta(minutes=1)
+"""How long core may take to begin a delay and to show it in the Zone's status."""
 
 
 class DeletedMembers:
     """The members by host name, each with the end of its delay; used from one event loop."""
 
-    def __init__(self, clock: Clock) -> None:
+    def __init__(self, clock: Clock, zones: Store[Zone]) -> None:
         """Start with no deleted members."""
         self._clock = clock
+        self._zones = zones
         self._members = dict[HostKey, list[tuple[RecordSet, datetime]]]()
+
+    def __contains__(self, host: HostKey) -> bool:
+        """Return True if a member of this host name is remembered."""
+        return host in self._members
+
+    @cached_property
+    def _started_at(self) -> datetime:
+        """The time of the first plan. Until then, another replica may have deleted members."""
+        return self._clock.now()
 
     def note(self, snapshot: HostSnapshot, plan: HostPlan) -> None:
         """Remember the routing group members that a plan deletes in protected Zones, and when their delay ends."""
@@ -28,14 +46,34 @@ class DeletedMembers:
             if (old := members.get(action.key)) and (delay := action.pipeline.deletion_delay(old.zone_key)):
                 self._members.setdefault(snapshot.host, []).append((old, self._clock.now() + delay))
 
-    def waiting(self, snapshot: HostSnapshot) -> list[tuple[RecordSet, End]]:
-        """Return a host name's routing group members whose deletion is still delayed. Forget due or replaced ones."""
-        now, standing = self._clock.now(), [one for one in snapshot.existing if not one.metadata.deleting]
-        left = [
-            (old, due)
-            for old, due in self._members.pop(snapshot.host, ())
-            if due > now and not any(competes(one, old.zone_key, set_key(old)) for one in standing)
-        ]
-        if left:
-            self._members[snapshot.host] = left
-        return [(old, End(due, due - now)) for old, due in left]
+    def waiting(self, snapshot: HostSnapshot) -> tuple[RecordSet, ...]:
+        """Return a host name's deleted members whose records may still answer. Forget the others."""
+        standing = [one for one in snapshot.existing if not one.metadata.deleting]
+        found = self._guess_earlier_members(standing)
+        for old, due in self._members.pop(snapshot.host, ()):
+            is_replaced = any(competes(one, old.zone_key, set_key(old)) for one in standing)
+            if not is_replaced and (due > self._clock.now() or self._may_wait(old, due)):
+                self._members.setdefault(snapshot.host, []).append((old, due))
+                found.append(old)
+        return tuple(found)
+
+    def _guess_earlier_members(self, standing: list[RecordSet]) -> list[RecordSet]:
+        """Return stand-ins for members that were deleted before the start. They have their group's present families."""
+        started, found = self._started_at, list[RecordSet]()
+        for member in standing:
+            created = member.metadata.creation_timestamp
+            if not member.spec.set_identifier or created is None or created >= started.replace(microsecond=0):
+                continue
+            zone = self._zones.fitting(member.zone_key)
+            if zone is None or zone.spec.protection is None:
+                continue
+            if self._clock.now() < started + STATUS_LAG or self._may_wait(member, started + zone.spec.protection.delay):
+                spec = member.spec.model_copy(update={"set_identifier": UNKNOWN_MEMBER})
+                found.append(member.model_copy(update={"spec": spec}))
+        return found
+
+    def _may_wait(self, member: RecordSet, due: datetime) -> bool:
+        """Return True if a member's Zone still has a waiting record that is due by this time."""
+        zone = self._zones.fitting(member.zone_key)
+        waiting = zone.status.waiting_deletions if zone is not None else None
+        return waiting is not None and waiting.next_due_at <= due + STATUS_LAG

@@ -12,6 +12,7 @@ from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
 from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import PipelineTable
+from libdnsapi._sources.records.families import UNEVEN
 from libdnsapi._sources.records.plan import HostPlan, HostSnapshot
 from libdnsapi._sources.records.previews import plan_host
 from libdnsapi._sources.records.published import comes_from, contributors_of, group_of, is_ours, pipeline_key
@@ -39,6 +40,7 @@ BY_GROUP = "group"
 """The members of routing groups, whoever wrote them."""
 AGAIN_AFTER_REFUSAL = timedelta(minutes=5)
 AGAIN_DURING_SWITCH = timedelta(seconds=5)
+AGAIN_FOR_DELETED_MEMBER = timedelta(seconds=30)
 _INHERITED = WithheldCause("KeptForSuccessor", "the object that published it is gone, and this one cannot yet")
 
 
@@ -89,6 +91,7 @@ class HostReconciler:
     async def reconcile(self, key: HostKey) -> Result:
         """Plan a host name and write the changes. Deletions wait until all sources are read."""
         snapshot = self._gather(key)
+        snapshot = replace(snapshot, deleted=self._deleted.waiting(snapshot))
         plan, ends = self._plan(snapshot)
         self._frozen.pop(key, None)
         if plan.frozen:
@@ -108,6 +111,8 @@ class HostReconciler:
         left = [end.left for end in ends if not end.is_over]
         if plan.awaits_switch:
             left.append(AGAIN_DURING_SWITCH)
+        if key in self._deleted or (snapshot.deleted and any(finding.reason == UNEVEN for _, finding in plan.findings)):
+            left.append(AGAIN_FOR_DELETED_MEMBER)
         return Result(requeue_after=min(left, default=None))
 
     async def _confirm_absences(self, snapshot: HostSnapshot) -> None:
@@ -121,8 +126,6 @@ class HostReconciler:
         """Return a host name's plan, given the expired grace times, and the end of each wait that it depends on."""
         key, returning = snapshot.host, self._returning(snapshot)
         snapshot = replace(snapshot, unseen=snapshot.unseen.union(map(str, returning)))
-        deleted = self._deleted.waiting(snapshot)
-        snapshot = replace(snapshot, deleted=tuple(old for old, _ in deleted))
         plan = plan_host(snapshot)
         held = self._grace.ends(key, plan.held)
         # Any new object makes the snapshot incomplete for a moment. That must not start a wait again.
@@ -137,7 +140,7 @@ class HostReconciler:
         running |= {(source, _INHERITED): waits[wait] for source, wait in plan.heirs.items() if wait in waits}
         plan.findings += [self._kept(key, holding, end) for holding, end in running.items()]
         plan.frozen |= {*plan.heirs, *returning}
-        return plan, [*held.values(), *waits.values(), *returning.values(), *(end for _, end in deleted)]
+        return plan, [*held.values(), *waits.values(), *returning.values()]
 
     def _returning(self, snapshot: HostSnapshot) -> dict[SourceKey, End]:
         """Return the objects that were deleted with their CRD, and whose grace time is still running.

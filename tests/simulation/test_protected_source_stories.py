@@ -111,3 +111,40 @@ def test_a_member_that_is_reinstalled_changes_no_address_family(first: str, seco
         s.teams.delete(WEB)
         s.time.wait(400)
         assert s.answer("www", "AAAA") != ipv6
+
+
+def delete_the_only_member_without_ipv6(s: SourcesSimulation) -> None:
+    s.teams.apply("Ingress/team-a/web", member="main", role="heavy")
+    s.time.wait(60)
+    s.teams.apply("Ingress/team-a/standby", member="standby", role="idle", balancer="dual")
+    s.time.wait(60)
+    s.teams.delete("Ingress/team-a/web")
+    s.time.wait(30)
+
+
+def test_a_standby_gets_no_ipv6_if_the_sources_restart_while_the_main_member_waits() -> None:
+    with SourcesSimulation("route53", pipeline="cluster", protected=True) as s:
+        delete_the_only_member_without_ipv6(s)
+        s.machine.kill("sources")
+        s.time.wait(150)
+        s.teams.apply("Ingress/team-a/web", member="main", role="heavy")
+        s.time.wait(400)
+        assert s.answer("www", "AAAA") == []
+
+
+def test_a_standby_gets_ipv6_after_a_restart_when_the_main_member_has_gone() -> None:
+    with SourcesSimulation("route53", pipeline="cluster", protected=True) as s:
+        delete_the_only_member_without_ipv6(s)
+        s.machine.kill("sources")
+        s.time.wait(400)
+        assert s.answer("www", "AAAA") != []
+
+
+def test_a_standby_gets_no_ipv6_while_the_main_member_stays_beyond_its_delay() -> None:
+    with SourcesSimulation("route53", pipeline="cluster", protected=True) as s:
+        delete_the_only_member_without_ipv6(s)
+        s.machine.kill("core", down_for=500)
+        s.time.wait(450)
+        s.teams.apply("Ingress/team-a/web", member="main", role="heavy")
+        s.time.wait(400)
+        assert s.answer("www", "AAAA") == []

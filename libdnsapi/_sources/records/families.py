@@ -15,6 +15,8 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._differences import Difference
 
 UNEVEN = "UnevenAddressFamilies"
+UNKNOWN_MEMBER = "\U0010ffff"
+"""Stands for the identifier of a deleted member that may still answer. It sorts last, so real ones are named first."""
 
 
 def even_out(
@@ -48,7 +50,7 @@ def even_out(
             served = {source for one in merged.contents for source in one.contributors}
             left = {source for one in some for source in one.contributors} - served
             merged.refused |= {(source, each) for source in left for each in TARGET_TYPES}
-        if without := lacking[type_] - set(waiting if type_ in given else ()):
+        if without := lacking[type_] - ({*waiting, UNKNOWN_MEMBER} if type_ in given else set()):
             finding = _finding(endpoints[0].name, type_, min(without), is_published=type_ in given)
             merged.findings += [(source, finding) for one in members for source in one.contributors]
 
@@ -72,4 +74,6 @@ def _finding(name: str, type_: RecordType, member: str, *, is_published: bool) -
     family = "IPv4" if type_ is RecordType.A else "IPv6"
     result = f"the other members get all {family} clients" if is_published else f"no {type_} record is published"
     note = f"{name}: member {member!r} has no {family}, so {result}. Give all members the same address families"
+    if member == UNKNOWN_MEMBER:
+        note = f"{name}: {type_} records wait for the Zone's delayed deletions, as one may be a member without {family}"
     return SourceFinding(UNEVEN, note, warning=is_published, patient=True, difference=Difference.UNEVEN_FAMILIES)

@@ -24,9 +24,7 @@ class ProtectedSourcesAuthor(SourcesAuthor):
 
 
 class ProtectedRoutingAuthor(ProtectedSourcesAuthor, RoutingAuthor):
-    """With routing groups. They have only IPv4, because of a known fault: the sources can forget waiting members."""
-
-    BALANCERS = ("one", "one", "two", "two", "host", "elb")
+    """With routing groups."""
 
 
 class ProtectedPipelinesAuthor(ProtectedSourcesAuthor, PipelinesAuthor):
