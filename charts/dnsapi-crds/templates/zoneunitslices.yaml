@@ -353,6 +353,11 @@ spec:
                       format: date-time
                       type: string
                       description: 'With deletionDueAt: when the delay began.'
+                    recordSetUID:
+                      maxLength: 128
+                      type: string
+                      description: 'With deletionDueAt: the deleted claim''s uid, by which the annotation keep-records
+                        can name it.'
                     skipsDelay:
                       enum:
                       - Immediate

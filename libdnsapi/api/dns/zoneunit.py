@@ -108,6 +108,8 @@ class RecordSetItem(RecordContent):
     """The claim was deleted, and its record waits: when core will request the deletion. The item is not allowed."""
     waiting_since: datetime | None = None
     """With deletionDueAt: when the delay began."""
+    record_set_uid: str | None = Field(default=None, alias="recordSetUID", max_length=128)
+    """With deletionDueAt: the deleted claim's uid, by which the annotation keep-records can name it."""
     skips_delay: Literal["Immediate", "Withdrawal"] | None = None
     """Why a deletion has no delay. Immediate: the claim's policy, or no protection. Withdrawal: the child zone ends."""
     moved_from: str | None = Field(default=None, min_length=1, max_length=253)

@@ -119,6 +119,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "skipsDelay",
         "acmeTokens",
         "movedFrom",
+        "recordSetUID",
         "returned",
         "rdata",
         "setIdentifier",

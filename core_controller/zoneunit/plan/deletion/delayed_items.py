@@ -103,7 +103,7 @@ def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem) 
     """Restart an item's delay, request its deletion, or wait."""
     snapshot, is_awaited = name.snapshot, _is_awaited(name, place, item)
     is_offered = item.successor_namespace != item.key.namespace
-    if is_offered and is_to_keep(snapshot, item):
+    if is_offered and is_to_keep(name, item):
         return transitions.revoke(item, snapshot.now)  # the request to keep it would not cover a new delay
     if is_offered and snapshot.has_no_delay(item):
         item = transitions.forget_successor(item)

@@ -1,6 +1,6 @@
 """Works out when the delay of a deletion ends, and stores that in the item."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from core_controller.zoneunit.plan.acceptance.deletion_policy import gets_delay
 from core_controller.zoneunit.snapshot import UnitSnapshot
@@ -16,6 +16,16 @@ from libdnsapi.api._lifecycle import Delay, delay_in
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+
+ENTRY_TIME = timedelta(minutes=10)
+"""A RecordSet cannot enter the ledger until its earlier item is gone, and reads can lag this long."""
+
+
+def entry_deadline(snapshot: UnitSnapshot, item: RecordSetItem) -> datetime:
+    """Return until when a due record stays for a RecordSet of another namespace that could enter, but does not."""
+    if snapshot.has_no_delay(item):
+        return (item.waiting_since or snapshot.now) + REVERT_TIME
+    return (item.deletion_due_at or snapshot.now) + ENTRY_TIME
 
 
 def after_its_claim(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:

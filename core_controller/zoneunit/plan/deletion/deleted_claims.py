@@ -75,6 +75,8 @@ class Deletion(NamedTuple):
 
     def write(self, item: RecordSetItem) -> ClaimDecision:
         """Change the item. The next pass goes on from there."""
+        if item.is_delayed and self.is_own:  # the Zone's owner may list the uid just as the RecordSet goes
+            item = item.model_copy(update={"record_set_uid": self.facts.claim.metadata.uid})
         self.name.placement.update(self.place, item)
         return ClaimDecision(self.facts, None)
 

@@ -4,12 +4,12 @@ The old owner is first offered to that namespace, so that its claims can enter t
 only when they are there. The provider then replaces the record in one change.
 """
 
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Collection, Container, Iterable
 
 from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict
 from core_controller.zoneunit.plan.acceptance.record_sets import rules_verdict
-from core_controller.zoneunit.plan.deletion.delays import delayed_for_claim
+from core_controller.zoneunit.plan.deletion.delays import delayed_for_claim, entry_deadline
 from core_controller.zoneunit.plan.deletion.due import is_due
 from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import age
@@ -26,7 +26,7 @@ from libdnsapi.dns._addresses import ADDRESS_TYPES
 
 
 def offer_due_records(name: NameState) -> None:
-    """Offer the records that are due to the oldest RecordSet of another namespace that can replace them.
+    """Keep each record for the oldest RecordSet of another namespace that could enter, and offer it when it is due.
 
     A successor in the record's own namespace comes first. All items in a claim's way become free together. Otherwise
     the first would be deleted while the last still blocks.
@@ -36,23 +36,18 @@ def offer_due_records(name: NameState) -> None:
         return
     free = {item.key: (place, item) for place, item in name.delayed_items() if not own_successors(name, item)}
     asking = {new.claim.key: new for key in free for new in wanted_by[key]}
-    free_soon = free.keys() | _ending(name)
-    offers: dict[ObjectKey, str] = {}
-    promised: set[ObjectKey] = set()  # to an older RecordSet that cannot have them yet
-    for new in sorted(asking.values(), key=lambda new: (live_place(new) is None, age(new))):
+    able = [new for new in asking.values() if _can_enter(name, new, free.keys() | _ending(name))]
+    promised: dict[ObjectKey, str] = {}
+    for new in sorted(able, key=lambda new: (live_place(new) is None, age(new))):
         namespace = new.claim.key.namespace
-        blocking = {key for key, (_, item) in free.items() if _blocks(name, item, new, wanted_by[key])}
-        way = {key for key in blocking if offers.get(key) != namespace}
-        if way & (promised | offers.keys()) or not _can_enter(name, new, free_soon):
+        way = {key: pair for key, pair in free.items() if _blocks(name, pair[1], new, wanted_by[key])}
+        if any(promised.get(key, namespace) != namespace for key in way):
             continue
-        is_free = all(_is_given_up(name, *free[key]) for key in way) and _can_enter(name, new, free)
-        if is_free or live_place(new) is not None:
-            offers |= dict.fromkeys(way, namespace)
-        else:
-            promised |= way
-            name.awaited |= {item.key for item in _patient(name, [free[key] for key in way]) if wanted_by[item.key]}
-    for key, namespace in offers.items():
-        name.offer(key, namespace)
+        is_free = all(_is_given_up(name, *pair) for pair in way.values()) and _can_enter(name, new, free)
+        for key in way.keys() - promised.keys() if is_free or live_place(new) else ():
+            name.offer(key, namespace)
+        promised |= dict.fromkeys(way, namespace)
+        name.awaited |= {item.key for item in _patient(name, way.values(), is_free=is_free) if wanted_by[item.key]}
 
 
 def _ending(name: NameState) -> set[ObjectKey]:
@@ -66,8 +61,12 @@ def _ending(name: NameState) -> set[ObjectKey]:
     }
 
 
-def _patient(name: NameState, way: Sequence[tuple[PlacedItem, RecordSetItem]]) -> list[RecordSetItem]:
-    """Return the items that wait until all are free. One without a delay does not sit out the delay of another."""
+def _patient(
+    name: NameState, way: Collection[tuple[PlacedItem, RecordSetItem]], *, is_free: bool
+) -> list[RecordSetItem]:
+    """Return the items that wait for a RecordSet to enter. One without a delay does not sit out that of another."""
+    if is_free and name.zone.composed.is_true:
+        return [item for _, item in way if name.snapshot.now < entry_deadline(name.snapshot, item)]
     is_soon = all(item.skips_delay and not item.is_unconfirmed for _, item in way)
     return [item for place, item in way if is_soon or not (item.skips_delay and _has_passed_guard(name, place))]
 

@@ -27,7 +27,7 @@ def reserve_delayed_items(name: NameState) -> None:
         item = place.item
         if item is None or place.foreign or place.is_clean:
             continue
-        if item.is_delayed and place.is_marked and is_to_keep(name.snapshot, item) and _is_idle(name, item):
+        if item.is_delayed and place.is_marked and is_to_keep(name, item) and _is_idle(name, item):
             name.kept.add(key)
             _keep(name, place, item)
         elif is_reserved(item) and _has_successor(name, item):
@@ -63,10 +63,12 @@ def _request(snapshot: UnitSnapshot) -> str:
     return "" if snapshot.zone is None else snapshot.zone.metadata.annotations.get(KEEP_RECORDS_ANNOTATION, "")
 
 
-def is_to_keep(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
-    """Return True if the Zone's owner has asked to keep the record of a delayed item."""
-    until, since = ended_until(_request(snapshot), item.name), item.waiting_since
+def is_to_keep(name: NameState, item: RecordSetItem) -> bool:
+    """Return True if the Zone's owner has asked to keep the record of a delayed item, by its time or its uid."""
+    request, since, uid = _request(name.snapshot), item.waiting_since, item.record_set_uid
+    until = ended_until(request, item.name)
     is_listed = until is not None and since is not None and since <= until
+    is_listed |= uid in listed_uids(request) and all(facts.claim.metadata.uid != uid for facts in name.group.claims)
     return item.skips_delay != WITHDRAWAL and (is_listed or bool(item.reserved))
 
 

@@ -34,7 +34,7 @@ from libdnsapi.api.dns._dnssec import DNSSECStatus
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import undecided, unprogrammed
+from libdnsapi.api.verdicts import refused, undecided, unprogrammed
 from libdnsapi.ledger.edits import LedgerRef
 
 
@@ -89,8 +89,9 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
     is_ending = snapshot.unit is not None and snapshot.unit.metadata.deleting
     ref = waits_in(name.group, facts) if is_ending else None  # its namespace may accept no new slice
     if is_ending and ref is None and returns_to(facts) is None:
-        message = f"ZoneUnit {snapshot.key} is being deleted. New record sets wait."
-        return ClaimDecision(facts, undecided(Reason.RECONCILING, message))
+        waits = undecided(Reason.RECONCILING, f"ZoneUnit {snapshot.key} is being deleted. New record sets wait.")
+        ends = refused(Reason.ZONE_NOT_ACCEPTED, f"Zone {snapshot.key} is being deleted.")
+        return ClaimDecision(facts, ends if snapshot.zone_deleting else waits)
     if not name.placement.can_hold(item):
         return ClaimDecision(facts, too_large(), finalizers=without_finalizer(facts))
     if (full := _over_the_limit(name, item)) is not None and not had_item(snapshot, facts):

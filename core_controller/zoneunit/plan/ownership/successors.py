@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 
 from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
-from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, zone_admits
+from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts, record_verdict, zone_admits
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, age, name_conflict
 from core_controller.zoneunit.plan.ownership.items import (
     desired_item,
@@ -48,7 +48,8 @@ def foreign_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
     Invalid ones keep no record alive. Nor do those that the provider refuses, if the record must go now.
     """
     far = _candidates(name, old, (new for new in name.group.claims if new.claim.key.namespace != old.key.namespace))
-    valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, name.zone, new) is None)
+    zone = ZoneVerdicts(name.zone.core, name.zone.core)  # a Zone that cannot reach its provider refuses nobody
+    valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, zone, new) is None)
     if name.snapshot.has_no_delay(old) and _has_made_way(name, old):
         valid = (new for new in valid if not provider_refuses(new))
     return [new for new in valid if _excludes(name, new, old)]
