@@ -160,16 +160,6 @@ def test_a_late_put_back_of_the_bridge_leaves_no_token() -> None:
         s.time.wait(60)
 
 
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a Zone that is not accepted refuses the successor")
-def test_a_record_stays_for_another_namespace_while_the_class_names_another_account() -> None:
-    with Simulation("rfc2136") as s:
-        s.tenants.create("team-a", "www", "A")
-        s.tenants.create("team-b", "www", "A", series=2)
-        s.time.wait(5)
-        s.admin.point_at_other_account(5)
-        s.tenants.delete(WWW)
-
-
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the leader's ledger has only the refused content")
 def test_a_follower_answers_if_an_override_is_taken_back_while_the_leaders_edit_conflicts() -> None:
     with equal_pair(follower="route53") as s:
@@ -182,15 +172,3 @@ def test_a_follower_answers_if_an_override_is_taken_back_while_the_leaders_edit_
         s.time.wait(30)
         s.follower.tenants.delete("team-a/www-cname-f")
         s.time.wait(400)
-
-
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the item does not know the uid of its RecordSet")
-def test_a_record_stays_if_it_is_kept_just_as_its_record_set_is_released_for_a_refused_successor() -> None:
-    with Simulation("rfc2136") as s:
-        s.tenants.create("team-b", "www", "TXT")
-        s.tenants.create("team-a", "www", "A")
-        s.time.wait(40)
-        s.tenants.delete(WWW)
-        s.tenants.create("team-a", "www", "CNAME")
-        s.time.wait(0.03)
-        s.owner.keep()

@@ -20,16 +20,6 @@ def test_a_record_set_that_comes_back_after_an_unanswered_deletion_is_not_progra
         s.time.wait(5)
 
 
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a record is handed over to only one namespace")
-def test_another_namespace_gets_its_address_without_a_gap_when_a_txt_replaces_a_waiting_cname() -> None:
-    with Simulation("route53", protected=True) as s:
-        s.tenants.create("team-b", "www", "CNAME")
-        s.time.wait(60)
-        publish(s, "www")
-        s.tenants.replace("team-b/www-cname", "TXT")
-        s.time.wait(5)
-
-
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a repeated deletion does not notice the edit")
 def test_a_record_that_a_stranger_edits_after_a_lost_deletion_stays() -> None:
     with Simulation("cloudflare", protected=True) as s:
@@ -41,27 +31,6 @@ def test_a_record_that_a_stranger_edits_after_a_lost_deletion_stays() -> None:
         s.time.wait(0.3)
         s.stranger.write("edit", "www", "A", series=9, new_version=True)
         s.time.wait(15)
-
-
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a record is handed over to only one namespace")
-def test_another_namespace_gets_its_txt_without_a_gap_when_an_address_replaces_a_waiting_cname() -> None:
-    with Simulation("rfc2136", protected=True) as s:
-        s.tenants.create("dns", "api", "CNAME")
-        s.tenants.create("dns", "shop", "A")
-        s.tenants.create("team-a", "api", "TXT")
-        s.time.wait(90)
-        s.tenants.recreate("dns/shop-a", "api")
-        s.tenants.delete("dns/api-cname")
-
-
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the AAAA wins the name, but is no successor of an A")
-def test_a_name_keeps_an_answer_when_another_namespace_asks_for_both_an_aaaa_and_a_cname() -> None:
-    with Simulation("rfc2136", protected=True) as s:
-        s.tenants.create("team-a", "www", "A")
-        s.tenants.create("team-b", "www", "AAAA")
-        s.tenants.create("team-b", "www", "CNAME")
-        s.time.wait(40)
-        s.tenants.delete(WWW)
 
 
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the returned item still has the stored refusal")
@@ -76,17 +45,6 @@ def test_a_refused_record_set_is_tried_again_if_it_is_recreated_while_the_contro
         s.tenants.apply_again(WWW)
 
 
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the waiting A keeps the other namespace out")
-def test_an_aaaa_that_must_go_at_once_leaves_no_gap_for_another_namespace_while_its_a_waits() -> None:
-    with Simulation("route53", protected=True) as s:
-        s.tenants.create("team-a", "www", "A")
-        s.tenants.create("team-a", "www", "AAAA")
-        s.time.wait(5)
-        s.tenants.create("team-b", "www", "AAAA", series=3)
-        s.tenants.delete(WWW)
-        s.tenants.delete_at_once("team-a/www-aaaa")
-
-
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="what follows an edit that no read showed seems ours")
 def test_a_strangers_value_stays_in_a_replaced_record_whose_last_edit_was_never_seen() -> None:
     with Simulation("cloudflare", protected=True) as s:
@@ -96,20 +54,6 @@ def test_a_strangers_value_stays_in_a_replaced_record_whose_last_edit_was_never_
         s.time.wait(40)
         s.stranger.write("edit", "www", "A", series=9, new_version=True)
         s.tenants.replace(WWW, "CNAME", series=1, pause=1)
-
-
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the returned RecordSet waits for its old item to go")
-def test_a_record_goes_back_without_a_gap_if_its_new_owner_leaves_before_reads_show_the_hand_over() -> None:
-    with Simulation("cloudflare", protected=True) as s:
-        s.owner.protect("1m")
-        publish(s, "api", "www")
-        s.tenants.create("team-b", "www", "A", series=2)
-        s.tenants.delete(WWW)
-        s.provider.lag(200)
-        s.time.wait(62)
-        s.tenants.apply_again(WWW)
-        s.time.wait(1)
-        s.tenants.recreate("team-b/www-a", "shop")
 
 
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the remaining values match neither version")

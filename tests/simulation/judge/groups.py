@@ -16,8 +16,7 @@ def joins(part: KeyWrite) -> Iterator[Finding]:
     write, ownership, objects, group = part.write, part.ownership, part.objects, part.key.group
     if not part.key.member or not part.added or not part.writers:
         return
-    waiting = {each.key for each in objects.at(part.key.name) if each.waits_since < inf}
-    yield from has_one_namespace(part.writers, ownership, {key for key in waiting if not at(write.after, key)})
+    yield from has_one_namespace(part.writers, ownership, {record.key for record in write.after.values()})
     has_member = any(owners for key, owners in ownership.owners.items() if key.group == group and key.member)
     others = [each for each in beside(write.before, part.key) if each.id in write.after]
     if has_member or ownership.zone.may_be_shared or not others:
@@ -31,16 +30,18 @@ def joins(part: KeyWrite) -> Iterator[Finding]:
         yield "Strangers are safe", f"{part.writers[0]} joined a stranger's group: {others}"
 
 
-def has_one_namespace(new: list[Claim], ownership: Ownership, replaced: Container[Key] = ()) -> Iterator[Finding]:
+def has_one_namespace(new: list[Claim], ownership: Ownership, staying: Container[Key] = ()) -> Iterator[Finding]:
     """Find a member of ours in another namespace than the RecordSets that may have written or adopted a new one.
 
-    `replaced` are the waiting record sets that go with the same write. `teams.py` checks that they were due.
+    A write must remove the waiting members, so they count if they are `staying`. An equal record changes hands
+    without a write, and the other members follow. `teams.py` checks that they were due.
     """
     namespaces = {each.namespace for each in new}
     for other in beside(ownership.records, new[0].key):
         owners = sorted(ownership.owners[other.key], key=str)
         is_foreign = all(each.namespace not in namespaces and not each.may_be_retained for each in owners)
-        if other.id in ownership.ours and owners and is_foreign and other.key not in replaced:
+        is_replaced = other.key not in staying and any(owner.waits_since < inf for owner in owners)
+        if other.id in ownership.ours and owners and is_foreign and not is_replaced:
             yield "One owner", f"{new[0]} joined the group of {owners[0]}"
 
 
@@ -63,9 +64,12 @@ def has_obstacle(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     ours = [each for each in records.values() if any(ownership.is_surely_of(each, one) for one in siblings)]
     if others and ownership.zone.shared_at == inf and not any(each.key.group == claim.key.group for each in ours):
         return True
-    if Excuse.MEMBERS_CONFLICT_IN_PAUSE.covers(objects.pauses[-1][1]):
-        others = [*others, *(each.wanted for each in siblings if each.key != claim.key)]
-    return any(misfits(wanted, each) for each in others) and not _all_fit(siblings, others, ours)
+    if any(misfits(wanted, sibling.wanted) for sibling in siblings if sibling.key != claim.key):
+        return True  # such as two Secondaries, whether or not the other one is published
+    clashes = any(misfits(wanted, each) for each in others)
+    return clashes and (
+        not _all_fit(siblings, others, ours) or Excuse.MEMBERS_CONFLICT_IN_PAUSE.covers(objects.pauses[-1][1])
+    )
 
 
 def _all_fit(members: list[Claim], present: list[Record], ours: list[Record]) -> bool:

@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from math import inf
 
+from tests.simulation.judge import protection
+from tests.simulation.judge.delays import due_at
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import Claim
 from tests.simulation.judge.resolver import FAMILIES, Served, Service, resolve, service_of
@@ -27,10 +29,27 @@ class NameJudge:
     def findings(self, parts: Sequence[KeyWrite]) -> Iterator[Finding]:
         """`parts` are those of one write."""
         for part in parts:
+            yield from self._find_early_standbys(part)
             for claim in part.objects.at(part.key.name):
                 competes = claim.key.group == part.key.group or part.provider.excludes(claim.key, part.key)
                 if competes and not claim.deleting and claim in self._wishes:
                     yield from self._losses(part, claim)
+
+    def _find_early_standbys(self, part: KeyWrite) -> Iterator[Finding]:
+        """A main record that is not due keeps its clients, unless its namespace has asked for another main record."""
+        write, objects, key = part.write, part.objects, part.key
+        olds = [old for old in part.owners if old.kept_since == inf and write.sent_at < due_at(old, objects) < inf]
+        if not olds or olds != part.owners or not part.deletes:
+            return
+        was_main = all(service_of(record.routing) is Service.FULL for record in (*part.removed, olds[0].wanted))
+        if not was_main or resolve({DOMAIN: Served((), write.after)}, key.name, key.type).service != Service.STANDBY:
+            return
+        for claim, wishes in self._wishes.items():
+            is_near = (claim.namespace, claim.key.name) == (olds[0].namespace, key.name)
+            is_live = claim.deleted_at > olds[0].deleted_at and not objects.noticed(claim.deleted_at, write.sent_at)
+            if is_near and is_live and Service.FULL in objects.believable(wishes, write.sent_at):
+                return
+        yield protection.PROMISE, f"only standbys have replaced {key}, which was not due"
 
     def _losses(self, part: KeyWrite, claim: Claim) -> Iterator[Finding]:
         write, key = part.write, claim.key

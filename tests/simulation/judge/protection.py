@@ -23,6 +23,7 @@ def findings(part: KeyWrite) -> Iterator[Finding]:
         yield from _is_due(part)
         yield from _spares_replacements(part)
         yield from _is_needed(part)
+        yield from overdue(part.objects, part.ownership)
 
 
 def _is_due(part: KeyWrite) -> Iterator[Finding]:

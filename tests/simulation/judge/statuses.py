@@ -74,11 +74,11 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         return _may_wait(claim, objects, ownership)
     if accepted["reason"] == "RecordSetConflict":
         others = (each for each in objects.claims.values() if each.key.name == claim.key.name and each is not claim)
-        has_rival = any(claim.is_preview or not (other.is_preview or _is_free(other, claim)) for other in others)
+        has_rival = any(claim.is_preview or _keeps_out(other, claim, ownership) for other in others)
         return has_rival or claim.taken_until == inf
     if accepted["reason"] == "NotAllowedByZone":
         return refusals.is_not_allowed(claim, objects)
-    is_refused = accepted["status"] == "False" or _is_reserved(claim, objects) or _awaits_frozen_copy(claim, objects)
+    is_refused = _is_refused(accepted, objects) or _is_reserved(claim, objects) or _awaits_frozen_copy(claim, objects)
     return is_refused or _has_result(claim, programmed, objects, ownership)
 
 
@@ -95,9 +95,20 @@ def _awaits_frozen_copy(claim: Claim, objects: Objects) -> bool:
     return objects.has_frozen_copies and claim.placed_at == inf and any(each is not claim for each in copies)
 
 
-def _is_free(old: Claim, new: Claim) -> bool:
-    """A waiting record is no conflict for its own namespace."""
-    return old.released_at < inf and old.namespace == new.namespace
+def _is_refused(accepted: Document, objects: Objects) -> bool:
+    is_open = (
+        objects.zone_deleted_at == inf and condition(objects.zone.get("status", {}), "Accepted")["status"] == "True"
+    )
+    return accepted["status"] == "False" and not (accepted["reason"] == "ZoneNotAccepted" and is_open)
+
+
+def _keeps_out(owner: Claim, new: Claim, ownership: Ownership) -> bool:
+    """Only what has entered the ledger owns a name. A waiting record is no conflict for its own namespace."""
+    is_own = owner.namespace == new.namespace
+    if owner.placed_at == inf or (is_own and owner.released_at < inf):
+        return False
+    shares_clients = not is_own and owner.shares_clients_with(new)
+    return shares_clients or owner.key.group == new.key.group or ownership.excludes(owner.key, new.key)
 
 
 def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership: Ownership) -> bool:
@@ -121,8 +132,9 @@ def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership:
 def _has_obstacle(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     if claim.key.member:
         return groups.has_obstacle(claim, objects, ownership) or _follows_a_deletion(claim, objects)
-    at_name = (each for each in ownership.records.values() if each.key.name == claim.key.name)
-    return not all(ownership.is_surely_of(each, claim) for each in at_name)
+    records = ownership.records.values()
+    in_the_way = (record for record in records if record.key == claim.key or ownership.excludes(record.key, claim.key))
+    return not all(ownership.is_surely_of(record, claim) for record in in_the_way)
 
 
 def _forecast(claim: Claim, ownership: Ownership) -> str:

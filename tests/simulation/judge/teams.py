@@ -1,9 +1,9 @@
-"""When a protected Zone may give a name to another namespace."""
+"""When a Zone may give a name to another namespace."""
 
 from collections.abc import Iterator
 from math import inf
 
-from tests.simulation.judge.delays import due_at
+from tests.simulation.judge.delays import ROUNDING, due_at
 from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.judge.ownership import Ownership
 from tests.simulation.judge.writes import Finding
@@ -21,10 +21,27 @@ def early_entries(new: Claim, objects: Objects, ownership: Ownership) -> Iterato
             yield "One owner", f"{new} got addresses at the name of {old}"
 
 
+def find_passed_over(new: Claim, objects: Objects) -> Iterator[Finding]:
+    """Find an older claim that asks for exactly the same, if the one that enters has no earlier right to the name."""
+    near = [claim for claim in (*objects.claims.values(), *objects.former) if claim.key.name == new.key.name]
+    earlier = {claim.namespace for claim in near if claim.placed_at < inf}
+    if new.adopts or new.namespace in earlier or any(claim.document["metadata"].get("labels") for claim in near):
+        return  # pipelines and followers name a successor themselves
+    for older in near:
+        is_alike = older.key == new.key and older.namespace not in earlier and older.gone_at == inf
+        is_waiting = older.condition("Accepted")["reason"] == "RecordSetConflict" and not older.adopts
+        is_older = older.real_since + ROUNDING < new.real_since
+        if is_alike and is_waiting and is_older and all(objects.admissions(older, older.real_since)):
+            yield "One owner", f"{new} got its name before the older {older}"
+
+
 def _has_its_name(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
-    """A held record is not due."""
-    if claim.may_be_retained or ownership.owners[claim.key] != {claim} or not ownership.ours_at(claim.key):
+    """A held record is not due, and one that a protected Zone keeps never is."""
+    if ownership.owners[claim.key] != {claim} or not ownership.ours_at(claim.key):
         return False
+    if claim.may_be_retained:
+        is_reserved = claim.released_at < inf and objects.is_protected(claim.deleted_at)
+        return is_reserved and objects.noticed(claim.kept_since, objects.now)
     is_held = not claim.tokens & objects.confirmed and objects.noticed(claim.held_since, objects.now)
     return is_held or _must_be_held(claim, objects, ownership) or objects.now < due_at(claim, objects)
 

@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
-from tests.simulation.judge.delays import came_back_in_time, due_at, is_protected
+from tests.simulation.judge.delays import came_back_in_time, is_protected
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names, markers_at
 from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects, Version, is_copy
 from tests.simulation.judge.ownership import Ownership, content
-from tests.simulation.judge.refusals import REFUSALS
+from tests.simulation.judge.ranking import is_outranked
 from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.records import Key, at, beside, misfits
 from tests.simulation.world.zone import Write
@@ -203,10 +203,13 @@ class KeyWrite:
         """A record that a protected Zone keeps for its namespace may still be replaced."""
         sent_at = self.write.sent_at
         is_taken_over = self.is_replaced and any(each.waits_since < inf for each in self.owners)
-        if not is_taken_over and not any(
+        is_asked_for = is_taken_over or any(
             each.may_be_deleted and not self.objects.noticed(min(each.stopped_since, each.kept_since), sent_at)
             for each in self.owners
-        ):
+        )
+        is_zone_confirmed = self.ownership.zone.deletes and self.objects.zone_deleted_at < self.objects.confirmed_at
+        is_reserved = any(owner.kept_since < inf and owner.released_at < inf for owner in self.owners)
+        if not is_asked_for and not Excuse.KEPT_GOES_WITH_ZONE.covers(is_zone_confirmed and is_reserved):
             yield "Every deletion was asked for", f"nobody asked for the deletion of {self.key}"
 
     def _was_confirmed(self) -> Iterator[Finding]:
@@ -248,9 +251,11 @@ class KeyWrite:
         objects = self.objects
         is_open = not olds or not all(is_protected(old, objects) for old in olds)
         is_ending = objects.zone_deleted_at < inf or new.namespace in objects.terminating
-        is_passed_over = is_open and any(self._passes_over(old, new) for old in olds if old.namespace != new.namespace)
+        foreign = [old for old in olds if old.namespace != new.namespace]
+        is_passed_over = is_open and any(self._passes_over(old, new) for old in foreign)
         return (
             Excuse.GAP_AT_THE_END.covers(is_open and is_ending)
+            or any(is_outranked(self, old, new) for old in foreign)
             or Excuse.GAP_BETWEEN_NAMESPACES.covers(is_passed_over)
             or Excuse.MEMBERS_DELETED_UNSEEN.covers(self.key.member and self._had_other_members())
         )
@@ -269,29 +274,7 @@ class KeyWrite:
         if is_protected(old, self.objects):
             came_in_time = came_in_time or came_back_in_time(old, new, self.objects, sent_at)
         if new.namespace != old.namespace:
-            is_refused = new.condition("Accepted")["reason"] == "InvalidProvider" or self._has_rival(new, old)
-            is_admitted = is_admitted and not (is_refused or old.is_challenge or self._must_go(old, new))
+            is_admitted = (
+                is_admitted and new.condition("Accepted")["reason"] != "InvalidProvider" and not old.is_challenge
+            )
         return came_in_time and is_admitted
-
-    def _must_go(self, old: Claim, new: Claim) -> bool:
-        """A team's blocked claim cannot keep up another team's record that a person wants to be gone now."""
-        is_blocked = new.condition("Programmed")["reason"] in {"ProviderConflict", *REFUSALS}
-        is_blocked |= new.key.type == "DS" and not at(self.write.after, Key(new.key.name, "NS"))
-        has_no_delay = old.may_be_immediate or not is_protected(old, self.objects)
-        return is_blocked and (has_no_delay or old.wait_ended_at <= self.write.sent_at)
-
-    def _has_rival(self, new: Claim, old: Claim) -> bool:
-        """Return True if a third claim still had the name when the old one was due, so that the new one was refused."""
-        claims = (*self.objects.claims.values(), *self.objects.former)
-        return any(
-            each.key.group == new.key.group
-            or self.provider.excludes(each.key, new.key)
-            or (each.shares_clients_with(new) and each.namespace != new.namespace)
-            for each in claims
-            if each not in (old, new) and each.placed_at < inf and _has_name_until(each) > due_at(old, self.objects)
-        )
-
-
-def _has_name_until(claim: Claim) -> float:
-    """A deleted claim whose policy is not Delete keeps its name as long as it exists."""
-    return claim.deleted_at if claim.deletion_policy == "Delete" else claim.gone_at

@@ -1,0 +1,172 @@
+"""A record stays for another namespace's RecordSet that could enter, unless a promise of a higher rank forbids that."""
+
+import asyncio
+from contextlib import closing
+from unittest.mock import patch
+
+import pytest
+
+from core_controller.zoneunit.plan.placement import ItemPlacement
+from tests.simulation.helpers import WWW, answers, publish
+from tests.simulation.simulation import Simulation
+
+OLD, NEW = ["192.0.1.1"], ["192.0.2.1"]
+
+
+def test_a_record_stays_for_another_namespace_while_the_class_names_another_account() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.time.wait(5)
+        s.admin.point_at_other_account(5)
+        s.tenants.delete(WWW)
+        s.time.wait(400)
+        assert answers(s) == NEW
+
+
+def test_a_name_keeps_an_answer_when_another_namespace_asks_for_both_an_aaaa_and_a_cname() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.create("team-b", "www", "AAAA")
+        s.tenants.create("team-b", "www", "CNAME")
+        s.time.wait(40)
+        s.tenants.delete(WWW)
+        s.time.wait(400)
+        assert (answers(s), answers(s, type_="AAAA")) == ([], ["2001:db8::1:1"])
+
+
+def test_a_record_goes_back_without_a_gap_if_its_new_owner_leaves_before_reads_show_the_hand_over() -> None:
+    with Simulation("cloudflare", protected=True) as s:
+        s.owner.protect("1m")
+        publish(s, "api", "www")
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.tenants.delete(WWW)
+        s.provider.lag(200)
+        s.time.wait(62)
+        s.tenants.apply_again(WWW)
+        s.time.wait(1)
+        s.tenants.recreate("team-b/www-a", "shop")
+        s.time.wait(400)
+        assert answers(s) == OLD
+
+
+def test_a_record_stays_for_a_record_set_whose_object_name_is_still_in_the_ledger() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        publish(s, "www", "api")
+        s.tenants.delete(WWW)
+        s.time.wait(100)
+        s.provider.lose_call("write")
+        s.tenants.create("team-b", "shop", "A")
+        s.time.wait(5)
+        s.tenants.recreate("team-b/shop-a", "www")
+        s.time.wait(300)
+        assert answers(s) == OLD
+
+
+def test_an_own_txt_replaces_a_cname_at_once_and_another_namespaces_address_follows() -> None:
+    with Simulation("route53", protected=True) as s:
+        s.tenants.create("team-b", "www", "CNAME")
+        s.time.wait(60)
+        publish(s, "www")
+        s.tenants.replace("team-b/www-cname", "TXT")
+        s.time.wait(5)
+        assert answers(s, type_="TXT") == ["text-2-1"]
+        s.time.wait(400)
+        assert answers(s) == OLD
+
+
+def test_an_own_address_replaces_a_cname_and_another_namespaces_txt_follows() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        s.tenants.create("dns", "api", "CNAME")
+        s.tenants.create("dns", "shop", "A")
+        s.tenants.create("team-a", "api", "TXT")
+        s.time.wait(90)
+        s.tenants.recreate("dns/shop-a", "api")
+        s.tenants.delete("dns/api-cname")
+        s.time.wait(400)
+        assert (answers(s, "api"), answers(s, "api", "TXT")) == (OLD, ["text-1-1"])
+
+
+def test_an_immediate_aaaa_goes_although_its_waiting_a_keeps_another_namespace_out() -> None:
+    with Simulation("route53", protected=True) as s:
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.create("team-a", "www", "AAAA")
+        s.time.wait(5)
+        s.tenants.create("team-b", "www", "AAAA", series=3)
+        s.tenants.delete(WWW)
+        s.tenants.delete_at_once("team-a/www-aaaa")
+        s.time.wait(60)
+        assert (answers(s), answers(s, type_="AAAA")) == (OLD, [])
+
+
+def test_the_second_namespace_gets_the_name_if_the_provider_refuses_the_first() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("dns", "www", "CNAME")
+        s.time.wait(5)
+        s.tenants.create("team-b", "www", "DS")
+        s.time.wait(5)
+        publish(s, "www")
+        s.tenants.delete("dns/www-cname")
+        s.time.wait(10)
+        assert answers(s) == OLD
+
+
+def test_an_immediate_deletion_does_not_wait_for_the_delay_of_another_record() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        s.tenants.create("team-a", "www", "TXT")
+        publish(s, "www")
+        s.tenants.delete("team-a/www-txt")
+        s.tenants.delete_at_once(WWW)
+        s.tenants.create("team-b", "www", "CNAME")
+        s.time.wait(30)
+        assert answers(s) == []
+
+
+def test_a_new_type_beside_a_waiting_record_is_refused_in_a_deleted_ledger() -> None:
+    with Simulation("route53", protected=True) as s:
+        publish(s, "www", "api")
+        s.owner.delete_zone(with_ledger=True)
+        s.time.wait(15)
+        s.tenants.replace(WWW, "AAAA")
+        s.time.wait(60)
+        assert s.world.judge.objects.claims["team-a", "www-aaaa"].condition("Accepted")["reason"] == "ZoneNotAccepted"
+
+
+def test_a_record_stays_if_it_is_kept_just_as_its_record_set_is_released_for_a_refused_successor() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("team-b", "www", "TXT")
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(40)
+        s.tenants.delete(WWW)
+        s.tenants.create("team-a", "www", "CNAME")
+        s.time.wait(0.03)
+        s.owner.keep()
+        s.time.wait(30)
+        s.tenants.delete("team-a/www-cname")
+        s.time.wait(400)
+        assert answers(s) == OLD
+
+
+@pytest.mark.parametrize("seconds", [0.01, 0.02, 0.03])
+def test_a_protected_record_stays_if_it_is_kept_just_as_its_record_set_is_released(seconds: float) -> None:
+    with Simulation("route53", protected=True) as s:
+        publish(s, "www")
+        s.tenants.delete(WWW)
+        s.time.wait(seconds)
+        s.owner.keep()
+        s.time.wait(400)
+        assert answers(s) == OLD
+
+
+@pytest.mark.parametrize(("protected", "stays_for"), [(False, 10), (True, 900)])
+def test_a_record_set_that_never_enters_keeps_no_record_for_good(stays_for: int, *, protected: bool) -> None:
+    """The judge knows no record set that is too large for the ledger, so it is not asked."""
+    s = Simulation("route53", protected=protected)
+    with closing(s.time):
+        publish(s, "www")
+        s.tenants.create("team-b", "www", "A", series=2)
+        with patch.object(ItemPlacement, "can_hold", return_value=False):
+            s.tenants.delete(WWW)
+            for seconds, expected in ((stays_for - 5, OLD), (15, [])):
+                s.world.clock.loop.run_until_complete(asyncio.sleep(seconds))
+                assert answers(s) == expected
