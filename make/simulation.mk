@@ -1,11 +1,11 @@
 ##@ The simulation
 
-.PHONY: simulation simulation-seeds simulation-others simulate mutations traces
+.PHONY: simulation simulation-seeds simulation-others simulate enumerations mutations traces
 
 SEEDS := no_story_breaks_a_promise and not route53
 
 # The order in which Python walks through a set decides some races, so a story repeats only with the same hashes.
-simulation simulation-seeds simulation-others simulate mutations: export PYTHONHASHSEED := 0
+simulation simulation-seeds simulation-others simulate enumerations mutations: export PYTHONHASHSEED := 0
 simulation: $(VENV) ## the simulation with fixed seeds, and the stories that once broke a promise
 	$(call say,simulation)
 	@$(PYTEST) --numprocesses=auto --dist=worksteal tests/simulation
@@ -21,6 +21,10 @@ simulation-others: $(VENV)
 simulate: $(VENV) ## the simulation with new seeds: MINUTES=30; MINUTES=0 SEED=n PROVIDER=kind plays one story again
 	$(call say,simulation for $(MINUTES) minutes)
 	@$(PY) -u -m tests.simulation.hunt --minutes $(MINUTES) $(if $(SEED),--seed $(SEED)) $(if $(PROVIDER),--provider $(PROVIDER))
+
+enumerations: $(VENV) ## all small worlds, and FAULTS=2 of each subject with one fault at each call; SUBJECT=name chooses one
+	$(call say,small worlds)
+	@$(PY) -u -m tests.simulation.enumerations.run $(call given,SUBJECT,subject) $(call given,FAULTS,faults)
 
 mutations: $(VENV) ## switch off one safety rule at a time; the simulation must notice each. RULE=word chooses some
 	$(call say,safety rules switched off)

@@ -7,7 +7,7 @@ import secrets
 import sys
 import time
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Executor, ProcessPoolExecutor, wait
 from functools import partial
 from itertools import count, cycle, islice, repeat
@@ -17,12 +17,12 @@ from random import Random
 from libdnsapi.api._lifecycle import LIFE_CYCLE, TRANSITIONS
 from tests.simulation.authors.kinds import KINDS, SHORT
 from tests.simulation.judge.exceptions import Excuse
-from tests.simulation.search import Failure, Search, search
+from tests.simulation.search import ALL_KINDS, SMALL_WORLDS, Failure, Search, search
 
 SHORTENING = 30
 """Seconds that a long run spends on making the story of one finding shorter."""
-BETWEEN_LONG = ("short", "short-orders", *("short-races", "short-restores", "short-races") * 2)
-"""The stories between two long ones. They take about three quarters of the time."""
+BETWEEN_LONG = ("short", SMALL_WORLDS, "short-races", "short-restores", SMALL_WORLDS, "short-orders", "short-races")
+"""One of these follows each long story. Long ones get most of the time, because they find most faults."""
 
 
 class Tally:
@@ -30,7 +30,7 @@ class Tally:
 
     def __init__(self) -> None:
         self.counts, self.excuses = Counter[str](), Counter[str]()
-        self.findings: dict[str, list[Failure]] = defaultdict(list)
+        self.failures: list[Failure] = []
         self.missed = set(TRANSITIONS)
 
     def add(self, found: Search) -> None:
@@ -38,7 +38,14 @@ class Tally:
         self.excuses.update(found.excuses)
         self.missed -= found.transitions
         if found.failure:
-            self.findings[found.failure.signature].append(found.failure)
+            self.failures.append(found.failure)
+
+    def report_findings(self, pool: Executor, seconds: float) -> int:
+        """Shorten every failed story, and print one for each distinct finding. Return the exit status."""
+        findings = group_failures(pool.map(partial(Failure.shorten, seconds=seconds), self.failures))
+        for number, alike in enumerate(findings, 1):
+            print(f"\nFinding {number} of {len(findings)}, in {len(alike)} stories: {alike[0]}\n\n{alike[0].story}")
+        return 1 if findings else 0
 
     def coverage(self) -> Iterator[str]:
         yield f"The stories missed {len(self.missed)} of the {len(TRANSITIONS)} transitions of a ledger item."
@@ -48,7 +55,14 @@ class Tally:
 
     def __str__(self) -> str:
         counts = (f"{number:,} {what}" for what, number in sorted(self.counts.items()))
-        return f"{', '.join(counts)}, {len(self.findings)} distinct findings"
+        return f"{', '.join(counts)}, {len(self.failures)} failed"
+
+
+def group_failures(failures: Iterable[Failure]) -> list[list[Failure]]:
+    findings = defaultdict(list)
+    for failure in failures:
+        findings[failure.signature].append(failure)
+    return [*findings.values()]
 
 
 def schedule(seed: int) -> Iterator[tuple[str, int]]:
@@ -56,8 +70,8 @@ def schedule(seed: int) -> Iterator[tuple[str, int]]:
     long = [each for each in KINDS if each not in SHORT]
     Random(seed).shuffle(long)  # noqa: S311 — no secret
     # Authors choose their variants by remainders of the seed, so each kind needs consecutive seeds.
-    seeds = {kind: count(seed) for kind in KINDS}
-    return ((kind, next(seeds[kind])) for each in cycle(long) for kind in (each, *BETWEEN_LONG))
+    seeds = {kind: count(seed) for kind in ALL_KINDS}
+    return ((kind, next(seeds[kind])) for pair in zip(cycle(long), cycle(BETWEEN_LONG)) for kind in pair)
 
 
 def collect_rarely() -> None:
@@ -82,7 +96,7 @@ def main(arguments: list[str]) -> int:
         "--minutes", type=float, default=10, help="0 plays one story, and makes it as short as possible"
     )
     parser.add_argument("--seed", type=int, default=secrets.randbelow(10**9), help="the first seed; default: a new one")
-    parser.add_argument("--provider", choices=KINDS, help="the kind of story; default: all, in turn")
+    parser.add_argument("--provider", choices=ALL_KINDS, help="the kind of story; default: all, in turn")
     options = parser.parse_args(arguments)
     stories = zip(repeat(options.provider), count(options.seed)) if options.provider else schedule(options.seed)
     tally, began, workers = Tally(), time.monotonic(), (os.cpu_count() or 1) if options.minutes else 1
@@ -91,16 +105,13 @@ def main(arguments: list[str]) -> int:
             tally.add(found)
             if found.failure or tally.counts["stories"] % 200 == 0:
                 print(f"{(time.monotonic() - began) / 60:5.1f} min: {found.failure or tally}")
-        examples = [min(alike, key=lambda each: len(each.story.steps)) for alike in tally.findings.values()]
-        reports = pool.map(partial(Failure.report, seconds=SHORTENING if options.minutes else inf), examples)
-        for number, (alike, report) in enumerate(zip(tally.findings.values(), reports, strict=True), 1):
-            print(f"\nFinding {number}, in {len(alike)} of the stories: {report}")
+        status = tally.report_findings(pool, SHORTENING if options.minutes else inf)
     if options.minutes:
         print("Stories in which the judge made each exception:")
         print(*(f"{tally.excuses[each.name]:7,} {each.name}" for each in Excuse), sep="\n")
         print(*tally.coverage(), sep="\n")
     print(f"{tally}. The first seed was {options.seed}.")
-    return 1 if tally.findings else 0
+    return status
 
 
 if __name__ == "__main__":

@@ -120,10 +120,13 @@ class Story:
         return None
 
     def shortest(self, promise: str, seconds: float = inf) -> "Story":
-        """Leave out all steps without which the same promise breaks: those of a name, then many, then each."""
+        """Leave out all steps without which the same promise breaks: those of a name or an action, many, each."""
         story, until = self, time.monotonic() + seconds
         for name in MORE_NAMES:
             story = story._with([each for each in story.steps if not re.search(rf"\b{name}\b", str(each))], promise)
+        for action in sorted({each.action for each in story.steps} - {"time.wait"}):
+            if time.monotonic() < until:
+                story = story._with([each for each in story.steps if each.action != action], promise)
         for size in (32, 16, 8, 4, 2, 1, 1):
             for end in range(len(story.steps), 0, -size):
                 if time.monotonic() > until:

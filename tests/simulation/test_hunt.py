@@ -9,24 +9,33 @@ import pytest
 
 from tests.simulation.authors.kinds import KINDS
 from tests.simulation.authors.short import OrdersAuthor
-from tests.simulation.hunt import BETWEEN_LONG, Tally, play, schedule
+from tests.simulation.hunt import BETWEEN_LONG, Tally, group_failures, play, schedule
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.mutations import MUTATIONS
-from tests.simulation.search import Failure, Search, search
+from tests.simulation.search import Failure, search
 from tests.simulation.simulation import Simulation
-from tests.simulation.story import TOO_LONG, Story, limited_cpu
+from tests.simulation.story import TOO_LONG, Story, limited_cpu, step
 
 
 def test_findings_that_differ_only_in_names_and_times_count_as_one() -> None:
-    tally = Tally()
-    for finding in (
+    findings = (
         ("No orphan", "at 1.00 s, team-a/www-a is gone, and its record is not: www.example.com A 300 192.0.2.1"),
         ("No orphan", "at 9.50 s, dns/api-txt is gone, and its record is not: api.example.com TXT 60 text-1-1"),
         ("No orphan", "at 1.00 s, a second zone was created"),
-    ):
-        tally.add(Search(failure=Failure("route53", 0, Story("route53", {}), BrokenPromiseError(*finding))))
-    assert [*map(len, tally.findings.values())] == [2, 1]
+    )
+    failures = (Failure("", Story("route53", {}), BrokenPromiseError(*finding)) for finding in findings)
+    assert [*map(len, group_failures(failures))] == [2, 1]
+
+
+def test_findings_with_one_message_count_apart_if_their_stories_need_other_steps() -> None:
+    gap = BrokenPromiseError("No gap", "a record was deleted")
+    stories = (
+        [step("tenants.delete", "team-a/www-a")],
+        [step("time.wait", 5), step("tenants.delete", "dns/api-txt")],
+        [step("provider.lose_answer"), step("tenants.delete", "team-a/www-a")],
+    )
+    assert [*map(len, group_failures(Failure("", Story("route53", {}, steps), gap) for steps in stories))] == [2, 1]
 
 
 def test_a_run_goes_on_after_a_finding() -> None:

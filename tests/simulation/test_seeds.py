@@ -9,7 +9,7 @@ import yaml
 from tests.simulation.authors.kinds import KINDS
 from tests.simulation.hunt import SHORTENING
 from tests.simulation.mutations import MUTATIONS, Mutation, kept_story
-from tests.simulation.search import Search, search
+from tests.simulation.search import ALL_KINDS, Search, search
 
 STORIES = 20
 SEEDS = dict.fromkeys(KINDS, range(3)) | {
@@ -104,7 +104,7 @@ def test_no_seed_that_notices_a_rule_is_left_to_the_repetitions() -> None:
 @pytest.mark.parametrize("mutation", MUTATIONS, ids=lambda each: each.rule)
 def test_each_mutation_still_fits_the_source(mutation: Mutation) -> None:
     with mutation.applied():
-        assert mutation.provider in KINDS
+        assert mutation.provider in ALL_KINDS
         assert not mutation.story or kept_story(mutation.story)
 
 

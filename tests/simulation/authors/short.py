@@ -135,9 +135,7 @@ class ShortAuthor(Author):
             yield step(permission, allowed=False), step(permission, allowed=True)
         yield (step("owner.keep"),)
         yield (step("tenants.delete_namespace", one("team-a", "team-b")),)
-        # With protection, too many stories would end in a fault of test_known_short_faults.py.
-        with_ledger = one(False, True) and not self._objects.was_protected
-        yield step("owner.delete_zone", with_ledger=with_ledger), step("owner.create_zone")
+        yield step("owner.delete_zone", with_ledger=one(False, True)), step("owner.create_zone")
         if self.options["protected"]:
             yield step("owner.unprotect"), step("owner.protect", one(*DELAYS))
             yield (step("owner.end_wait", *one([], [one(*self._names).name])),)

@@ -399,3 +399,32 @@
   old: generation > 1 and
   new: generation > 1 or
   provider: short-restores
+
+# Contests for one name
+- rule: A record stays until the other namespace has entered
+  function: core.plan.deletion.handovers:_patient
+  old: name.snapshot.now < entry_deadline(name.snapshot, item)
+  new: 'False'
+  provider: contests
+  story: test_a_record_goes_back_without_a_gap_if_its_new_owner_leaves_before_reads_show_the_hand_over
+- rule: An immediate deletion does not wait for the delay of another record
+  function: core.plan.deletion.handovers:_patient
+  old: if is_soon or
+  new: if True or
+  provider: contests
+- rule: The oldest RecordSet gets a free name
+  function: core.plan.deletion.handovers:offer_due_records
+  old: age(new))
+  new: new.claim.key)
+  provider: contests
+- rule: A lone standby does not replace a waiting main record
+  function: core.plan.ownership.successors:are_standbys
+  old: if not successors or
+  new: if True or
+  provider: groups
+- rule: A uid keeps a record whose RecordSet has just gone
+  function: core.plan.deletion.reservations:is_to_keep
+  old: uid in listed_uids(request)
+  new: 'False'
+  provider: returns
+  story: test_a_record_stays_if_it_is_kept_just_as_its_record_set_is_released_for_a_refused_successor

@@ -86,4 +86,5 @@ class Network:
         for accident in waiting:
             if accident.skip < 0:
                 self.accidents.remove(accident)
+                self.counts["accidents"] += route != "history"  # that one only accompanies one of the engine
                 await accident.happen(request)

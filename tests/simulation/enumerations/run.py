@@ -1,0 +1,44 @@
+"""`make enumerations`: plays all small worlds, and some of them again with one fault at each call."""
+
+import argparse
+import sys
+from concurrent.futures import ProcessPoolExecutor, as_completed
+from itertools import count
+
+from tests.simulation.enumerations.worlds import SUBJECTS, add_fault, list_faults, list_stories, list_worlds
+from tests.simulation.hunt import SHORTENING, Tally, collect_rarely
+from tests.simulation.search import Search, search
+from tests.simulation.story import Step
+
+
+def try_each_call(subject: str, number: int, fault: Step) -> Search:
+    """Play one world with the fault at its first call, then at its second, and so on until no call is left."""
+    found = Search()
+    for call in count():
+        found.play(add_fault(list_worlds(subject)[number], fault, call), f"world {number} of {subject}")
+        if found.failure or found.counts["accidents"] <= call:
+            break
+    return found
+
+
+def main(arguments: list[str]) -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--subject", choices=SUBJECTS, help="default: all")
+    parser.add_argument("--faults", type=int, default=2, help="how many worlds of each subject get faults")
+    options, tally = parser.parse_args(arguments), Tally()
+    with ProcessPoolExecutor(initializer=collect_rarely) as pool:
+        for subject in [options.subject] if options.subject else SUBJECTS:
+            worlds = len(list_worlds(subject))
+            jobs = [pool.submit(search, subject, [seed]) for seed in range(len(list_stories(subject)))]
+            for number in range(min(options.faults, worlds)):
+                jobs += (pool.submit(try_each_call, subject, number, fault) for fault in list_faults(subject))
+            for job in as_completed(jobs):
+                tally.add(found := job.result())
+                if found.failure:
+                    print(found.failure)
+            print(f"{subject}: {worlds:,} worlds. So far: {tally}")
+        return tally.report_findings(pool, SHORTENING)
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

@@ -1,0 +1,39 @@
+"""The small worlds. `.ci/run` plays the first stories of each subject, and `make test-all` the others."""
+
+import pytest
+
+from tests.simulation.enumerations.run import try_each_call
+from tests.simulation.enumerations.worlds import AT_ONE_NAME, FAULTS, SUBJECTS, list_stories, list_worlds
+from tests.simulation.story import Step, Story
+from tests.simulation.test_seeds import play
+
+FIRST = 16
+
+
+@pytest.mark.parametrize("subject", SUBJECTS)
+def test_the_first_small_worlds_keep_the_promises(subject: str) -> None:
+    play(subject, range(FIRST))
+
+
+@pytest.mark.repetition
+@pytest.mark.parametrize("subject", SUBJECTS)
+def test_all_other_small_worlds_keep_the_promises(subject: str) -> None:
+    play(subject, range(FIRST, len(list_stories(subject))))
+
+
+@pytest.mark.parametrize("fault", FAULTS, ids=str)
+@pytest.mark.parametrize(
+    "subject", [name if name == "contests" else pytest.param(name, marks=pytest.mark.repetition) for name in SUBJECTS]
+)
+def test_a_small_world_keeps_the_promises_with_a_fault_at_each_call(subject: str, fault: Step) -> None:
+    found = try_each_call(subject, 0, fault)
+    assert found.failure is None, found.failure.report()
+    assert found.counts["stories"] - 1 == found.counts["accidents"] > 0
+
+
+@pytest.mark.parametrize("subject", AT_ONE_NAME)
+def test_worlds_that_are_played_side_by_side_lose_no_step(subject: str) -> None:
+    def count_own_steps(stories: list[Story]) -> int:
+        return sum(str(story).count("s.tenants.") + str(story).count("s.stranger.") for story in stories)
+
+    assert count_own_steps(list_stories(subject)) == count_own_steps(list_worlds(subject))
