@@ -88,15 +88,16 @@ def _if_it_goes(name: NamePair, copy: RecordSet) -> Decision | None:
 
 
 def _rescue(name: NamePair, original: Entry) -> writes.Write | None:
-    """Keep a name answering whose copy or override was deleted, while the leader's content is not to be copied."""
+    """Keep a name answering whose copy or override was deleted, while the leader's content is not to be copied.
+
+    A deleted copy comes back as it was. Anything else gets the accepted content, unless that may be a backup's.
+    """
     item, key = original.item, set_key(original.item)
     waiting = [one.item for one in name.facts.entries.values() if one.ends and key.conflicts_with(set_key(one.item))]
     if key in name.copies or not waiting or name.overrides(item):
         return None
-    spec, is_owned = (
-        _wanted(name, item, None),
-        original.is_live or original.place.reason == Reason.PROVIDER_INVALID_REQUEST,
-    )
+    spec = _wanted(name, item, None)
+    is_owned = item.restored is None or original.is_live or original.place.reason == Reason.PROVIDER_INVALID_REQUEST
     earlier = next((one for one in waiting if one.key == writes.copy_key(name.follower, item)), None)
     if isinstance(spec, NotCopied) or not (earlier or is_owned):
         return None
@@ -154,10 +155,8 @@ def _lacking(
 def _deletion(name: NamePair, copy: RecordSet, *, is_replaced: bool) -> writes.Write | None:
     ending = name.facts.endings.get(set_key(copy.spec))
     match ending.outcome if ending is not None and ending.original == copy.original_key else None:
-        case Outcome.DELETED if is_replaced:
-            return writes.delete(copy, policy=IMMEDIATE, successor_in=name.follower.namespace)
         case Outcome.DELETED:
-            return writes.delete(copy, policy=IMMEDIATE)
+            return writes.delete(copy, policy=IMMEDIATE, successor_in=name.follower.namespace if is_replaced else None)
         case Outcome.RETAINED:
             return writes.delete(copy, policy=RETAIN)
         case _:

@@ -158,6 +158,12 @@ def test_a_copy_that_is_deleted_during_a_pause_comes_back_without_the_edit_that_
     assert write.body["spec"]["a"] == {"addresses": ["192.0.2.1"]}
 
 
+@pytest.mark.parametrize(("fields", "expected"), [({}, "Create"), (RESTORED, "OTHER")])
+def test_a_deleted_override_gets_a_conflicting_edit_but_nothing_from_a_backup(fields: dict, expected: str) -> None:
+    original, override = entry(reason="ProviderConflict", **fields), entry("team/own", deletionRequested=True)
+    assert outcome(NameFacts("www", (original,), {override.item.key: override})) == [expected]
+
+
 def test_a_team_is_warned_if_an_override_hides_its_record() -> None:
     override = entry("dns/own", **CNAME)
     ((found, _),) = plan_name(pair(), NameFacts("www", (entry(),), {override.item.key: override}))
