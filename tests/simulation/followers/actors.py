@@ -46,7 +46,8 @@ class Follower(Cluster):
     def apply(self, *originals: str) -> None:
         """Apply these manifests to the follower too, as a team does during a move."""
         for each in originals:
-            if (spec := self.tenants._spec(each)) and "options" not in spec:
+            spec = self.tenants._spec(each)
+            if spec and ("options" not in spec or spec["provider"] == self.world.reference):
                 place = {"zoneRef": FOLLOWER._asdict(), "provider": self.world.reference}
                 spec.pop("adoption", None)
                 self.tenants.put(ObjectKey.parse(f"{each}-f"), spec | place)

@@ -77,7 +77,7 @@ class PairAuthor(Author):
             (2, step("follower.edit_copy", name)),
             (3, step("follower.delete_copy", one(name, name, ""))),
             (5, step("follower.override", one(namespace, namespace, "dns", "team-b"), name, one(type_, "CNAME", "A"))),
-            (6 * bool(own and follows), step("follower.tenants.delete", one(*own or [""]))),
+            (6 * bool(own), step("follower.tenants.delete", one(*own or [""]))),
             (1, step("follower.unfollow")),
             (20 * (not follows), step("follower.follow")),
             (0.5, step("follower.owner.pause")),
@@ -120,6 +120,14 @@ class GroupsPairAuthor(PairAuthor, GroupsAuthor):
     """Routing groups are copied within one provider."""
 
     LEADERS = FOLLOWERS = ("route53",)
+
+    def _at_follower(self, leader: Objects, follower: Objects) -> Iterator[Step]:
+        """A team also tries out some of its members at the follower."""
+        yield from super()._at_follower(leader, follower)
+        members = [str(each) for each in leader.claims.values() if each.key.member and self.one(False, True)]
+        if members and self.one(False, True):
+            yield from (step("follower.apply", *members), step("time.wait", self.one(*PAUSES)))
+            yield step("follower.tenants.delete", *(f"{member}-f" for member in members))
 
 
 class RestoredPairAuthor(PairAuthor, RestoresAuthor):

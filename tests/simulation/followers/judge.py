@@ -6,10 +6,11 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from tests.simulation.followers.originals import Originals, Timeline, competes, contests, following, is_deleted
-from tests.simulation.followers.results import Results
+from tests.simulation.followers.results import ENDS, Results
 from tests.simulation.followers.serving import ServingJudge
 from tests.simulation.followers.world import Side
 from tests.simulation.judge.delays import LATEST_WRITE
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.judge.objects import Claim, Document, _annotation, condition, content_of, is_copy, key_of
 from tests.simulation.judge.ownership import changed_keys
@@ -33,6 +34,8 @@ class PairJudge:
         self.last_write = 0.0
         self.is_restored = self.is_unmarked = False
         self._frozen, self._may_adopt = Timeline(first=True), Timeline()
+        self._leaderless = Timeline(first=True)
+        """Whether more than a pause freezes the copies."""
         self._overrides = Timeline(first=set())
         """The namespace and record set of each RecordSet that was written for the follower."""
         self._claims: dict[str, Document] = {}
@@ -96,9 +99,10 @@ class PairJudge:
 
     def _zones_changed(self) -> None:
         leader, follower, now = self._leader.document, self._follower.document, self.objects.now
-        leads = leader and not is_deleted(leader) and _annotation(leader, "paused") != "true"
+        leads = leader and not is_deleted(leader) and "follows" in follower.get("spec", ())
         leads = leads and all(_annotation(each, "restore") != "review" for each in self._leader.stored(ZONE_UNITS))
-        self._frozen.note(now, value=not (leads and follower and "follows" in follower["spec"]))
+        self._leaderless.note(now, value=not leads)
+        self._frozen.note(now, value=not leads or _annotation(leader, "paused") == "true")
         self.objects.has_frozen_copies = self.is_frozen and "follows" in follower.get("spec", ())
         is_filling = following(follower).get("state", "Filling") == "Filling"
         self._may_adopt.note(now, value=is_filling or _annotation(follower, "allow-adoption") == "true")
@@ -111,7 +115,7 @@ class PairJudge:
         if not self.judges_the_write or (old is None and self._comes_back(new["spec"])):
             return
         if old is None or content_of(old["spec"]) != content_of(new["spec"]):
-            self._check_content(new["spec"])
+            self._check_content(new["spec"], is_new=old is None)
         elif is_deleted(new) and not is_deleted(old):
             self._deleted_by_core.add(uid)
             self._check_deletion(new)
@@ -125,12 +129,19 @@ class PairJudge:
         is_same = any((key_of(each), content_of(each)) == (key_of(spec), content_of(spec)) for each in waiting)
         return is_same and (not self.is_frozen or any(self._believed(self._leader.judge.objects.pauses)))
 
-    def _check_content(self, spec: Document) -> None:
+    def _check_content(self, spec: Document, *, is_new: bool) -> None:
         key = key_of(spec)
         if content_of(spec) not in self.originals.contents[key]:
             self.broken(PUBLISHED, f"the copy of {key} got {sorted(content_of(spec))}")
-        if all(self._believed(self._frozen)):
+        if is_new and not self.is_restored and key not in set().union(*self._believed(self.originals.published)):
+            self.broken(PUBLISHED, f"{key} got a copy, and the leader no longer has it")
+        if all(self._believed(self._frozen)) and not Excuse.GAP_BEFORE_FREEZE.covers(is_new and self._closes_gap(key)):
             self.broken(FROZEN, f"the copy of {key} was written")
+
+    def _closes_gap(self, key: Key) -> bool:
+        """Return True if a new copy succeeds a deleted record, and the leader is merely paused."""
+        waiting = (key_of(item) for item, _ in self._follower.items() if "deletionDueAt" in item)
+        return any(competes(key, each) for each in waiting) and not all(self._believed(self._leaderless))
 
     def _check_deletion(self, copy: Document) -> None:
         key = key_of(copy["spec"])
@@ -140,8 +151,14 @@ class PairJudge:
             self.broken(FROZEN, f"the copy of {key} was deleted")
         if self._heirs(key, copy):
             return
-        if _annotation(copy, "deletion-policy") != "Retain" and not any(self._believed(self.originals.deleted[key])):
+        policy = _annotation(copy, "deletion-policy")
+        if policy == "Retain":
+            if not (self.is_restored or self.originals.may_be_retained(key)):
+                self.broken(EVIDENCE, f"the copy of {key} retains its record, and no original did")
+        elif not any(self._believed(self.originals.deleted[key])):
             self.broken(EVIDENCE, f"the copy of {key} was deleted, and the leader's record was not")
+        elif policy != "Immediate":
+            self.broken(ENDS, f"the deletion of {key} got a second delay")
 
     def _heirs(self, key: Key, copy: Document) -> set[str]:
         """Return the namespaces that override a copy and may do so. Only they get it without delay and guard."""
@@ -149,14 +166,22 @@ class PairJudge:
         owners = (each for one in keys for each in self._believed(self.originals.namespaces[one]))
         entitled = {copy["metadata"]["namespace"]}.union(*owners)
         overrides = set().union(*self._believed(self._overrides))
-        return {namespace for namespace, other in overrides if competes(key, other)} & entitled
+        return {namespace for namespace, other in overrides if self._replaces(other, key)} & entitled
+
+    def _replaces(self, override: Key, copy: Key) -> bool:
+        """A copied member yields only to a group that has its set identifier too."""
+        are_members = override.group == copy.group and override.member and copy.member
+        return override == copy if are_members else competes(override, copy)
 
     def _check_entries(self, ledger: Document) -> None:
         """No team gets a name, or the clients, that the leader has published for another."""
+        released = self.objects.released
         for item in () if self.is_restored else ledger["spec"].get("recordSets", ()):
             new = self.objects.claims.get((item["recordSetNamespace"], item["recordSetName"]))
             if not new or new.placed_at < inf or new.namespace == "dns" or any(self._believed(self._frozen)):
                 continue
+            if any((old.namespace, old.name, old.key) == (new.namespace, new.name, new.key) for old in released):
+                continue  # it takes its own deletion back, so it never lost the name
             keys = set.intersection(*self._believed(self.originals.reported))
             rivals = [each for each in keys if each == new.key] or [each for each in keys if contests(new.key, each)]
             if any(new.namespace not in set().union(*self._believed(self.originals.namespaces[x])) for x in rivals):
@@ -178,7 +203,7 @@ class PairJudge:
         by_core = all(each.document["metadata"]["uid"] in self._deleted_by_core for each in owners)
         timeline = self.originals.answering if by_core else self.originals.copyable
         answers = (any(competes(key, each) for each in keys) for keys in self._believed(timeline, since))
-        if since == inf or not all(answers) or any(self._believed(self._frozen, since)):
+        if since == inf or not all(answers) or any(self._believed(self._leaderless, since)):
             return
         others = {each for _, each in set().union(*self._believed(self._overrides, since)) if not competes(key, each)}
         is_excluded = key not in self.originals.answering.last and any(each.name == key.name for each in others)

@@ -53,6 +53,7 @@ class Originals:
         """Who has a record set, or had it last."""
         self.deleted: dict[Key, Timeline] = defaultdict(Timeline)
         """Whether a record set was deleted on request, and has not been published again."""
+        self.published = Timeline(first=set())
         self.answering = Timeline(first=set())
         """The published record sets that the provider has."""
         self.copyable = Timeline(first=set())
@@ -84,6 +85,11 @@ class Originals:
         rivals = (other for other, owner in owners if namespace not in {owner, "dns"})
         return any(contests(key, other) for other in rivals)
 
+    def may_be_retained(self, key: Key) -> bool:
+        objects = self._leader.judge.objects
+        claims = (*objects.claims.values(), *objects.former)
+        return any(claim.key == key and objects.may_have_retained(claim) for claim in claims)
+
     def restored(self, today: list[Document]) -> None:
         """From now on, only these specs may be copied, and those that the leader reports as live."""
         self._is_restored, earlier = True, self.contents
@@ -110,6 +116,7 @@ class Originals:
             self._read_entry(*each)
         staying = [(key, item) for key, item, entry in items if not entry.get("deletionCompleted")]
         self._published &= {key for key, _ in staying}
+        self.published.note(zone.now, value={*self._published})
         answering, copyable = set(), set()
         for key in self._published:
             own = [item for other, item in staying if other == key]

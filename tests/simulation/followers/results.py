@@ -20,6 +20,14 @@ def is_live(claim: Document) -> bool:
     )
 
 
+def _name(claim: Document) -> tuple[str, str]:
+    return claim["metadata"]["namespace"], claim["metadata"]["name"]
+
+
+def _has_conflict(claim: Document) -> bool:
+    return condition(claim["status"], "Accepted")["reason"] == "RecordSetConflict"
+
+
 class Results:
     """The judges of the two Zones have checked that each RecordSet's own status is true."""
 
@@ -31,6 +39,7 @@ class Results:
         live = {key_of(each["spec"]): each for each in leader.stored(RECORD_SETS) if is_live(each)}
         self._live = {key: each for key, each in live.items() if originals.is_needed(key)}
         self._items = {key_of(item) for item, _ in leader.items()}
+        self._placed = {(x["recordSetNamespace"], x["recordSetName"]): key_of(x) for x, _ in follower.items()}
 
     def findings(self, *, is_frozen: bool) -> Iterator[Finding]:
         zone, state = self._follower.document, self._said.get("state")
@@ -45,11 +54,13 @@ class Results:
         else:
             for key, original in self._live.items():
                 yield from self._of_original(key, original)
+            yield from self._of_refused_overrides()
             yield from self._of_leftovers()
             yield from self._of_status()
 
     def _overrides(self, key: Key) -> list[Document]:
-        return [each for each in self._own if competes(key, key_of(each["spec"]))]
+        """A RecordSet that never entered the ledger replaces no copy."""
+        return [each for each in self._own if competes(key, key_of(each["spec"])) and _name(each) in self._placed]
 
     def _differs(self, key: Key) -> bool:
         wanted = self._originals.copied(self._live[key]["spec"])
@@ -60,29 +71,45 @@ class Results:
     def _of_original(self, key: Key, original: Document) -> Iterator[Finding]:
         copy, wanted = self._copies.get(key), self._originals.copied(original["spec"])
         warns = any(each["reason"] == "NotCopied" for each in original["status"].get("warnings", ()))
-        if self._overrides(key):
-            return
-        if wanted and (copy is None or content_of(copy["spec"]) != wanted):
+        if overrides := self._overrides(key):
+            is_replaced = copy is None and all(map(is_live, overrides))
+            if is_replaced and self._differs(key) and not warns:
+                yield TRUE, f"an override gives another answer for {key}, and its original has no warning"
+        elif wanted and (copy is None or content_of(copy["spec"]) != wanted):
             yield ENDS, f"{key} has no current copy: {self._said}"
         elif wanted and is_live(copy) and warns:
             yield TRUE, f"{key} is copied, and its original has the warning NotCopied"
         elif not warns and (not wanted or condition(copy["status"], "Programmed")["reason"] == "ProviderConflict"):
             yield TRUE, f"{key} is not copied, and its original has no warning"
 
+    def _of_refused_overrides(self) -> Iterator[Finding]:
+        """The copies of a namespace's own records do not keep its override out."""
+        for override in filter(_has_conflict, self._own):
+            key, namespace = key_of(override["spec"]), override["metadata"]["namespace"]
+            holders = {name for name, held in self._placed.items() if held.name == key.name}
+            current = {_name(self._copies[each]) for each in self._copies.keys() & self._live}
+            if holders <= current and not self._originals.is_taken(key, namespace):
+                yield ENDS, f"only copies are in the way of the override of {key}, and it has a conflict"
+
+    def _awaits_successor(self, old: Key) -> bool:
+        """An old copy may stay for a record that the follower cannot have, unless the copy is what keeps that out."""
+        for key in (each for each in self._items if competes(old, each)):
+            copy = self._copies.get(key)
+            if key not in self._live or copy is None or not (is_live(copy) or _has_conflict(copy)):
+                return True
+        return False
+
     def _of_leftovers(self) -> Iterator[Finding]:
         """Only a fault or a freeze can make core miss a deletion."""
         for key in self._copies.keys() - self._items:
             since, is_gone = self._originals.deleted[key][-1]
-            is_replaced = any(competes(key, each) for each in self._items)
-            has_history = any(
-                (each["name"], each["type"]) == key.group and "new" not in each and "unconfirmed" not in each
-                for each in [each for each in self._leader.judge.history.entries if each["name"] == key.name][-1:]
-            )
+            entries = [each for each in self._leader.judge.history.entries if (each["name"], each["type"]) == key.group]
+            has_history = any("new" not in each and "unconfirmed" not in each for each in entries[-1:])
             is_known = has_history and self._leader.network.worked(since - 60, since + 60)
             is_known &= since > self._leader.judge.objects.zone_created_at
             is_known &= bool(_annotation(self._copies[key], "original"))  # else the Zone did not follow then
             is_retained = _annotation(self._copies[key], "deletion-policy") == "Retain"
-            if is_gone and is_known and not (is_replaced or is_retained or self._is_restored):
+            if is_gone and is_known and not (self._awaits_successor(key) or is_retained or self._is_restored):
                 yield ENDS, f"the leader's {key} was deleted on request, and its copy stays: {self._said}"
 
     def _of_status(self) -> Iterator[Finding]:
@@ -99,6 +126,8 @@ class Results:
             yield TRUE, f"{min(surely)} differs, but the Zone says {self._said}"
         if self._said.get("equal", 0) < len({key for key in equal if not self._overrides(key)}):
             yield TRUE, f"{len(equal)} record sets are equal, but the Zone says {self._said}"
+        if self._said.get("equal", 0) > len(self._items - surely):
+            yield TRUE, f"at most {len(self._items - surely)} record sets are equal, but the Zone says {self._said}"
         if _annotation(self._follower.document, "paused") == "true":
             return
         if not perhaps and (count or state not in {"Equal", "Serving", "Leaving"}):

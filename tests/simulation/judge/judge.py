@@ -72,6 +72,8 @@ class Judge:
         self._changed_at: deque[float] = deque()
         self._unit: Document = {}
         self._has_changes = False
+        self._with_old_entry: set[Claim] = set()
+        """Returned claims whose entry may be their predecessor's. Their own status is judged in its place."""
 
     def broken(self, promise: str, what: str) -> None:
         self._findings.append((promise, f"at {self.objects.now:.2f} s, {what}"))
@@ -189,6 +191,8 @@ class Judge:
         if (said := claim.condition("Programmed"))["status"] == "True":
             if claim.is_preview:
                 self.broken("The status is true", f"the preview {claim} is Programmed")
+            if claim in self._with_old_entry:
+                self._found(self._propagation.entry_changed(claim, claim.document["status"]))
             asked_at = claim.versions[said["observedGeneration"]].since
             since = max((time for time in self.ownership.written_at[claim.key] if time < asked_at), default=-inf)
             self._found(statuses.false_claims(claim, self.ownership, since))
@@ -240,7 +244,7 @@ class Judge:
             claim, entry = self.objects.claims.get(_claim_key(item)), entries.get(_claim_key(item), {})
             if claim is None or item.get("adoption", {}).get("preview") or self._waiting.is_left_behind(item):
                 continue
-            self._found(self._propagation.entry_changed(claim, entry))
+            self._entry_changed(claim, item, entry, ledger)
             if entry.get("deletionCompleted"):
                 continue
             said = condition(entry, "Programmed")
@@ -254,6 +258,15 @@ class Judge:
                 self.ownership.settle(claim.key, claim.versions[said["observedGeneration"]].content)
         for claim in self._waiting.ended():
             self._claim_gone(claim)
+
+    def _entry_changed(self, claim: Claim, item: Document, entry: Document, ledger: Document) -> None:
+        """An entry is about a returned claim only once the provider's controller has seen the return."""
+        if item.get("returned") and claim.placed_at == inf:
+            self._with_old_entry.add(claim)
+        if ledger.get("status", {}).get("observedGeneration") == ledger["metadata"]["generation"]:
+            self._with_old_entry.discard(claim)
+        if claim not in self._with_old_entry or entry.get("deletionCompleted"):
+            self._found(self._propagation.entry_changed(claim, entry))
 
     def _placed(self, claim: Claim) -> None:
         if claim.placed_at == inf and self.objects.was_protected:

@@ -101,3 +101,21 @@
   new: ''
   provider: followers
   story: test_a_deleted_follower_stays_until_resolvers_have_forgotten_it
+- rule: A follower replaces a deleted override although the leader's edit waits
+  function: followers.plan:_rescue
+  old: 'item.restored is None or '
+  new: ''
+  provider: followers
+  story: test_a_follower_answers_if_an_override_is_taken_back_while_the_leaders_edit_is_paused
+- rule: A follower replaces a copied group only as a whole
+  function: core.plan.ownership.overrides:_missing_member
+  old: if item.set_identifier is None
+  new: if True
+  provider: followers-groups
+  story: test_a_copied_group_yields_only_to_a_group_with_all_its_members
+- rule: A follower retains no record that the leader deleted
+  function: followers.plan:_deletion
+  old: policy=IMMEDIATE
+  new: policy=RETAIN
+  provider: followers
+  story: test_a_deletion_waits_for_the_leaders_delay_and_skips_the_followers
