@@ -34,10 +34,12 @@ from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
-from libdnsapi.api.meta import NAMESPACES, Namespace
+from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
+from libdnsapi.runtime._barrier import Barrier
 from libdnsapi.runtime.conversion import HttpConversionClient
 from libdnsapi.runtime.manager import Manager
+from libdnsapi.runtime.store import Store
 
 CONTROLLER = "zoneunit"
 STATUS_CONTROLLER = "recordset-status"
@@ -58,7 +60,8 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     """Add the Core ZoneUnit Controller with its caches."""
     conversions = HttpConversionClient(settings.conversion_addresses)
     manager.at_end(conversions.close)
-    caches = zoneunit_caches(manager)
+    claims = manager.informer(RECORD_SETS, RecordSet, indexers=RECORD_SET_INDEXES)
+    caches = zoneunit_caches(manager, claims.store)
     queue = manager.queue(CONTROLLER, changes_first=True)
     dirty = DirtyNames()
     status_queue = manager.queue(STATUS_CONTROLLER)
@@ -76,7 +79,10 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     limits = LedgerLimits(settings.inline_record_sets, settings.record_sets_per_slice, settings.ledger_object_bytes)
     gatherer = CoreGatherer(caches, payloads, limits, statuses.newest)
     applier = CoreApplier(manager.client, caches, manager.recorder, statuses, manager.confirm_leadership)
-    reconciler = CoreReconciler(gatherer, applier, dirty, queue, manager.clock, manager.client, probe)
+    barrier = Barrier[tuple[ObjectKey, str]](
+        lambda: [claims], lambda at: mappers.queue_names(at[0], at[1:]), manager.clock
+    )
+    reconciler = CoreReconciler(gatherer, applier, dirty, queue, manager.clock, manager.client, probe, barrier)
     manager.controller(CONTROLLER, reconciler, queue, workers=settings.workers)
     manager.controller(STATUS_CONTROLLER, statuses, status_queue, workers=settings.status_workers)
     manager.controller(COLLECTOR, mappers.collector, collector_queue)
@@ -85,6 +91,7 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     own = settings.lease_of(manager.name)
     manager.runnable("other-cores", lambda: warn_of_other_cores(manager.client, NAME, own, manager.clock), leading=True)
     manager.runnable("webhook-probe", probe.run, leading=True)
+    manager.runnable("barrier", barrier.run, leading=True)
     manager.runnable("renewal", Renewal(caches, gatherer, applier, manager.clock).run, leading=True)
     if settings.zone_grants_owner:
         add_grants(manager, caches, settings.zone_grants_owner)
@@ -116,14 +123,14 @@ def add_grants(manager: Manager, caches: CoreCaches, owner: str) -> None:
     manager.controller(GRANT_CONTROLLER, GrantReconciler(manager.client, wanted, stored, owner), queue)
 
 
-def zoneunit_caches(manager: Manager) -> CoreCaches:
-    """Add the informers that the Core ZoneUnit Controller reads."""
+def zoneunit_caches(manager: Manager, record_sets: Store[RecordSet]) -> CoreCaches:
+    """Add the other informers that the Core ZoneUnit Controller reads."""
     return CoreCaches(
         providers=manager.informer(PROVIDERS, Provider).store,
         namespaces=manager.informer(NAMESPACES, Namespace).store,
         zone_classes=manager.informer(ZONE_CLASSES, ZoneClass).store,
         zones=manager.informer(ZONES, Zone, indexers=ZONE_INDEXES).store,
-        record_sets=manager.informer(RECORD_SETS, RecordSet, indexers=RECORD_SET_INDEXES).store,
+        record_sets=record_sets,
         units=manager.informer(
             ZONE_UNITS, ZoneUnit, indexers=UNIT_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_A_PAGE
         ).store,

@@ -31,6 +31,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
 )
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey, ObjectReference
 from libdnsapi.dns._other_zones import BY_DOMAIN, by_domain
+from libdnsapi.runtime._barrier import Barrier
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.settings import pod_namespace
 from libdnsapi.runtime.store import Change
@@ -42,7 +43,7 @@ from sources_controller.objects.cluster_domain import cluster_domain
 from sources_controller.objects.discovery import KindDiscovery
 from sources_controller.objects.grace import Grace
 from sources_controller.objects.references import References
-from sources_controller.objects.watches import ClusterWatch, Tasks, all_settled
+from sources_controller.objects.watches import ClusterWatch, Tasks, all_settled, list_caches
 from sources_controller.pipelines.reconciler import TABLE, PipelineReconciler
 from sources_controller.pipelines.selectable import Selectable
 from sources_controller.reconciler import SourceReconciler
@@ -212,6 +213,8 @@ class Assembly:
         manager.runnable("sources-outages", outages.run)
         publication = Publication(manager.client, self._record_sets, self._events, self._metrics, self._bulks, outages)
         kept_names = KeptNames(self._publications.status_changed)
+        barrier = Barrier[HostKey](lambda: list_caches(self._sources.watches), self._host_queue.add, manager.clock)
+        manager.runnable("sources-barrier", barrier.run, leading=True)
         hosts = HostReconciler(
             adapters=self.adapters,
             evaluations=self.evaluations,
@@ -219,6 +222,7 @@ class Assembly:
             table=self._tables.table,
             complete=self.complete,
             wait=self._waiting.put,
+            barrier=barrier,
             publication=publication,
             events=self._events,
             grace=self._withheld,

@@ -10,7 +10,7 @@ from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
-from core_controller.zoneunit.plan.deletion.due import namespaces_to_compare, next_look, watch_webhook_until
+from core_controller.zoneunit.plan.deletion.due import find_due_items, next_look, watch_webhook_until
 from core_controller.zoneunit.plan.deletion.outages import reports_outage
 from core_controller.zoneunit.plan.removed_kinds import without_removed
 from core_controller.zoneunit.refusals import LedgerRefusedError, PartlyFailedError
@@ -19,6 +19,7 @@ from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from core_controller.zoneunit.timers import NameTimers
 from core_controller.zoneunit.webhook_probe import WebhookProbe
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.runtime._barrier import Barrier
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
@@ -106,6 +107,7 @@ class CoreReconciler:
         clock: Clock,
         client: Kubernetes,
         probe: WebhookProbe,
+        barrier: Barrier[tuple[ObjectKey, str]],
     ) -> None:
         """Store the components that read the caches and apply plans, and start without timers."""
         self._gatherer = gatherer
@@ -115,13 +117,14 @@ class CoreReconciler:
         self._clock = clock
         self._client = client
         self._probe = probe
+        self._barrier = barrier
         self._timers: dict[ObjectKey, NameTimers] = {}
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Run one pass. If a write fails, raise its error and mark its names again, after all others."""
         now = self._take(key)
         try:
-            snapshot = await self._snapshot(key, now)
+            snapshot, is_deferred = await self._snapshot(key, now)
             self._set_timers(without_removed(snapshot))
             decided = plan(snapshot)
             failed = await self._carry_out(key, snapshot, decided)
@@ -136,21 +139,24 @@ class CoreReconciler:
             self._dirty.mark(key, (*again, *concerned))
         if failed is not None:
             raise failed.cause from failed
-        return Result(requeue_after=decided.requeue_after or (NEXT_LOOK if self._dirty.has_waiting(key) else None))
+        delay = decided.requeue_after or (NEXT_LOOK if self._dirty.has_waiting(key) else None)
+        return Result(requeue_after=delay, keeps_backoff=is_deferred)
 
-    async def _snapshot(self, key: ObjectKey, names: tuple[str, ...]) -> UnitSnapshot:
-        """Read the caches. If a deletion seems due, compare them with the API server and read them again.
+    async def _snapshot(self, key: ObjectKey, names: tuple[str, ...]) -> tuple[UnitSnapshot, bool]:
+        """Read the caches, and say whether a deletion waits at the barrier. If one passes, read its Zone again.
 
         The webhook is asked first, because that can take long.
         """
-        snapshot = await self._gatherer.snapshot(key, names, self._clock.now())
-        namespaces = namespaces_to_compare(snapshot)
-        must_ask = reports_outage(snapshot) or (namespaces and watch_webhook_until(snapshot))
+        snapshot, checks = await self._gatherer.snapshot(key, names, self._clock.now()), self._applier.delay_checks
+        due = {group.name: checks.drop_unreadable(find_due_items(snapshot, group)) for group in snapshot.groups}
+        allowed = [items for name, items in due.items() if self._barrier.allows((key, name), items)]
+        compared = frozenset[ObjectKey]().union(*allowed)
+        must_ask = reports_outage(snapshot) or (compared and watch_webhook_until(snapshot))
         webhook = await self._probe.ask(key) if must_ask else None
-        if namespaces:
-            current = await self._applier.delay_checks.current_namespaces(key, namespaces)
-            snapshot = replace(await self._gatherer.snapshot(key, names, self._clock.now()), current_namespaces=current)
-        return await with_removals(self._client, replace(snapshot, webhook=webhook or self._probe.known))
+        if compared and await checks.refresh_zone(key):
+            snapshot = replace(await self._gatherer.snapshot(key, names, self._clock.now()), compared=compared)
+        snapshot = replace(snapshot, webhook=webhook or self._probe.known)
+        return await with_removals(self._client, snapshot), len(allowed) < len(due)
 
     def _set_timers(self, snapshot: UnitSnapshot) -> None:
         timers = self._timers.pop(snapshot.key, None) or NameTimers()

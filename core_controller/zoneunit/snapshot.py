@@ -270,8 +270,8 @@ class UnitSnapshot:
     """Why the Zone's finalizer could not be written; empty if the write did not fail."""
     removed: frozenset[str] = frozenset()
     """The uids of the objects that are deleted because their CRD is."""
-    current_namespaces: frozenset[str] = frozenset()
-    """Namespaces whose RecordSets were just compared with the API server. Only their items can be due."""
+    compared: frozenset[ObjectKey] = frozenset()
+    """The items for which the caches were just compared with the API server. Only they can be due."""
     webhook: WebhookState = field(default_factory=WebhookState)
     leader: Zone | None = None
     """The Zone that this one follows, if it exists."""

@@ -136,7 +136,8 @@ class Controller(Generic[K]):
         """Apply the retry policy. Return the label of the result for the metrics."""
         match outcome:
             case Result(requeue_after=delay):
-                self.queue.forget(key)
+                if not outcome.keeps_backoff:
+                    self.queue.forget(key)
                 if delay is not None:
                     self.queue.add_after(key, delay)
                 return "success" if delay is None else "requeue_after"

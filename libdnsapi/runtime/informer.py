@@ -10,6 +10,7 @@ import structlog
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.runtime.clock import Clock, SystemClock
+from libdnsapi.runtime.errors import NotFoundError
 from libdnsapi.runtime.indexer import Indexers, Trim
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.metrics import Metrics
@@ -59,6 +60,10 @@ class Fed(Protocol):
 
     def size_bytes(self) -> int:
         """Return the size of all kept bytes of objects."""
+        ...
+
+    def version(self, key: ObjectKey) -> int:
+        """Return the resource version of the stored object, or 0."""
         ...
 
     def unfit(self) -> list[ObjectKey]:
@@ -165,6 +170,14 @@ class Follower(Generic[S]):
         """
         if not (trust_watch and len(self) > self._large and await self._reflector.is_current()):
             await self._reflector.catch_up(missing_ok=self.optional)
+
+    async def await_existing(self) -> None:
+        """Wait until the cache lacks no object or edit from before this call. Raises KubernetesError."""
+        try:
+            await self._reflector.await_existing(self.store.version, is_large=len(self) > PAGE)
+        except NotFoundError:
+            if not self.optional:
+                raise
 
     def note_listed(self) -> None:
         """Note that the store has a complete list."""

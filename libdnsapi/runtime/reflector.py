@@ -14,7 +14,7 @@ After a stream that broke, ended early or said nothing, the reflector only check
 
 import asyncio
 import random as system_random
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Callable
 from contextlib import AbstractContextManager, aclosing
 from dataclasses import dataclass
 from datetime import timedelta
@@ -23,7 +23,7 @@ from typing import Protocol
 
 import structlog
 
-from libdnsapi.api.meta import ResourceType
+from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.runtime._lists import Scope, complete_list
 from libdnsapi.runtime.backoff import Backoff, Random
 from libdnsapi.runtime.clock import Clock, bounded
@@ -47,6 +47,9 @@ OUTAGE = 2
 _PROBE_LIFETIME = timedelta(seconds=3)
 """The API server sends a bookmark two seconds before a watch ends."""
 _PROBE_LIMIT = timedelta(seconds=10)
+_LAG_LIMIT = timedelta(minutes=1)
+"""How long a deletion waits for a watch. A list at any sign of lag would add load to a busy process."""
+_LAG_POLL = timedelta(seconds=0.1)
 PAUSES = Backoff(timedelta(seconds=0.8), timedelta(seconds=30), jitter=1.0)
 
 log = structlog.get_logger(__name__)
@@ -226,20 +229,46 @@ class Reflector:
                 return
 
     async def is_current(self) -> bool:
-        """Return True if the watch has provably delivered everything that existed at the time of this call.
+        """Return True if the watch has provably delivered everything that existed at the time of this call."""
+        last_change = await self._find_last_change()
+        is_healthy = self.state is not State.EMPTY and not self._failures
+        return is_healthy and last_change is not None and number(self._version) >= last_change
+
+    async def await_existing(self, cached_version: Callable[[ObjectKey], int], *, is_large: bool) -> None:
+        """Wait until the cache has all objects that existed at the time of this call. Raises KubernetesError.
+
+        A list of metadata shows how far the watch must get. For a large kind a bookmark is cheaper, but no server has
+        to send one. If the watch does not get there, a complete list updates the cache.
+        """
+        selection = self._selection
+        needed = await self._find_last_change() if is_large else None
+        if needed is None:
+            scope: Scope = {**self._scope, "metadata_only": True}
+            found = await complete_list(self._client, selection.resource, _drop_content, scope, PAGE)
+            needed = max((one.version for one in found.items if cached_version(one.key) < one.version), default=0)
+        deadline = self._clock.monotonic() + _LAG_LIMIT.total_seconds()
+        while number(self._version) < needed:
+            if self._clock.monotonic() >= deadline:
+                log.warning("the watch is behind, so its kind is listed again", resource=selection.name)
+                await self._take_list()
+                return
+            await self._clock.sleep(_LAG_POLL)
+
+    async def _find_last_change(self) -> int | None:
+        """Return the version that the watch must have reached by now, or None if the server does not prove one.
 
         A second, short watch shows what the first must have had. Its bookmark says that there is nothing more.
         """
         try:
             return await bounded(self._clock, _PROBE_LIMIT, self._probe())
         except (KubernetesError, TimeoutError):
-            return False
+            return None
 
-    async def _probe(self) -> bool:
+    async def _probe(self) -> int | None:
         selection, known = self._selection, number(self._version)
         target = number(await self._client.newest_version(selection.resource, namespace=selection.namespace))
         if not 0 < known <= target:
-            return False
+            return None
         reached = last_change = number(self._version)
         if reached < target:
             async with aclosing(self._stream(_PROBE_LIFETIME)) as events:
@@ -249,8 +278,7 @@ class Reflector:
                         last_change = reached
                     elif reached >= target:
                         break
-        is_healthy = self.state is not State.EMPTY and not self._failures
-        return is_healthy and reached >= target and number(self._version) >= last_change
+        return last_change if reached >= target else None
 
     async def _turn(self) -> timedelta:
         """List or watch once. Return the length of the next pause."""
@@ -380,3 +408,7 @@ class Reflector:
 
     def _silent_seconds(self) -> float:
         return self.age.total_seconds()
+
+
+def _drop_content(found: RawObject) -> RawObject:
+    return found._replace(raw=b"")

@@ -74,6 +74,11 @@ class ClusterWatch(Watch[T]):
         return self._informer.synced.is_set() and self._informer.installed
 
     @property
+    def cache(self) -> Informer[T] | None:
+        """The informer, while the kind is seen."""
+        return self._informer if self.seen else None
+
+    @property
     def settled(self) -> bool:
         """Whether the cache has all objects of the kind, or the cluster does not serve the kind."""
         return self.resource is None or self.seen or self._tried_in_vain
@@ -151,6 +156,11 @@ class ClusterWatch(Watch[T]):
 def all_settled(watches: Iterable[Watch[Any]]) -> bool:
     """Whether each watched kind is either completely listed or not served by the cluster."""
     return all(watch.settled for watch in watches)
+
+
+def list_caches(watches: Iterable[Watch[Any]]) -> list[Informer[Any]]:
+    """Return the informers of the kinds that are seen."""
+    return [watch.cache for watch in watches if isinstance(watch, ClusterWatch) and watch.cache is not None]
 
 
 async def _awaited(work: Awaitable[None]) -> None:

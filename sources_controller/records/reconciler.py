@@ -13,13 +13,14 @@ from libdnsapi._sources.objects.readings import DEFAULT, Reading
 from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi._sources.records.families import UNEVEN
-from libdnsapi._sources.records.plan import HostPlan, HostSnapshot
+from libdnsapi._sources.records.plan import Delete, HostPlan, HostSnapshot
 from libdnsapi._sources.records.previews import plan_host
 from libdnsapi._sources.records.published import comes_from, contributors_of, group_of, is_ours, pipeline_key
 from libdnsapi._sources.records.withholding import Held
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.runtime._barrier import Barrier
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 from sources_controller.events import SourceEvents
@@ -56,6 +57,7 @@ class HostReconciler:
         table: Callable[[], PipelineTable],
         complete: Callable[[], bool],
         wait: Callable[[HostKey], None],
+        barrier: Barrier[HostKey],
         publication: Publication,
         events: SourceEvents,
         grace: Grace[HostKey, Held],
@@ -77,6 +79,7 @@ class HostReconciler:
         self._table = table
         self._complete = complete
         self._wait = wait
+        self._barrier = barrier
         self._publication = publication
         self._events = events
         self._grace = grace
@@ -97,6 +100,9 @@ class HostReconciler:
         if plan.frozen:
             self._frozen[key] = plan.frozen
         self._kept_names.put(key, plan.without_address)
+        is_deferred = self._defer_deletions(snapshot, plan)
+        if is_deferred and not plan.actions:
+            return Result(keeps_backoff=True)  # the findings stay until the deletions are tried
         if plan.actions:
             await self._confirm_absences(snapshot)
         self._deleted.note(snapshot, plan)
@@ -108,12 +114,30 @@ class HostReconciler:
             return Result(requeue_after=AGAIN_AFTER_REFUSAL)
         if snapshot.existing and not snapshot.complete:
             self._wait(key)
+        return Result(requeue_after=self._find_next_look(snapshot, plan, ends), keeps_backoff=is_deferred)
+
+    def _find_next_look(self, snapshot: HostSnapshot, plan: HostPlan, ends: list[End]) -> timedelta | None:
         left = [end.left for end in ends if not end.is_over]
         if plan.awaits_switch:
             left.append(AGAIN_DURING_SWITCH)
-        if key in self._deleted or (snapshot.deleted and any(finding.reason == UNEVEN for _, finding in plan.findings)):
+        is_uneven = any(finding.reason == UNEVEN for _, finding in plan.findings)
+        if snapshot.host in self._deleted or (snapshot.deleted and is_uneven):
             left.append(AGAIN_FOR_DELETED_MEMBER)
-        return Result(requeue_after=min(left, default=None))
+        return min(left, default=None)
+
+    def _defer_deletions(self, snapshot: HostSnapshot, plan: HostPlan) -> bool:
+        """Remove the deletions that an object missing from a cache could prevent. Return True if there were any.
+
+        A replacement is an edit, and a preview has no record, so neither waits.
+        """
+        if snapshot.existing and not snapshot.complete:
+            return False  # this plan deletes nothing, and a stream of new objects must not restart the wait
+        published = {one.key for one in snapshot.existing if not is_preview(one.spec.adoption)}
+        final = [one for one in plan.actions if isinstance(one, Delete) and one.key in published and not one.successors]
+        if self._barrier.allows(snapshot.host, {one.uid for one in final}):
+            return False
+        plan.actions = [action for action in plan.actions if action not in final]
+        return True
 
     async def _confirm_absences(self, snapshot: HostSnapshot) -> None:
         """Raise ConflictError if an object may have stopped asking for the name only because a CRD was deleted."""

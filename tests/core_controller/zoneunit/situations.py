@@ -61,7 +61,7 @@ def after(base: UnitSnapshot, item: RecordSetItem | None, situation: str) -> dic
         documents = [as_restored(item.to_json(), base.now)] if "restore" in words else left
         return {one.key: one for one in map(RecordSetItem.model_validate, documents)}
     now = base.now + timedelta(hours="later" in words)
-    snapshot = replace(base, zone=_zone(words & ZONE_WORDS), now=now, current_namespaces=frozenset({WWW.namespace}))
+    snapshot = replace(base, zone=_zone(words & ZONE_WORDS), now=now, compared=frozenset({WWW}))
     placement = ItemPlacement(ZONE, base.limits, {usage.ref: usage for usage in base.usages})
     decide_name(snapshot, ZoneVerdicts(accepted(""), accepted("")), _group(item, words), placement)
     items = {WWW: item} if item else {}

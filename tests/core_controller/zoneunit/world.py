@@ -16,6 +16,7 @@ from core_controller.conversions import PatientConversions
 from core_controller.payloads import Payloads
 from core_controller.watches import Mappers
 from core_controller.zoneunit.apply import CoreApplier
+from core_controller.zoneunit.caches import RECORD_SET_INDEXES
 from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.pacing.limits import BACKFILL_PAUSE
 from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
@@ -104,6 +105,17 @@ class Queue:
         self.add(key)
 
 
+class InstantBarrier:
+    """Compares at once, because this world has neither watches nor background tasks."""
+
+    def __init__(self, api: FakeKubernetes, cache: Store[RecordSet]) -> None:
+        self._api, self._cache = api, cache
+
+    def allows(self, _key: object, deletions: object) -> bool:
+        stored = self._api._objects.get(RECORD_SETS, {}) if deletions else {}
+        return all(self._cache.version(key) >= int(one["metadata"]["resourceVersion"]) for key, one in stored.items())
+
+
 class World:
     """The API server, the controller and the provider."""
 
@@ -120,7 +132,7 @@ class World:
     def restart(self) -> None:
         """Begin again with empty caches, as a new process does."""
         manager = Manager("test", self.api, RuntimeSettings(), clock=self.clock)
-        self.caches = zoneunit_caches(manager)
+        self.caches = zoneunit_caches(manager, Store(RecordSet, indexers=RECORD_SET_INDEXES))
         self.dirty = DirtyNames()
         self.queue = Queue()
         self.status_queue = Queue()
@@ -146,6 +158,7 @@ class World:
             self.clock,
             self.api,
             WebhookProbe(self.api, self.caches.zones, self.clock, self.mappers.delays.webhook_changed),
+            InstantBarrier(self.api, self.caches.record_sets),
         )
 
     def stores(self) -> list[tuple[ResourceType, Store]]:  # type: ignore[type-arg] - of every kind

@@ -6,6 +6,24 @@
   provider: sources-outage
 
 # Old caches
+- rule: The barrier keeps a name for an object that a cache lacks
+  function: sources.records.reconciler:HostReconciler._defer_deletions
+  old: '{one.uid for one in final}'
+  new: ()
+  provider: sources
+  story: test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_behind
+- rule: The barrier waits for a watch that is behind
+  function: runtime.reflector:Reflector.await_existing
+  old: number(self._version) < needed
+  new: 'False'
+  provider: rfc2136
+  story: test_nothing_is_due_while_the_cache_lacks_a_record_set
+- rule: A deleted ledger waits for a RecordSet that the cache lacks
+  function: engine.apply.live_checks:LiveChecks.stand
+  old: await self._finds_claims(snapshot)
+  new: 'False'
+  provider: rfc2136
+  story: test_a_record_set_that_the_engine_has_not_seen_keeps_a_true_status_in_a_deleted_ledger
 - rule: A list undoes what a restore of etcd has undone
   function: runtime.indexer:Indexer._replace
   old: ' or self._corrects(found, version)'

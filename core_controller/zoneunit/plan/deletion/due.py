@@ -8,19 +8,20 @@ from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api.dns._protection import WaitingDeletions
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import PAUSED_ANNOTATION
 from libdnsapi.ledger._restores import is_in_review
 
 CACHE_RETRY = timedelta(seconds=10)
-"""When the cache is compared with the API server again, if it was behind."""
+"""When an item that only seems due is checked again."""
 
 
 def is_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if a waiting record is due for deletion. Only a successor can still delay that."""
     if (snapshot.webhook.unreachable or snapshot.webhook.is_unknown) and _needs_webhook(snapshot, item):
         return False
-    # Until the cache is compared with the API server, it may lack the RecordSet that has come back.
-    return item.key.namespace in snapshot.current_namespaces and _seems_due(snapshot, item)
+    # Until the cache is compared with the API server, it may lack a RecordSet that wants the name.
+    return item.key in snapshot.compared and _seems_due(snapshot, item)
 
 
 def after_outage(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
@@ -45,10 +46,9 @@ def is_paused(snapshot: UnitSnapshot) -> bool:
     return any(is_true(each.metadata.annotations.get(PAUSED_ANNOTATION)) for each in (zone, unit) if each is not None)
 
 
-def namespaces_to_compare(snapshot: UnitSnapshot) -> frozenset[str]:
-    """Return the namespaces with deletions that seem due. Their cached RecordSets must first be checked as complete."""
-    items = (item for group in snapshot.groups for item in _waiting(group))
-    return frozenset(item.key.namespace for item in items if _seems_due(snapshot, item))
+def find_due_items(snapshot: UnitSnapshot, group: NameGroup) -> list[ObjectKey]:
+    """Return a name's items that seem due. The caches must first be compared with the API server."""
+    return [item.key for item in _waiting(group) if _seems_due(snapshot, item)]
 
 
 def next_look(snapshot: UnitSnapshot, group: NameGroup) -> datetime | None:

@@ -11,6 +11,7 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping
 
+from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.gather.stores import BY_UNIT, Stores
@@ -19,8 +20,10 @@ from libdnsapi.engine._zone.model.actions import ChangeApex, DeleteProviderZone,
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.plan.cleanup import waits_for_claims
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.ledger.ledgers import ItemState, Ledgers
+from libdnsapi.runtime._barrier import fetch_missing
 from libdnsapi.runtime.kubernetes import Kubernetes
 
 CONCURRENT_LOOKS = 4
@@ -32,6 +35,7 @@ class LiveChecks:
     def __init__(self, kubernetes: Kubernetes, stores: Stores) -> None:
         """Read ledgers from the API server through `kubernetes`, and update the caches in `stores` with them."""
         self._ledgers = Ledgers(kubernetes, stores.units, stores.slices)
+        self._kubernetes = kubernetes
         self._stores = stores
 
     async def renew(self, slices: Iterable[ObjectKey]) -> bool:
@@ -45,6 +49,8 @@ class LiveChecks:
 
     async def stand(self, snapshot: ZoneSnapshot, plan: Plan, memory: ZoneMemory) -> bool:
         """Return True if the live ledger still has the items of a plan. If not, the caches are updated."""
+        if snapshot.unit.metadata.deleting and not waits_for_claims(snapshot) and await self._finds_claims(snapshot):
+            return False
         rests_on = _rests_on(snapshot, plan, memory.ledger_cache.checked)
         slots = asyncio.Semaphore(CONCURRENT_LOOKS)
 
@@ -55,6 +61,11 @@ class LiveChecks:
         results = await asyncio.gather(*(look(place, keys) for place, keys in rests_on.items()))
         memory.ledger_cache.note_checked(place for place, stands in zip(rests_on, results, strict=True) if stands)
         return all(results) and self._apex_stands(snapshot, plan) and not await self._finds_successors(snapshot, plan)
+
+    async def _finds_claims(self, snapshot: ZoneSnapshot) -> bool:
+        """Return True if a deleted ledger is about to be given up only because the cache lacks an item's RecordSet."""
+        missing = {key for key, item in snapshot.items.items() if not item.leaving} - snapshot.live_claims
+        return await fetch_missing(self._kubernetes, RECORD_SETS, self._stores.record_sets, missing)
 
     def _apex_stands(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
         """Return False if the plan changes the apex NS, and the ZoneUnit now asks for something else."""

@@ -1,0 +1,108 @@
+"""Delays a deletion until the caches have every object that existed when it was first planned.
+
+A watch can be behind without any sign, so a cache may lack the object that still wants a name. The comparison with the
+API server runs in the background, and all waiting deletions share it. No reconcile waits for it.
+"""
+
+import asyncio
+from collections.abc import Callable, Collection, Hashable, Iterable
+from dataclasses import dataclass
+from datetime import timedelta
+from math import inf
+from typing import Any, Generic, TypeVar
+
+import structlog
+
+from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.runtime._lists import Scope, complete_list
+from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.errors import KubernetesError, NotFoundError, describe
+from libdnsapi.runtime.informer import Fed, Follower
+from libdnsapi.runtime.kubernetes import Kubernetes
+from libdnsapi.runtime.reflector import PAGE
+
+K = TypeVar("K", bound=Hashable)
+
+VALID_FOR = timedelta(seconds=5)
+"""How long a comparison counts after its first use. A hand-over takes several reconciles."""
+LONGEST_PAUSE = timedelta(seconds=5)
+"""The longest pause between two comparisons, and the pause after one that failed."""
+
+log = structlog.get_logger(__name__)
+
+
+@dataclass(slots=True)
+class _Request:
+    deletions: object
+    is_compared: bool = False
+    expires_at: float = inf
+
+
+class Barrier(Generic[K]):
+    """The planned deletions by key. Use it from one event loop."""
+
+    def __init__(self, caches: Callable[[], Iterable[Follower[Any]]], wake: Callable[[K], None], clock: Clock) -> None:
+        """Start with no deletions. `wake` queues a key whose deletions must be planned again."""
+        self._caches = caches
+        self._wake = wake
+        self._clock = clock
+        self._requests: dict[K, _Request] = {}
+        self._has_news = asyncio.Event()
+
+    def allows(self, key: K, deletions: object) -> bool:
+        """Return True if the caches were compared since a key's plans have had these deletions. If not, ask for that.
+
+        Call it for every plan, right after reading the caches. Empty `deletions` end the key's request.
+        """
+        request, now = self._requests.pop(key, None), self._clock.monotonic()
+        if not deletions:
+            return True
+        if request is None or request.deletions != deletions or request.expires_at <= now:
+            request = _Request(deletions)
+            self._has_news.set()
+        elif request.is_compared:
+            request.expires_at = min(request.expires_at, now + VALID_FOR.total_seconds())
+        self._requests[key] = request
+        return request.is_compared
+
+    async def run(self) -> None:
+        """Compare the caches whenever deletions wait, until cancelled."""
+        while await self._has_news.wait():
+            self._has_news.clear()
+            started = self._clock.monotonic()
+            waiting = {key: request for key, request in self._requests.items() if not request.is_compared}
+            if waiting and not all(await asyncio.gather(*map(_compare_cache, self._caches()))):
+                self._has_news.set()
+                await self._clock.sleep(LONGEST_PAUSE)
+                continue
+            for key, request in waiting.items():
+                request.is_compared = True
+                self._wake(key)
+            # A stream of deletions must not keep the API server busy with lists.
+            await self._clock.sleep(min(timedelta(seconds=self._clock.monotonic() - started), LONGEST_PAUSE))
+
+
+async def fetch_missing(client: Kubernetes, resource: ResourceType, cache: Fed, keys: Collection[ObjectKey]) -> bool:
+    """Return True if one of these objects exists, and store it in a cache of metadata. The right to list is enough.
+
+    A caller that knows which objects could prevent its deletion needs no barrier.
+    """
+    for namespace in sorted({key.namespace for key in keys}):
+        scope = Scope(namespace=namespace, label_selector="", metadata_only=True)
+        try:
+            listed = await complete_list(client, resource, cache.lean, scope, PAGE)
+        except NotFoundError:  # the objects went with their CRD
+            return False
+        if found := next((one for one in listed.items if one.key in keys), None):
+            cache.update(found)
+            return True
+    return False
+
+
+async def _compare_cache(cache: Follower[Any]) -> bool:
+    try:
+        await cache.await_existing()
+    except KubernetesError as error:
+        log.warning("deletions wait because a kind cannot be listed", resource=cache.name, error=describe(error))
+        return False
+    return True
