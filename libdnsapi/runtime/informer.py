@@ -174,7 +174,7 @@ class Follower(Generic[S]):
     async def await_existing(self) -> None:
         """Wait until the cache lacks no object or edit from before this call. Raises KubernetesError."""
         try:
-            await self._reflector.await_existing(self.store.version, is_large=len(self) > PAGE)
+            await self._reflector.await_existing(self.store.version, is_large=len(self) > self._large)
         except NotFoundError:
             if not self.optional:
                 raise

@@ -47,6 +47,8 @@ OUTAGE = 2
 _PROBE_LIFETIME = timedelta(seconds=3)
 """The API server sends a bookmark two seconds before a watch ends."""
 _PROBE_LIMIT = timedelta(seconds=10)
+_PROBE_PAUSE = timedelta(minutes=10)
+"""How long deletions use lists after a probe has failed. With an old etcd or no watch cache, almost all probes fail."""
 _LAG_LIMIT = timedelta(minutes=1)
 """How long a deletion waits for a watch. A list at any sign of lag would add load to a busy process."""
 _LAG_POLL = timedelta(seconds=0.1)
@@ -186,6 +188,7 @@ class Reflector:
         """True if a list has gone back behind the open stream, which then skips the changes in between."""
         self._version = ""
         self._alive_at = clock.monotonic()
+        self._next_probe_at = clock.monotonic()
         self.state = State.EMPTY
         self._measure(metrics or Metrics())
 
@@ -240,11 +243,14 @@ class Reflector:
         A list of metadata shows how far the watch must get. For a large kind a bookmark is cheaper, but no server has
         to send one. If the watch does not get there, a complete list updates the cache.
         """
-        selection = self._selection
-        needed = await self._find_last_change() if is_large else None
+        selection, needed = self._selection, None
+        if is_large and self._clock.monotonic() >= self._next_probe_at:
+            needed = await self._find_last_change()
+            if needed is None:
+                self._next_probe_at = self._clock.monotonic() + _PROBE_PAUSE.total_seconds()
         if needed is None:
             scope: Scope = {**self._scope, "metadata_only": True}
-            found = await complete_list(self._client, selection.resource, _drop_content, scope, PAGE)
+            found = await complete_list(self._client, selection.resource, _drop_content, scope, selection.page)
             needed = max((one.version for one in found.items if cached_version(one.key) < one.version), default=0)
         deadline = self._clock.monotonic() + _LAG_LIMIT.total_seconds()
         while number(self._version) < needed:

@@ -126,14 +126,10 @@ class HostReconciler:
         return min(left, default=None)
 
     def _defer_deletions(self, snapshot: HostSnapshot, plan: HostPlan) -> bool:
-        """Remove the deletions that an object missing from a cache could prevent. Return True if there were any.
-
-        A replacement is an edit, and a preview has no record, so neither waits.
-        """
+        """Remove the deletions that an object missing from a cache could prevent. Return True if there were any."""
         if snapshot.existing and not snapshot.complete:
-            return False  # this plan deletes nothing, and a stream of new objects must not restart the wait
-        published = {one.key for one in snapshot.existing if not is_preview(one.spec.adoption)}
-        final = [one for one in plan.actions if isinstance(one, Delete) and one.key in published and not one.successors]
+            return False  # this plan has none, and a stream of new objects must not restart the wait
+        final = [one for one in plan.actions if isinstance(one, Delete) and one.rests_on_absence]
         if self._barrier.allows(snapshot.host, {one.uid for one in final}):
             return False
         plan.actions = [action for action in plan.actions if action not in final]

@@ -14,7 +14,6 @@ from libdnsapi.runtime._barrier import fetch_missing
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.connection import connect
 from libdnsapi.runtime.informer import Informer
-from libdnsapi.runtime.reflector import PAGE
 from libdnsapi.runtime.tasks import cancel
 
 CONFIG_MAPS = ResourceType("", "v1", "ConfigMap", "configmaps")
@@ -62,10 +61,10 @@ async def test_a_comparison_ends_when_the_watch_has_delivered_everything(plane: 
         credentials = await connect(str(plane.kubeconfig_for("default", "reader", tmp_path / "reader")))
         client = KubernetesClient(credentials, field_manager="barrier")
         try:
-            informer = Informer(client, CONFIG_MAPS, PartialObject)
+            informer = Informer(client, CONFIG_MAPS, PartialObject, page=5)
             await informer.catch_up()  # the new rights can take a moment
             await check_comparison(admin, informer, "small")
-            for number in range(PAGE):
+            for number in range(30):
                 create(admin, "ConfigMap", f"map-{number}")
             await informer.catch_up()
             await check_comparison(admin, informer, "large")

@@ -132,6 +132,11 @@ class Delete:
     grace_spent: timedelta = timedelta()
     """If set, core is told first that the record has already stayed this long."""
 
+    @property
+    def rests_on_absence(self) -> bool:
+        """False for a replacement in the same namespace, and for previews and duplicates, which have no `hostname`."""
+        return bool(self.hostname) and not any(key.namespace == self.key.namespace for key in self.successors)
+
 
 Action = Create | Update | Orphan | Mark | Delete
 

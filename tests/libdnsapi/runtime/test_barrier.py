@@ -88,11 +88,11 @@ async def test_a_kind_that_is_no_longer_served_delays_nothing(scene: BarrierScen
     assert scene.woken == ["www"]
 
 
-@pytest.mark.parametrize(("has_bookmark", "pages"), [(True, 0), (False, 2)])
+@pytest.mark.parametrize(("has_bookmark", "pages"), [(True, 0), (False, 5)])
 async def test_a_large_kind_is_listed_only_without_a_bookmark(
     scene: BarrierScene, has_bookmark: bool, pages: int
 ) -> None:
-    for number in range(PAGE + 1):
+    for number in range(4 * PAGE + 1):
         await scene.server.create(WIDGETS, "ns", widget(f"w{number}"))
     scene.server.seed(NAMESPACES, {"metadata": {"name": "later"}})
     await settle()
@@ -101,6 +101,9 @@ async def test_a_large_kind_is_listed_only_without_a_bookmark(
         scene.server.bookmark(WIDGETS)
     await scene.wait(5)
     assert (scene.woken, scene.requests("list")) == (["www"], pages)
+    await scene.wait(10)
+    await scene.ask("api")
+    assert scene.requests("newest_version") == 1 + has_bookmark
 
 
 async def test_waiting_at_the_barrier_does_not_shorten_the_pause_between_retries() -> None:

@@ -67,11 +67,9 @@ class UseKeeper:
 
     async def hold(self, snapshot: ZoneSnapshot) -> None:
         """Add our finalizer to the unit's class and identity. An object that is being deleted cannot get one."""
-        zone_class, identity = snapshot.zone_class, snapshot.identity
-        if zone_class is not None and self._lacks(zone_class):
-            await self._edit(UseKey(Used.ZONE_CLASS, zone_class.key), held=True)
-        if identity is not None and self._lacks(identity):
-            await self._edit(UseKey(Used.IDENTITY, identity.key), held=True)
+        for kind, found in ((Used.ZONE_CLASS, snapshot.zone_class), (Used.IDENTITY, snapshot.identity)):
+            if found is not None and self.finalizer not in found.metadata.finalizers and not found.metadata.deleting:
+                await self._edit(UseKey(kind, found.key), held=True)
 
     async def release(self, use: UseKey) -> None:
         """Remove our finalizer if it is there."""
@@ -84,9 +82,6 @@ class UseKeeper:
         else:
             for key in self._stores.classes.by_index(BY_IDENTITY, str(use.key)):
                 yield from self._units_of(key)
-
-    def _lacks(self, found: ZoneClass | Identity) -> bool:
-        return self.finalizer not in found.metadata.finalizers and not found.metadata.deleting
 
     def _units_of(self, key: ObjectKey) -> Iterator[ObjectKey]:
         """Yield the units that need a class.
@@ -103,10 +98,9 @@ class UseKeeper:
 
     async def _edit(self, use: UseKey, *, held: bool) -> None:
         def edit(finalizers: tuple[str, ...]) -> tuple[str, ...]:
-            others = tuple(finalizer for finalizer in finalizers if finalizer != self.finalizer)
             if held:
-                return finalizers if self.finalizer in finalizers else (*others, self.finalizer)
-            return others
+                return finalizers if self.finalizer in finalizers else (*finalizers, self.finalizer)
+            return tuple(finalizer for finalizer in finalizers if finalizer != self.finalizer)
 
         if use.kind is Used.ZONE_CLASS:
             await StoredObjects(self._kubernetes, ZONE_CLASSES, self._stores.classes).edit_finalizers(use.key, edit)

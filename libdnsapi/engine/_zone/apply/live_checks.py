@@ -72,10 +72,7 @@ class LiveChecks:
         if not any(isinstance(action, ChangeApex) for action in plan.actions):
             return True
         old, new = snapshot.unit, self._stores.units.get(snapshot.unit.key)
-        return new is not None and (new.spec.zone, new.metadata.annotations) == (
-            old.spec.zone,
-            old.metadata.annotations,
-        )
+        return bool(new and new.spec.zone == old.spec.zone and new.metadata.annotations == old.metadata.annotations)
 
     async def _finds_successors(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
         """Return True if a record is about to be deleted only because the caches do not show its successor yet."""

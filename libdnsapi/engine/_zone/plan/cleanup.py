@@ -52,7 +52,7 @@ _BY_HAND = (
 def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
     """Return True if a deleted ZoneUnit must keep working, because its Zone or one of its records must still stay.
 
-    In a protected Zone, RecordSets still come back, and the cache may lack them. Core marks the items that have none.
+    In a protected Zone, core releases a RecordSet before its record goes, and the cached item may not show that yet.
     """
     may_return = snapshot.unit.spec.zone.protection is not None and not snapshot.kind_removed
     return snapshot.unit_stays or any(
@@ -95,11 +95,8 @@ def retains_everything(snapshot: ZoneSnapshot) -> bool:
     """Return True if nothing must change at the provider: the zone stays, and nothing is being removed."""
     retains = isinstance(snapshot.parameters, ZonePolicy) and not snapshot.parameters.deletes
     leaving = any(item.leaving and not item.facts.deletion_completed for item in snapshot.items.values())
-    return (
-        (retains or snapshot.kind_removed)
-        and bool(snapshot.state.zone_id)
-        and not (leaving or _removes_servers(snapshot))
-    )
+    zone_stays = (retains or snapshot.kind_removed) and bool(snapshot.state.zone_id)
+    return zone_stays and not (leaving or _removes_servers(snapshot))
 
 
 def _removes_servers(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> bool:
