@@ -25,8 +25,8 @@
   story: test_a_copy_adopts_an_equal_record_only_while_filling_or_with_permission
 - rule: A follower deletes no copy without evidence
   function: followers.plan:_deletion
-  old: else None
-  new: else Outcome.DELETED
+  old: original_key else None
+  new: original_key else Outcome.DELETED
   provider: followers
   story: test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy
 - rule: A follower retains what the leader retains
