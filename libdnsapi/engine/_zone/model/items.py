@@ -82,6 +82,8 @@ class Mark:
     set_identifier: str = ""
     digest: str = field(default="", compare=False)
     ttl: AdjustedTtl | None = field(default=None, compare=False, kw_only=True)
+    records: str = field(default="", compare=False, kw_only=True)
+    """Where each value has an id: their fingerprints. They prove what is left if somebody deletes one."""
 
     @property
     def set_key(self) -> RecordSetKey:

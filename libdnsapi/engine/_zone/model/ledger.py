@@ -174,10 +174,11 @@ def _shared_fact(status: str, reason: str, message: str, generation: int, cause:
 def _mark(state: JsonObject) -> Mark | None:
     zone, name, type_ = (state.get(field) for field in ("hostedZoneID", "recordName", "recordType"))
     if isinstance(zone, str) and isinstance(name, str) and isinstance(type_, str):
-        identifier, digest = (str(state.get(field) or "") for field in ("setIdentifier", "digest"))
+        identifier, digest, records = (str(state.get(field) or "") for field in ("setIdentifier", "digest", "records"))
         asked, stored = state.get("askedTTL"), state.get("storedTTL")
         ttl = AdjustedTtl(asked, stored) if isinstance(asked, int) and isinstance(stored, int) else None
-        return Mark(sys.intern(zone), sys.intern(_canonical(name)), sys.intern(type_), identifier, digest, ttl=ttl)
+        zone, name, type_ = map(sys.intern, (zone, _canonical(name), type_))
+        return Mark(zone, name, type_, identifier, digest, ttl=ttl, records=records)
     return None
 
 
@@ -194,6 +195,7 @@ def mark_state(mark: Mark) -> JsonObject:
         "recordType": mark.record_type,
         **({"setIdentifier": mark.set_identifier} if mark.set_identifier else {}),
         **({"digest": mark.digest} if mark.digest else {}),
+        **({"records": mark.records} if mark.records else {}),
         **({"askedTTL": mark.ttl.asked, "storedTTL": mark.ttl.stored} if mark.ttl else {}),
     }
 

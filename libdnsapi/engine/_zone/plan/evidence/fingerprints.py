@@ -44,6 +44,12 @@ def written(record_set: RecordSet, value: str, dialect: Dialect, *, value_only: 
     return _hash(_RECORD, dialect.digest(RecordSet(record_set.key, record_set.ttl, (value,), record_set.extra)))
 
 
+def pack_records(record_set: RecordSet, dialect: Dialect) -> str:
+    """Return the fingerprints of records with ids in the form for a mark. For a single record, the digest is enough."""
+    values = record_set.values if dialect.traits.guard is Guard.PRESENCE and len(record_set.values) > 1 else ()
+    return " ".join(sorted(written(record_set, value, dialect, value_only=False).hex() for value in values))
+
+
 def _value_digest(record_set: RecordSet, value: str, dialect: Dialect) -> str:
     return dialect.digest(RecordSet(record_set.key, None, (value,)))
 
@@ -123,7 +129,10 @@ def proving(prints: frozenset[bytes]) -> frozenset[bytes]:
 
 def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> frozenset[bytes]:
     """Return an item's fingerprints in a change. Earlier releases stored none: the item's content is used instead."""
-    if found := change.fingerprints_of(item.hash):
+    found, mark = change.fingerprints_of(item.hash), item.facts.mark
+    if found and digest and item.was_unattended and mark and replaced(mark.digest) not in found:
+        return frozenset(each for each in found if not each.startswith(_OLD_VALUE))  # it may have replaced drift
+    if found:
         return found
     if not digest:
         return frozenset({replaced(item.digest)})

@@ -71,28 +71,26 @@ def own_records(state: RecordState) -> RecordSet | None:
     if state.item.restored is not None:
         return observed if any(proves(state, observed) for proves in PROOFS_AFTER_RESTORE) else None
     if places := sorted({*record_ids.in_status(state, observed), *record_ids.in_writes(state, observed)}):
-        return _if_published(state, observed if len(places) == len(observed.values) else picked(observed, places))
+        own = observed if len(places) == len(observed.values) else picked(observed, places)
+        return own if _is_published(state, own) or _has_published_values(state, own) else None
     if state.item.has_tokens:
         return own_tokens(state, observed)
-    return _if_published(state, observed) if any(proves(state, observed) for proves in PROOFS) else None
+    return observed if any(proves(state, observed) for proves in PROOFS) and _is_published(state, observed) else None
 
 
-def _if_published(state: RecordState, own: RecordSet) -> RecordSet | None:
-    """Return None for content that the item has not published, if its record has waited without a RecordSet."""
+def _is_published(state: RecordState, own: RecordSet) -> bool:
+    """Return False for content that the item has not published, if its record has waited without a RecordSet."""
     if not state.item.was_unattended or state.dialect.digest(own) in state.evidence.all_contents:
-        return own
-    is_written = 0 < len(record_ids.in_writes(state, own)) == len(own.values)
-    is_published = is_written or _is_as_marked(state, own) or _is_rest_of_marked(state, own)
-    return own if is_published or _altered_content(state, own) else None
+        return True
+    return _is_as_marked(state, own) or _altered_content(state, own)
 
 
-def _is_rest_of_marked(state: RecordState, own: RecordSet) -> bool:
-    """Return True if some records with our ids are gone, and the others are as the item wrote them."""
-    mark, desired = state.item.facts.mark, state.item.desired
-    if mark is None or desired is None or mark.digest != state.item.digest:
-        return False
-    are_ours = 0 < len(record_ids.in_status(state, own)) == len(own.values) and {*own.values} <= {*desired.values}
-    return are_ours and state.dialect.matches(replace(desired, values=own.values), own)
+def _has_published_values(state: RecordState, own: RecordSet) -> bool:
+    """Return True if the item wrote or adopted each value. An id says which record it is, not whose content it has."""
+    mark, evidence = state.item.facts.mark, state.evidence
+    marked = map(bytes.fromhex, state.mark_for(mark.digest).records.split()) if mark else ()
+    known = evidence.written.union(marked, evidence.accepted or ())
+    return all(record_ids.has_fingerprint(state, own, value, known) for value in own.values)
 
 
 def is_marked(state: RecordState) -> bool:

@@ -39,7 +39,7 @@ def _with_proof(state: RecordState, result: RecordOutcome) -> RecordOutcome:
     # Elsewhere the mark also covers drift. That must not count as ours if the zone becomes shared.
     is_proven = state.is_shared or state.item.restored is not None or digest in state.evidence.all_contents
     has_no_drift = state.item.was_unattended or state.item.has_tokens
-    mark = state.mark_for(digest) if own and (is_proven or has_no_drift) else _as_written(state)
+    mark = state.mark_for(digest, own) if own and (is_proven or has_no_drift) else _as_written(state)
     return replace(result, mark=mark, data=state.dialect.record_set_data(own) if own else None)
 
 

@@ -11,6 +11,7 @@ from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome
 from libdnsapi.engine._zone.model.record_sets import Seen, blocked_by, in_place_of
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
 from libdnsapi.engine._zone.model.ttls import adjusted
+from libdnsapi.engine._zone.plan.evidence.fingerprints import pack_records
 from libdnsapi.engine._zone.plan.evidence.phases import Phase
 from libdnsapi.engine._zone.plan.evidence.writes import Evidence
 from libdnsapi.engine.adapter import Dialect, Guard, RecordSet
@@ -111,9 +112,13 @@ class RecordState:
         """Describe a record set that may be somebody else's for the item's status."""
         return shown(found, self.dialect, hidden=self.hides_values)
 
-    def mark_for(self, digest: str) -> Mark:
+    def mark_for(self, digest: str, content: RecordSet | None = None) -> Mark:
         """Return the ownership mark that the item gets for the content with this digest."""
-        return replace(self.item.mark_in(self.zone_id), digest=digest)
+        item, known = self.item, self.item.facts.mark
+        records = known.records if known and known.digest == digest else ""
+        if content := item.desired if digest == item.digest else content:
+            records = records or pack_records(content, self.dialect)
+        return replace(item.mark_in(self.zone_id), digest=digest, records=records)
 
     def programmed(self, observed: RecordSet) -> RecordOutcome:
         """Return the item's result if this record set is its own and needs no change."""

@@ -20,15 +20,20 @@ def in_writes(state: RecordState, observed: RecordSet) -> tuple[int, ...]:
     written, deleted = state.evidence.written, state.evidence.unapplied_deletions
     if not (written or deleted) or not fingerprints.has_ids(observed):
         return ()
-    # An accepted record is ours even if the provider altered its TTL. Among mixed TTLs, that of one record is unknown.
-    value_only = state.evidence.applied is not None or observed.ttl is None
     return tuple(
         place
         for place, (handle, value) in enumerate(zip(observed.handles, observed.values, strict=True))
         if fingerprints.deleted(handle) in deleted
         or fingerprints.written_id(handle) in written
-        or (written and fingerprints.written(observed, value, state.dialect, value_only=value_only) in written)
+        or (written and has_fingerprint(state, observed, value, written))
     )
+
+
+def has_fingerprint(state: RecordState, observed: RecordSet, value: str, prints: frozenset[bytes]) -> bool:
+    """Return True if one of the fingerprints is that of the record with this value."""
+    # An accepted record is ours even if the provider altered its TTL. Among mixed TTLs, that of one record is unknown.
+    ways = {False, state.evidence.applied is not None or observed.ttl is None}
+    return any(fingerprints.written(observed, value, state.dialect, value_only=way) in prints for way in ways)
 
 
 def _leaves(data: JsonValue) -> Iterator[str]:
