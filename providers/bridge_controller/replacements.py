@@ -12,6 +12,7 @@ from bridge_controller.webhook import Changes, Webhook
 from bridge_controller.zones import ZoneView
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
+from libdnsapi.engine.failures import consequence
 
 _IGNORED = (
     "it accepted the record set but does not list it. The name may have a record of a type that it does not list, or "
@@ -35,6 +36,8 @@ class Writer:
     bare: Entries
     """The new entries that the provider might split."""
     _has_written: bool = field(default=False, init=False)
+    _unanswered: ServiceError | None = field(default=None, init=False)
+    """The error of a call that may still arrive. The engine must wait for it, also if it is a put-back."""
 
     async def write(self, together: Changes, replacements: Sequence[Replacement]) -> None:
         """Send a batch, or raise ServiceError. Each replacement has its own calls, so no other name can fail it."""
@@ -53,8 +56,8 @@ class Writer:
         # A name that stays empty gets no refusal, because its new record sets must be tried again soon.
         undone = await self._put_back(begun, begun[-1] if failure and begun else None)
         refusals += (_undone(each, failure, split, was_last=each is begun[-1]) for each in undone)
-        if failure or late_failure or refusals:
-            error = failure or late_failure or ServiceError(Failure.BATCH_REFUSED, refusals[0].message)
+        if (error := self._unanswered or failure or late_failure) or refusals:
+            error = error or ServiceError(Failure.BATCH_REFUSED, refusals[0].message)
             raise replace(error, refusals=tuple(refusals))
 
     async def _send(self, *bodies: Changes) -> ServiceError | None:
@@ -63,6 +66,8 @@ class Writer:
             try:
                 await self.webhook.apply(self.caller, body)
             except ServiceError as error:
+                if consequence(error).maybe_applied:
+                    self._unanswered = self._unanswered or error
                 return replace(error, wrote_nothing=error.wrote_nothing and not self._has_written)
             self._has_written = True
         return None

@@ -66,7 +66,9 @@ class CloudflareDialect(ZoneFileDialect):
     def spec_fields(self, record_set: RecordSet) -> JsonObject:
         """Return the TTL, body and options that ask for this record set. Of differing records, the first counts."""
         extra = record_set.extra
-        ttl, own = extra.parts[0] if isinstance(extra, Mixed) else (record_set.ttl, attributes_of(record_set))
+        ttl, own = (
+            extra.first_of(record_set) if isinstance(extra, Mixed) else (record_set.ttl, attributes_of(record_set))
+        )
         is_automatic = ttl == AUTOMATIC
         options: JsonObject = {"ttl": "Auto" if is_automatic else None, **own._asdict(), "tags": [*own.tags]}
         options = {name: value for name, value in options.items() if value}

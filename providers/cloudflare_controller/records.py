@@ -69,6 +69,13 @@ class Mixed:
     """The TTL and attributes of each record, if they differ within the record set. Stored in `RecordSet.extra`."""
 
     parts: tuple[tuple[int, Attributes], ...]
+    handles: tuple[str, ...] = ()
+    """The id of each part's record. The engine can leave records out of a record set, but not out of these."""
+
+    def first_of(self, record_set: RecordSet) -> tuple[int, Attributes]:
+        """Return the TTL and attributes of the record set's first record."""
+        places = (place for place, handle in enumerate(self.handles) if handle in record_set.handles)
+        return self.parts[next(places, 0)]
 
 
 PLAIN = Attributes()
@@ -85,14 +92,15 @@ def record_sets(records: Iterable[ApiRecord]) -> tuple[RecordSet, ...]:
 def _record_set(key: RecordKey, members: list[ApiRecord]) -> RecordSet:
     members.sort(key=lambda record: record.id)
     parts = tuple((int(record.ttl), attributes(record)) for record in members)
+    handles = tuple(record.id for record in members)
     uniform = len(set(parts)) == 1
     return RecordSet(
         key,
         ttl=parts[0][0] if uniform else None,
         values=tuple(map(_value, members)),
-        extra=parts[0][1] if uniform else Mixed(parts),
+        extra=parts[0][1] if uniform else Mixed(parts, handles),
         foreign=next(filter(None, map(_foreign, members)), ""),
-        handles=tuple(record.id for record in members),
+        handles=handles,
     )
 
 

@@ -143,3 +143,16 @@ def test_an_entry_tells_of_the_wait_and_the_drift_before_it(provider: str) -> No
     _, edit, deletion = s.world.judge.history.entries
     assert (edit["drifted"], edit["recordSet"]["pendingSince"][11:18]) == (True, "00:01:4")
     assert ("drifted" in deletion, "deletedAt" in deletion["recordSet"]) == (False, True)
+
+
+def test_the_history_is_true_if_a_stranger_copies_a_new_record_while_reads_lag() -> None:
+    with Simulation("cloudflare") as s:
+        s.owner.allow_adoption(allowed=True)
+        s.tenants.create("team-a", "www", "A", size=2)
+        s.time.wait(60)
+        s.provider.lag(20)
+        s.tenants.delete("team-a/www-a")
+        s.tenants.take_over("team-b/mail-a", overwrite=True, size=1)
+        s.time.wait(0.3)
+        s.stranger.imitate("team-b/mail-a", comment="theirs")
+        s.tenants.edit("team-b/mail-a", size=1, series=2)

@@ -2,9 +2,11 @@
 
 import pytest
 
+from tests.simulation.challenges.simulation import ChallengeSimulation
 from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_bridge_stories import WWW, publish
+from tests.simulation.test_challenge_stories import ONE, TWO, begin, tokens
 
 OLD = ["192.0.1.1"]
 
@@ -102,3 +104,34 @@ def test_the_bridge_does_not_wait_for_the_engine_after_an_ignored_successor() ->
         s.tenants.replace(WWW, "CNAME")
         s.time.wait(10)
         assert answers(s, "www", "A") == OLD
+
+
+def test_a_record_comes_back_although_its_failed_takeover_is_abandoned_during_a_crash() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.delete_first()
+        s.time.wait(60)
+        s.stranger.write("put", "www", "A")
+        s.owner.allow_adoption(allowed=True)
+        s.owner.ask_for_comparison()
+        s.time.wait(30)
+        s.provider.refuse("www", 200)
+        s.machine.kill_at("write", after=True, down_for=20)
+        s.tenants.take_over(WWW, series=2)
+        s.time.wait(10)
+        s.tenants.abandon(WWW)
+        s.time.wait(400)
+        assert answers(s) == ["192.0.9.1"]
+
+
+def test_a_late_put_back_of_the_bridge_leaves_no_token() -> None:
+    with ChallengeSimulation("bridge") as s:
+        s.cert_manager.begin(ONE, "acme")
+        begin(s, TWO)
+        s.bridge.break_write(after=1)
+        s.cert_manager.begin("team-a/three", "acme")
+        s.cert_manager.finish(ONE, TWO)
+        while len(tokens(s)) == 2 and s.world.zone.now < 200:
+            s.time.wait(0.02)
+        s.provider.apply_late(10)
+        s.cert_manager.begin("team-a/four", "acme")
+        s.time.wait(60)

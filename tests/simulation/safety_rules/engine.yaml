@@ -344,7 +344,7 @@
 
 # Admission by core
 - rule: A waiting item owns only its published content
-  function: engine.plan.evidence.ownership:_if_published
+  function: engine.plan.evidence.ownership:_is_published
   old: 'not state.item.was_unattended'
   new: 'True'
   provider: cloudflare
@@ -865,3 +865,39 @@
   old: if held == guard.held else
   new: if guard.held else
   provider: short
+- rule: An id does not prove the content of a waiting record
+  story: test_a_record_that_a_stranger_edits_after_a_lost_deletion_stays
+  function: engine.plan.evidence.ownership:_has_published_values
+  old: 'return all('
+  new: 'return any('
+  provider: cloudflare
+- rule: The values that a repair was to remove are not ours
+  story: test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off
+  function: engine.plan.evidence.fingerprints:stored
+  old: 'item.was_unattended'
+  new: 'False'
+  provider: bridge
+- rule: A mark proves each of its records
+  story: test_a_record_goes_although_a_stranger_removed_a_value_while_its_edit_was_paused
+  function: engine.plan.evidence.record:RecordState.mark_for
+  old: ', records=records'
+  new: ''
+  provider: ids-only
+- rule: One answer does not prove that a zone is gone
+  story: test_a_hidden_zone_goes_with_its_zone_object
+  function: engine.plan.zone.provider_zone:_missing
+  old: 'if deletes and'
+  new: 'if False and'
+  provider: cloudflare
+- rule: A refusal for stale data ends with that data
+  story: test_a_record_that_a_stranger_edits_and_then_deletes_during_its_repair_is_not_put_back
+  function: engine.plan.names.refusals:rejected
+  old: 'if rejection.stale and'
+  new: 'if False and'
+  provider: ids-only
+- rule: The engine waits for an unanswered put-back of the bridge
+  story: test_a_late_put_back_of_the_bridge_leaves_no_token
+  function: bridge.replacements:Writer.write
+  old: 'self._unanswered or '
+  new: ''
+  provider: bridge

@@ -27,11 +27,12 @@ def note_offence(offence: Offence, memory: ZoneMemory, now: datetime, settings: 
         memory.content.names_in_doubt([offence.group.name])
     at_fault = list(_at_fault(offence))
     suspects = tuple((each.key, each.digest) for each in at_fault if each.digest) if len(at_fault) > 1 else ()
+    stale = tuple(old.key for old in offence.group.before if offence.cause is Cause.STALE)
     for affected in at_fault:
         if offence.cause is Cause.STALE and memory.attempts.item_stale(affected.key) < STALE_LIMIT:
             continue
         rejection = _rejection(memory.attempts.of(affected.key).rejection, affected.digest, offence, now, settings)
-        memory.attempts.item_refused(affected.key, replace(rejection, suspects=suspects))
+        memory.attempts.item_refused(affected.key, replace(rejection, suspects=suspects, stale=stale))
 
 
 def after_put_backs(batch: Iterable[ChangeGroup], memory: ZoneMemory, now: datetime) -> dict[ObjectKey, Rejection]:
@@ -48,7 +49,7 @@ def _undone(known: Rejection | None, digest: str, now: datetime) -> Rejection:
     failures = known.failures + known.undone  # a try without a refusal has not been counted
     message = known.message if known.undone else f"{known.message.removesuffix('.')}. {_UNDONE}"
     retry_at = now + doubled(FIRST_REST, failures, LONGEST_REST)
-    return replace(known, message=message, retry_at=retry_at, failures=failures, batch_limit=1, undone=True)
+    return replace(known, message=message, retry_at=retry_at, failures=failures, batch_limit=1, undone=True, stale=())
 
 
 def _rejection(

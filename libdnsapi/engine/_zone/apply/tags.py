@@ -23,7 +23,7 @@ async def change_tags(
     try:
         if memory.backoffs.tagging.failures:  # the failed call may have made the zone a shared one
             memory.content.tags_read(await service.tags(action.zone_id))
-        if not memory.content.is_shared:
+        if not (memory.backoffs.tagging.failures and memory.content.is_shared):
             await _write(action, memory, service)
             state = state.model_copy(update={"tag_keys": action.tag_keys})
     except ServiceError as error:

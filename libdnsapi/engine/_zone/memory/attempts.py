@@ -1,6 +1,6 @@
 """Remembers the results of the attempts to write each item of a zone."""
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
@@ -125,10 +125,9 @@ class Attempts:
             if rejection.retry_at not in (None, AT_ONCE):
                 self.put(key, replace(self.of(key), rejection=None))
 
-    def retry_all(self, items: Mapping[ObjectKey, Item]) -> None:
-        """Give every item another try, also one whose refusal is stored in its status."""
-        for key, each in list(self.by_item.items()):
-            self.put(key, replace(each, rejection=None, repeat=None))
-        for key, item in items.items():
-            if item.facts.rejected:
-                self.item_refused(key, Rejection(item.facts.rejected, "", "", AT_ONCE, failures=0))
+    def retry(self, keys: Iterable[ObjectKey], items: Mapping[ObjectKey, Item]) -> None:
+        """Give these items another try, also one whose refusal is stored in its status."""
+        for key in keys:
+            self.put(key, replace(self.of(key), rejection=None, repeat=None))
+            if key in items and (digest := items[key].facts.rejected):
+                self.item_refused(key, Rejection(digest, "", "", AT_ONCE, failures=0))

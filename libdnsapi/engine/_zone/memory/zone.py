@@ -98,7 +98,7 @@ class ZoneMemory:
     def note_request(self, snapshot: ZoneSnapshot) -> None:
         """After a new reconcile request, try everything again that the provider has refused."""
         if self.backoffs.take_request(snapshot):
-            self.attempts.retry_all(snapshot.restless)
+            self.attempts.retry([*self.attempts.by_item, *snapshot.restless], snapshot.items)
 
     def planned(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
         """Note that all changes so far have a plan, and which names need another decision or another read."""
@@ -205,6 +205,7 @@ class ZoneMemory:
             self.lookup.tried_at,
             self.content.tags,
             lost=self.content.lost,
+            looks=self.lookup.looks,
         )
 
     def unasked(self, now: datetime) -> Observation:

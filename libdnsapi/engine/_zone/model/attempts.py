@@ -5,6 +5,7 @@ from datetime import datetime
 
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine.adapter import RecordKey
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +26,8 @@ class Rejection:
     """True if the old record set was put back since this refusal."""
     over_quota: bool = field(default=False, kw_only=True)
     """True if the provider said that a quota is used up."""
+    stale: tuple[RecordKey, ...] = field(default=(), kw_only=True)
+    """The record sets that the change was to replace, if the provider called them outdated."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -39,6 +39,8 @@ class ZoneSight:
     tags: Mapping[str, str] | None = None
     lost: str = field(default="", kw_only=True)
     """The id of the unit's own zone if that is missing. `zone` and `missing` may then be about its replacement."""
+    looks: int = field(default=0, kw_only=True)
+    """How often in a row the zone could not be used."""
 
     @property
     def is_shared(self) -> bool:

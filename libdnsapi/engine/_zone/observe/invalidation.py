@@ -39,6 +39,7 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     if snapshot.unit.spec.zone.followed and content.unowned is None and not snapshot.unit.metadata.deleting:
         memory.comparison.make_due()  # an old list could let a follower serve although it lacks a record
     ended = memory.ledger_cache.newly_ended(ended_delays(snapshot))
+    memory.attempts.retry((key for key in ended if snapshot.items[key].returned), snapshot.items)
     # Also while the provider cannot be read: old data must not refuse a new item.
     if memory.content.records is not None:
         memory.content.names_in_doubt(doubtful_claims(snapshot, memory.content.records))

@@ -42,7 +42,9 @@ def decide_busy(states: Sequence[RecordState], draft: NameDraft, context: ZoneCo
             case Write() if context.denied is not None:
                 draft.outcomes[item.key] = outcome(item, outcomes.unseen(item, context.denied))
             case Write(phase=Phase.UNANSWERED):
-                draft.report(item, Wait(WaitCause.LOST_ANSWER))
+                # Retain waits for a put-back, but not for a provider that cannot be read.
+                is_owed = state.lost is not None and item.name not in context.doubtful
+                draft.report(item, Wait(WaitCause.PUT_BACK if is_owed else WaitCause.LOST_ANSWER))
             case Write(content=state.wanted) as write:
                 _report_on_its_way(state, write, draft, context)
             case None if _status_is_current(state, context):

@@ -34,6 +34,8 @@ def rejected(state: RecordState, now: datetime) -> Refuse | None:
     if rejection is not None and rejection.digest == digest:
         if rejection.retry_at is None:
             return Refuse(rejection.reason, rejection.message, rejected=digest)
+        if rejection.stale and not any(record_set.key in rejection.stale for record_set in state.seen):
+            return None  # the wanted content gets its try at the empty name, before anything is put back
         refusal = Refuse(rejection.reason, rejection.message, rejection.retry_at, cause=rejection.cause)
         return refusal if now < rejection.retry_at else None
     if not digest or state.item.facts.rejected != digest:

@@ -87,10 +87,12 @@ class Refused:
     again: bool = False
     vanished: bool = False
     waits: bool = False
-    """True if the zone exists but cannot be used yet."""
+    """True if the zone may exist, but cannot be used yet."""
     adoptable: Adoptable | None = field(default=None, kw_only=True)
 
 
+LOOKS_FOR_MISSING_ZONE = 3
+"""A zone that must be deleted counts as gone after this many answers, because one can be wrong."""
 Read = GetZone | ListZones
 Write = TakeZone | StoreReference | CreateZone | ForgetZone
 Step = Read | Write | Managed | Refused
@@ -154,7 +156,7 @@ def _known(snapshot: ZoneSnapshot, sight: ZoneSight, zone_id: str) -> Step:
         message = f"{_named(snapshot, zone_id)} is already managed for Zone {holder}."
         return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
     if sight.missing == zone_id:
-        return _missing(snapshot, zone_id)
+        return _missing(snapshot, sight, zone_id)
     zone = sight.zone
     if zone is None or zone.id != zone_id:
         return GetZone(zone_id)
@@ -184,11 +186,15 @@ def _type(*, private: bool) -> str:
     return "private" if private else "public"
 
 
-def _missing(snapshot: ZoneSnapshot, zone_id: str) -> Step:
+def _missing(snapshot: ZoneSnapshot, sight: ZoneSight, zone_id: str) -> Step:
     """Report a zone that does not exist. Create a new one only if the owner has confirmed it."""
     if not snapshot.state.zone_id:
         message = f"{_named(snapshot, zone_id)} does not exist in this account."
         return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
+    deletes = isinstance(snapshot.parameters, ZonePolicy) and snapshot.parameters.deletes
+    if deletes and snapshot.unit.metadata.deleting and sight.looks < LOOKS_FOR_MISSING_ZONE:
+        message = f"{_named(snapshot, zone_id)} seems to be gone. Deletion waits a few minutes to confirm that."
+        return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True, waits=True)
     token = recreation_token(snapshot.unit.metadata.uid, zone_id)
     confirmed = snapshot.unit.metadata.annotations.get(RECREATE_ZONE_ANNOTATION) == token
     if confirmed and _may_create(snapshot) and not snapshot.unit.metadata.deleting:
