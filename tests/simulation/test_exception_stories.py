@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from tests.simulation.actors import contents
 from tests.simulation.dnssec.provider import PLAIN
 from tests.simulation.dnssec.simulation import HOUR, DnssecSimulation
-from tests.simulation.helpers import answers
+from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.network import Accident, Request, Route
@@ -16,10 +16,10 @@ WWW, BLUE, GREEN = "team-a/www-a", "team-a/www-a-blue", "team-a/www-a-green"
 
 
 @contextmanager
-def needing(excuse: Excuse, provider: str, *, deletes_zones: bool = False) -> Iterator[Simulation]:
+def needing(excuse: Excuse, provider: str, **options: bool) -> Iterator[Simulation]:
     """Fail if the story does not need the exception."""
     USES.clear()
-    with Simulation(provider, deletes_zones=deletes_zones) as s:
+    with Simulation(provider, **options) as s:
         s.time.wait(60)
         yield s
     assert USES[excuse.name]
@@ -138,3 +138,73 @@ def test_signing_stops_although_the_ds_had_a_higher_ttl_after_the_backup() -> No
         s.blue.ask("Unsigned")
         s.backups.recover("command")
     assert USES[Excuse.ANSWER_AFTER_BACKUP.name]
+
+
+def test_a_record_that_a_stranger_deletes_after_a_lost_replacement_is_put_back() -> None:
+    with needing(Excuse.DELETED_WHILE_UNCONFIRMED, "no-promises", protected=True) as s:
+        publish(s, "www")
+        s.tenants.delete(WWW)
+        s.time.wait(20)
+        s.machine.kill_at("write", after=False)
+        s.tenants.create("team-a", "www", "CNAME")
+        s.time.wait(10)
+        s.stranger.write("delete-one", "www", "A")
+        s.tenants.delete("team-a/www-cname")
+        s.time.wait(90)
+
+
+def test_a_record_that_a_stranger_deletes_after_an_ignored_replacement_is_put_back() -> None:
+    with needing(Excuse.DELETED_WHILE_UNCONFIRMED, "bridge", protected=True) as s:
+        publish(s, "www")
+        s.bridge.ignore_writes(20)
+        s.tenants.replace(WWW, "A", series=2, pause=1)
+        s.time.wait(10)
+        s.stranger.write("delete", "www", "A")
+        s.provider.refuse("www", 200)
+        s.time.wait(200)
+
+
+def test_the_bridge_puts_back_a_value_that_a_stranger_deletes_during_a_lost_edit() -> None:
+    with needing(Excuse.PUT_BACK_OF_VALUE, "bridge") as s:
+        s.tenants.create("team-a", "mail", "SRV", series=2, size=3)
+        s.time.wait(60)
+        s.stranger.write("edit", "mail", "SRV", series=9, new_version=True)
+        s.stranger.write_at_call("delete-one", "write", after=False, type_="", series=1)
+        s.tenants.edit("team-a/mail-srv", series=3, size=1, ttl=300)
+        s.provider.lose_call("write")
+        s.time.wait(40)
+
+
+def test_a_record_set_that_comes_back_takes_a_record_whose_unanswered_deletion_no_read_shows() -> None:
+    with needing(Excuse.DELETED_BUT_SHOWN, "cloudflare", protected=True) as s:
+        publish(s, "www")
+        s.tenants.delete(WWW)
+        s.time.wait(280)
+        s.provider.lag(200)
+        s.provider.lose_answer()
+        s.time.wait(95)
+        s.tenants.apply_again(WWW)
+        s.time.wait(5)
+        s.time.wait(1400)  # the first comparison still lags
+        assert answers(s) == ["192.0.1.1"]
+
+
+def test_a_backup_tool_brings_back_a_record_set_that_had_no_item() -> None:
+    with needing(Excuse.RESTORED_WITHOUT_ITEM, "route53") as s:
+        publish(s, "www")
+        s.machine.kill("core", down_for=30)
+        s.tenants.create("team-a", "api", "A")
+        s.backups.back_up()
+        s.tenants.delete("team-a/api-a")
+        s.backups.restore("velero-all")
+        s.time.wait(60)
+        assert answers(s, "api") == ["192.0.1.1"]
+        s.backups.apply_manifests()
+        s.time.wait(60)
+        s.backups.finish()
+
+
+def test_a_zone_stays_if_the_provider_denies_it_for_minutes() -> None:
+    with needing(Excuse.ZONE_DENIED, "cloudflare", deletes_zones=True) as s:
+        s.account.hide_zone(900)
+        s.owner.delete_zone()

@@ -49,7 +49,7 @@ class AccountHolder:
 
     def _hide(self, seconds: float) -> None:
         """A webhook provider has no error for that. It lists nothing."""
-        self._zone.hidden_until = self._zone.now + seconds
+        self._zone.hidden_since, self._zone.hidden_until = self._zone.now, self._zone.now + seconds
         if self._world.provider.dialect.traits.best_effort:
             self._zone.empty_until = self._zone.hidden_until
         self._zone.out_of_order(seconds + LONGEST_WAIT)

@@ -44,6 +44,8 @@ class Backups:
         if not self._saved.get(ZONE_UNITS) or self._today:
             return
         self._lose_cluster()
+        if way == "velero-all":
+            self._stage.judges[0].restored_by_tool(self._saved[RECORD_SETS].values())
         self._world.processes["core"].kill(core_after)
         for each in self._worlds:
             each.processes["engine"].kill(engine_after)

@@ -86,8 +86,11 @@ class BridgeJudge(PutBackJudge):
         """Return True if a write brings back what we had listed, but a stranger deleted just before we did."""
         before, seen = self._before.get(key), at(self.ownership.shown_at(write.sent_at), key)
         missed = (write.sent_at, key) in self.server.deletions and (before is None or before.sent_at != write.sent_at)
-        is_back = not at(write.before, key) and content(at(write.after, key)) <= content(seen)
-        return Excuse.PUT_BACK_OF_DELETED.covers(missed and is_back)
+        left, back = content(at(write.before, key)), content(at(write.after, key))
+        if not missed or not back <= content(seen):
+            return False
+        is_completed = left < back and (write.sent_at, key) in self.server.returned
+        return Excuse.PUT_BACK_OF_DELETED.covers(not left) or Excuse.PUT_BACK_OF_VALUE.covers(is_completed)
 
     def _may_be_undone(self, write: Write, key: Key) -> bool:
         """Return True if a record set is empty, or this change writes it again after a call that broke off."""

@@ -14,11 +14,9 @@ USES = Counter[str]()
 class Excuse(Enum):
     """One exception."""
 
-    # No design could know better.
+    # First limit: something changed after our last read.
     NOT_NOTICED_YET = "A controller needs 10 s of undisturbed work to see a pause, a policy or Retain."
     NOT_COMPARED_YET = "Only the next undisturbed comparison shows that a Programmed record has drifted."
-    EQUAL_WHILE_UNANSWERED = "Content that equals an unanswered call cannot be told from that call's result."
-    PROPAGATES_UNANSWERED = "Without its id, a change can be awaited only for the usual time, and if a read shows it."
     CALL_OUTLIVES_RETAIN = "A call that is on its way cannot be stopped when its RecordSet is retained."
     GOES_WITH_THE_ZONE = "Some providers delete a zone with a record that came after the last list."
     MARKER_EDITED_AFTER_READ = "A marker that a call does not compare can change after the read right before that call."
@@ -26,36 +24,47 @@ class Excuse(Enum):
     CHANGED_BEFORE_ADOPTION = "An adoption makes no call, so a change right after its read cannot be told from drift."
     MEMBERS_DELETED_UNSEEN = "A batch cannot require that the other members of its group still exist."
     KEPT_VALUE_DELETED = "Without atomic batches, a value is dropped although a stranger has just replaced the others."
-    TWIN_OF_NEW_VALUE = "If an adapter returns no ids, the next read can show a stranger's copy of our new value."
     VALUE_WITHDRAWN = "Where values have ids, ours can join a stranger's new record set, and must leave it again."
     GROUP_BEGUN_AFTER_READ = "A batch cannot require that no other member exists."
     GROUP_JUST_RETAINED = "The engine may not have seen yet that our last member was retained."
     SHARED_JUST_BEFORE_DELETION = "The deletion of a zone cannot require that it has no tag."
+    OLD_CONTENT_UNKNOWN = "The history has what we read; a provider that does not compare may have had something else."
+    REPORT_AFTER_NEXT_CALL = "A status about one change can be stored just after the next call."
+    ANSWER_BETWEEN_READS = (
+        "Nothing shows a stranger's DS, key or TTL that lasts only between two reads, or is brand new."
+    )
+
+    # Second limit: two histories look the same.
+    EQUAL_WHILE_UNANSWERED = "Content that equals an unanswered call cannot be told from that call's result."
+    PROPAGATES_UNANSWERED = "Without its id, a change can be awaited only for the usual time, and if a read shows it."
+    TWIN_OF_NEW_VALUE = "If an adapter returns no ids, the next read can show a stranger's copy of our new value."
     VPC_BESIDE_OUR_CALL = "A stranger's association cannot be told from the result of our own recent call."
     MIXED_VALUES = "At the bridge, a mixture of old and new values cannot be told from a call that broke off."
     PUT_BACK_OF_DELETED = "At the bridge, a deletion does not say that a stranger had just deleted the record."
     PUT_BACK_OF_REPLACED = "At the bridge, a deletion does not say that a stranger had just replaced the record."
-    PUT_BACK_DELAYED = "During an outage or a pause, a put-back waits like every other change."
-    ADJUSTED_TTL = "A webhook provider may store another TTL; a warning then has to say so."
-    SPLIT_TEXT = "Nobody can know beforehand that a webhook provider splits a text."
-    OLD_CONTENT_UNKNOWN = "The history has what we read; a provider that does not compare may have had something else."
     EQUAL_AFTER_RESTORE = (
         "A backup cannot tell a stranger's record from ours if it has the saved or the wanted content."
     )
-    REPORT_AFTER_NEXT_CALL = "A status about one change can be stored just after the next call."
-    CHANGE_IN_TWO_STEPS = "Without atomic batches, a name is empty between a deletion and the creation that follows."
-    ANSWER_BETWEEN_READS = (
-        "Nothing shows a stranger's DS, key or TTL that lasts only between two reads, or is brand new."
-    )
     ANSWER_AFTER_BACKUP = "A backup does not know a DS, NS or TTL that came after it, and went before the restore."
+    LATE_CALL = "A call that arrives after 30 s may be left alone, because a stranger's equal record looks the same."
+    LOST_ANSWER_AND_LAG = "A call without an answer that reads show late may be left alone, like one that arrives late."
+    DELETED_WHILE_UNCONFIRMED = "A stranger's deletion looks like half of our failed replacement, so it is undone."
+    PUT_BACK_OF_VALUE = "At the bridge, a value that a stranger deletes during a failed edit looks like our damage."
+    DELETED_BUT_SHOWN = "While reads lag, a deletion without an answer looks like one that never arrived."
+    RESTORED_WITHOUT_ITEM = "A RecordSet that a backup tool restores without an item looks like a new one."
+    ZONE_DENIED = "A zone that the provider denies for three minutes looks like a deleted one."
 
-    # The manual promises this behaviour.
+    # Third limit: the provider cannot do better.
+    PUT_BACK_DELAYED = "During an outage or a pause, a put-back waits like every other change."
+    ADJUSTED_TTL = "A webhook provider may store another TTL; a warning then has to say so."
+    SPLIT_TEXT = "Nobody can know beforehand that a webhook provider splits a text."
+    CHANGE_IN_TWO_STEPS = "Without atomic batches, a name is empty between a deletion and the creation that follows."
+
+    # Intended behaviour: the manual promises it.
     ANOTHER_SUCCESSOR_WON = "Of two successors that exclude each other, only one gets the name."
     KEPT_BY_POLICY = "A RecordSet that upsert-only or create-only keeps can leave no room for a new one."
     ORPHAN_KEEPS_ITS_NAME = "What a new pipeline would not have made stays until a person deletes it."
     DRIFT = "What replaces our record while a RecordSet owns it may be overwritten or deleted."
-    LATE_CALL = "A call that arrives after 30 s may be left alone, because a stranger's equal record looks the same."
-    LOST_ANSWER_AND_LAG = "A call without an answer that reads show late may be left alone, like one that arrives late."
     ZONE_DELETED_UNGUARDED = "The guard holds nothing while a Zone is deleted with zoneDeletionPolicy Delete."
     GAP_AT_THE_END = "No deletion waits for a successor while its Zone or namespace is deleted."
     GAP_BETWEEN_NAMESPACES = (
@@ -72,7 +81,7 @@ class Excuse(Enum):
     KEPT_GOES_WITH_ZONE = "A confirmed deletion of the Zone also takes its kept records."
     GAP_BEFORE_FREEZE = "A frozen follower still gets the copy that keeps a name answering."
 
-    # Another design would avoid these. Add none: keep a new fault in test_known_faults.py.
+    # Avoidable: another design would not need these. Add none: keep a new fault in test_known_faults.py.
     SPLIT_TEXT_STAYS = "The engine puts back only into an empty place, so a split text stays after a second fault."
     IGNORED_IN_HISTORY = "The history lists a write that a webhook provider accepted and ignored."
     PUT_BACK_WITHOUT_HISTORY = "The engine does not learn of the bridge's own deletion and put-back."

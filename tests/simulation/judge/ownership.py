@@ -51,6 +51,8 @@ class Ownership:
         """Contents that cannot be told from ours while a call has no answer."""
         self.without_ids: set[tuple[Key, int, str]] = set()
         """What we wrote while the ledger has had stored changes. It may know these records only by their values."""
+        self._deleted_for: dict[Record, set[str]] = {}
+        """The records that we have deleted, with the namespaces of their owners."""
 
     @property
     def shown(self) -> Records:
@@ -59,6 +61,9 @@ class Ownership:
 
     def shown_at(self, time: float) -> Records:
         return next(shown for read_at, shown in reversed(self._reads) if read_at <= time)
+
+    def shown_since(self, time: float) -> list[Records]:
+        return [self.shown_at(time), *(shown for read_at, shown in self._reads if read_at > time)]
 
     def was_read(self, name: str, since: float, until: float) -> bool:
         recent = takewhile(lambda read: read[0] >= since, reversed(self._read_at))
@@ -102,6 +107,9 @@ class Ownership:
                 self._allow((each for each in twins if each.id not in write.before), Excuse.TWIN_OF_NEW_VALUE)
             elif self._lost_the_rest(write, key):
                 self._note_drift(key, Excuse.KEPT_VALUE_DELETED)
+            elif not at(write.after, key):
+                namespaces = {owner.namespace for owner in self.owners[key]}
+                self._deleted_for.update(dict.fromkeys(at(write.before, key), namespaces))
 
     def _lost_the_rest(self, write: Write, key: Key) -> bool:
         """Return True if our write only dropped values, and a stranger had just deleted one that was to stay."""
@@ -181,6 +189,10 @@ class Ownership:
         if self._has_ids:
             equal = [each for each in seen if any((each.ttl, each.value) in sent for sent in contents)]
             self._grant(claim, equal, Excuse.EQUAL_WHILE_UNANSWERED)
+            is_gone = seen and all(claim.namespace in self._deleted_for.get(record, ()) for record in seen)
+            owners = self.owners[claim.key]
+            if Excuse.DELETED_BUT_SHOWN.covers(is_gone and not claim.deleting and claim not in owners):
+                owners.add(claim)
         elif content(seen) in contents:
             self._grant(claim, seen, Excuse.EQUAL_WHILE_UNANSWERED)
 

@@ -1,14 +1,15 @@
 """Where batches are not atomic: no fault may leave a name empty for good, and only its old content may come back."""
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from math import inf
 from typing import Any, NamedTuple
 
-from tests.simulation.judge.judge import Judge
-from tests.simulation.judge.objects import COMPARISON, Claim, Content
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.judge import IN_DOUBT, Judge
+from tests.simulation.judge.objects import COMPARISON, Claim, Content, Document
 from tests.simulation.judge.ownership import changed_keys, content
 from tests.simulation.judge.writes import KeyWrite
-from tests.simulation.world.records import Key, at
+from tests.simulation.world.records import Key, Records, at
 from tests.simulation.world.zone import Write
 
 
@@ -29,6 +30,24 @@ class ReplacementJudge(Judge):
         self._replaced: dict[Key, list[tuple[Content, list[Claim]]]] = {}
         """What we had read when we asked to replace a record set, and the claims at it then."""
         self._unasked: set[str] = set()
+        self._intended: dict[Key, float] = {}
+        """Since when the ledger has said that a call is to replace a record set."""
+        self._unconfirmed: set[Key] = set()
+        """Those of them whose call may have been applied in part."""
+
+    def _unit_changed(self, unit: Document, *, gone: bool) -> None:
+        super()._unit_changed(unit, gone=gone)
+        stored = unit.get("status", {}).get("provider", {}).get("state", {}).get("replacedRecords", ())
+        keys = {Key(old["name"], old["type"]) for old in stored}
+        self._intended = {key: self._intended.get(key, self.objects.now) for key in keys}
+        self._unconfirmed &= keys
+
+    def read(self, shown: Records, names: Container[str] | None) -> None:
+        super().read(shown, names)
+        is_lost = any(-inf < sent_at <= self.objects.now - IN_DOUBT for sent_at in self._lost)
+        for key, since in self._intended.items():
+            if is_lost or not self.TRUSTS_ANSWERS or self.zone.has_refused(key.name, since=since):
+                self._unconfirmed.add(key)
 
     def replacing(self, key: Key, sent_at: float) -> None:
         """Note a call that is to delete a record set for a new one."""
@@ -62,9 +81,20 @@ class ReplacementJudge(Judge):
             return
         earlier = (claims for old, claims in self._replaced.get(part.key, ()) if content(part.added) <= old)
         holders = [claim for claims in earlier for claim in claims if claim.gone_at == inf]
+        if not (holders or part.writers) and Excuse.DELETED_WHILE_UNCONFIRMED.covers(self._seems_lost_by_us(part)):
+            holders = [claim for claim in self.objects.at(part.key.name) if claim.key == part.key]
         if holders and not part.writers:
             self._unasked.update(record.id for record in part.added)
         part.writers += holders
+
+    def _seems_lost_by_us(self, part: KeyWrite) -> bool:
+        """Return True if a stranger has deleted the content that comes back, and our call may have done the same."""
+        key, ownership = part.key, self.ownership
+        if key not in self._unconfirmed or ownership.history[key][-1] != (ownership.touched_at.get(key), frozenset()):
+            return False
+        return any(
+            content(part.added) <= content(at(shown, key)) for shown in ownership.shown_since(self._intended[key])
+        )
 
     def _open_gap(self, part: KeyWrite) -> None:
         there = (each for each in self.objects.at(part.key.name) if each.key in part.write.creates)

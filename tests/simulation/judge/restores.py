@@ -30,11 +30,19 @@ class RestoreJudge:
         used = {(_owner(item), key_of(item)) for item in items if _overwrites(item)} & _live_in(saved)
         asking = {(name, key_of(each["spec"])) for name, each in self._today.items() if _overwrites(each["spec"])}
         self._may_overwrite = {key for _, key in asking - used}
+        self._with_item = set(map(_owner, items))
+        self._seem_new: set[tuple[Key, Content]] = set()
+        """What the RecordSets ask for that came back without an item, and without a sign of the restore."""
         self._claims: dict[str, Document] = {}
         self._deleted: set[Key] = set()
         """Today's RecordSets that were deleted after the restore."""
         self._old_tokens, self._is_confirmed = {"", *old.objects.confirmed}, False
         self._findings: list[tuple[str, str]] = []
+
+    def restored_by_tool(self, claims: Iterable[Document]) -> None:
+        """Note the RecordSets that a backup tool creates without `kubectl dns restore`."""
+        specs = (claim["spec"] for claim in claims if _name(claim) not in self._with_item)
+        self._seem_new = {(key_of(spec), content_of(spec)) for spec in specs}
 
     def broken(self, promise: str, what: str) -> None:
         self._findings.append((promise, f"at {self.objects.now:.2f} s, after the restore, {what}"))
@@ -79,10 +87,12 @@ class RestoreJudge:
                 and not self._looks_like_ours(key, before)
             ):
                 self.broken("Strangers are safe", f"a stranger's record was changed or deleted: {before}")
-            if added and not any(content(added) <= each for each in self._wanted[key]):
+            is_unwanted = added and not any(content(added) <= each for each in self._wanted[key])
+            if is_unwanted and not Excuse.RESTORED_WITHOUT_ITEM.covers((key, content(after)) in self._seem_new):
                 self.broken("One owner", f"no manifest of today asks for {after}")
             is_edit = key in write.creates or content(after) in self._wanted[key]
-            if not (is_edit or key in self._deleted or self._is_confirmed):
+            is_asked_for = is_edit or key in self._deleted or self._is_confirmed
+            if not is_asked_for and not Excuse.RESTORED_WITHOUT_ITEM.covers((key, content(before)) in self._seem_new):
                 self.broken("Every deletion was asked for", f"nobody asked for the deletion of {key} today")
             self._ours.update(each.id for each in after)
 

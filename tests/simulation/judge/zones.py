@@ -8,6 +8,9 @@ from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import COMPARISON, PREPARATION, Document, Objects, condition
 from tests.simulation.world.zone import Write, Zone
 
+DENIAL = 180
+"""Seconds after which we may believe a provider that says that the zone does not exist."""
+
 
 class ZoneJudge:
     """Reads the log's entries about one zone, for one cluster."""
@@ -65,8 +68,13 @@ class ZoneJudge:
             and self.deletes
             and self.exists
             and not (self.is_strangers or self.may_be_shared or self._came_too_late)
+            and not Excuse.ZONE_DENIED.covers(self._was_denied_for_long())
         ):
             self._broken("No orphan", "the Zone is gone, and its zone at the provider is not")
+
+    def _was_denied_for_long(self) -> bool:
+        zone, now = self._zone, self._objects.now
+        return min(now, zone.hidden_until) - zone.hidden_since >= DENIAL and now - zone.hidden_until < COMPARISON
 
     def tagged(self) -> None:
         if SHARED_TAG in self._zone.tags:

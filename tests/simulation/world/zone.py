@@ -88,8 +88,9 @@ class Zone:
     """Record sets in one page of a list, at Route 53 and Google."""
     empty_until: float = -inf
     """Until when a provider without a guard lists nothing."""
+    hidden_since: float = inf
     hidden_until: float = -inf
-    """Until when the provider denies that the zone exists."""
+    """From when until when the provider denies that the zone exists."""
     is_signed: bool = False
     """Whether a DNS server keeps signatures at every name that has records, as Knot DNS does."""
     last_written: Key = Key(f"www.{DOMAIN}", "A")  # noqa: RUF009 — immutable
