@@ -35,8 +35,8 @@ _FORWARDED = {
         version outdated refresh_at list_at listing request compared_at version_read list_began list_failed schedule
     """,
     "polling": """
-        settled ask_at took decided_at polling_began:began poll_again deletion_accepted answer_missing
-        answer_not_needed
+        settled ask_at took decided_at polling_began:began poll_again answer_missing answer_not_needed
+        deletion_accepted:zone_change_accepted
     """,
     "attempts": """
         bulk sent_at bulk_failed note_accepted item_stale item_refused rejections:rejection repeats:repeat stale

@@ -230,9 +230,8 @@ class Submission:
     def _bulk_failed(self, batch: Batch, error: ServiceError) -> None:
         """Note which record sets may have failed a batch. The next round reads the result and sends the rest."""
         now, names = self.clock.now(), {group.name for group in batch}
-        if self._may_be_partly_applied(error) and not error.wrote_nothing:
-            self.partly.extend(batch)
-            self.memory.content.names_changed(names)
+        if not error.wrote_nothing:
+            self._note_partly(batch, error)
         if consequence(error).maybe_applied:  # slow lists may have made the call much later than its intent
             self.memory.polling.answer_missing(intent(batch, self.now).ref, now + self.settings.unconfirmed_wait)
         named = [refusal for refusal in error.refusals if refusal.name in names]

@@ -134,7 +134,7 @@ async def delete_zone(
         if error.failure is Failure.NO_SUCH_ZONE or consequence(error).maybe_applied:
             memory.lookup.zone_in_doubt()
         return state, []
-    memory.polling.deletion_accepted(snapshot.now, snapshot.settings)
+    memory.polling.zone_change_accepted(snapshot.now, snapshot.settings)
     change = PendingZoneChange(id=change_id or ANSWERED, operation="DELETE", submitted_at=snapshot.now)
     return state.model_copy(update={"pending_zone_change": change}), [_submitted(snapshot, change, action.zone_id)]
 

@@ -96,10 +96,6 @@ class ZoneLookup:
         """Schedule a new read of the zone and of the list of the domain's zones."""
         self.zone, self.missing, self.same_name = None, "", None
 
-    def created(self, zone: ProviderZone) -> None:
-        """Store a zone that was just created."""
-        self.zone, self.missing, self.same_name = zone, "", None
-
     def creation_failed(self, token: str, error: ServiceError, now: datetime) -> None:
         """Note that the call to create a zone failed. The zone may still have been created."""
         self.same_name = None

@@ -56,8 +56,8 @@ class Polling:
         """Ask about pending changes at this time, or earlier."""
         self.ask_at = earliest(self.ask_at, at)
 
-    def deletion_accepted(self, now: datetime, settings: ZoneUnitSettings) -> None:
-        """Note that the provider is deleting the zone."""
+    def zone_change_accepted(self, now: datetime, settings: ZoneUnitSettings) -> None:
+        """Schedule the first poll for the creation or deletion of the zone."""
         self.settled.pop(ZONE_CHANGE, None)
         self.ask_at = now + settings.change_poll_first
 
@@ -71,10 +71,6 @@ class Polling:
     def answer_not_needed(self, ref: str) -> None:
         """Stop waiting for the answer to a change."""
         self.decided_at.pop(ref, None)
-
-    def zone_created(self, now: datetime, settings: ZoneUnitSettings) -> None:
-        """Schedule the first poll for the creation of the zone."""
-        self.ask_at = now + settings.change_poll_first
 
     def batch_accepted(self, change_id: str, now: datetime, settings: ZoneUnitSettings) -> None:
         """Schedule the first poll for a batch. Without a change id, it is complete."""

@@ -136,11 +136,12 @@ class ZoneMemory:
     def take_created(self, zone: ProviderZone, snapshot: ZoneSnapshot, random: Random) -> None:
         """Store a zone that was just created."""
         self.turn_to(zone.id)
-        self.lookup.created(zone)
+        self.lookup.start_again()
+        self.lookup.found(zone)
         self.content.zone_created()
         self.comparison.zone_created(snapshot, random)
         self.backoffs.writing.clear()
-        self.polling.zone_created(snapshot.now, snapshot.settings)
+        self.polling.zone_change_accepted(snapshot.now, snapshot.settings)
 
     def creation_failed(self, token: str, error: ServiceError, now: datetime, settings: ZoneUnitSettings) -> None:
         """Note that the call to create a zone failed. The zone may still have been created."""

@@ -8,6 +8,7 @@ import sys
 from collections.abc import Collection, Iterable, Mapping, MutableMapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
+from itertools import product
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -307,22 +308,13 @@ def at_names(
     `items` is the merged view. During a move, an old ledger object may still have an item under its previous name, and
     that entry does not count.
     """
-    if names is None or len(names) * len(objects) >= len(items):
-        return _sifted(names, items.values())
+    candidates: Iterable[Item] = items.values()
+    if names is not None and len(names) * len(objects) < len(items):
+        places = product(sorted(names), objects.values())
+        copies = (item for name, holder in places for item in holder.by_name.get(name, ()))
+        candidates = {item.key: items[item.key] for item in copies}.values()
     found: dict[str, list[Item]] = {}
-    for name in sorted(names):
-        keys = dict.fromkeys(
-            item.key for ledger_object in objects.values() for item in ledger_object.by_name.get(name, ())
-        )
-        there = [items[key] for key in keys if items[key].name == name]
-        if there:
-            found[name] = there
-    return found
-
-
-def _sifted(names: Collection[str] | None, items: Iterable[Item]) -> Mapping[str, Sequence[Item]]:
-    found: dict[str, list[Item]] = {}
-    for item in items:
+    for item in candidates:
         if names is None or item.name in names:
             found.setdefault(item.name, []).append(item)
     return {name: found[name] for name in sorted(found)}

@@ -141,10 +141,11 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
     conditions = _with_fact(old.conditions, ConditionType.ACCEPTED, result.accepted, now)
     if result.programmed is not None:
         conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now, always=result.has_news)
+    children = old.child_zones if result.children is None else result.children
     status: JsonObject = {
         "conditions": _documents(conditions),
         **_waits_for(old, conditions, result.programmed),
-        **_children(old, plan),
+        **({"childZones": [child.to_json() for child in children]} if children else {}),
         **({"dnssec": result.signing.to_json()} if result.signing else {}),
         **({"adoptable": result.adoptable.to_json()} if result.adoptable else {}),
     }
@@ -164,11 +165,6 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
     elif old.provider is not None:
         status["provider"] = old.provider.to_json()
     return status
-
-
-def _children(old: ZoneTargetStatus, plan: StatusPlan) -> JsonObject:
-    children = old.child_zones if plan.zone.children is None else plan.zone.children
-    return {"childZones": [child.to_json() for child in children]} if children else {}
 
 
 def _shared(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:

@@ -79,11 +79,6 @@ class RecordState:
         return self.dialect.traits.bulk and self.is_as_desired
 
     @property
-    def reads_lag(self) -> bool:
-        """True if the last write is missing in reads, and the provider does not simply ignore writes."""
-        return self.evidence.unseen is not None and not self.dialect.traits.best_effort
-
-    @property
     def absence_is_doubtful(self) -> bool:
         """True if our record set is missing without a confirmed deletion, and one read cannot prove that it is gone.
 

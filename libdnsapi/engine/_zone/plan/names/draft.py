@@ -60,8 +60,8 @@ class NameDraft:
                 self.outcomes[item.key] = state.programmed(observed)
             case Put(desired, overwrites, again, markers):
                 self.deletes.update({state.observed.key: state.observed} if state.observed else {})
-                self.create(item, desired, again=again, overwrites=overwrites)
-                self._rely_on(item, markers)
+                self.creates[item.key] = desired
+                self.affected[item.key] = _affected(item, item.digest, overwrites, markers, again=again)
             case Delete():
                 self._delete_ours(item, decision)
             case HandOver(observed):
@@ -93,16 +93,12 @@ class NameDraft:
     def create(self, item: Item, desired: RecordSet, *, again: bool = False, overwrites: str = "") -> None:
         """Plan to create an item's record set, after the deletions at its name."""
         self.creates[item.key] = desired
-        self.affected[item.key] = _affected(item, item.digest, again=again, overwrites=overwrites)
+        self.affected[item.key] = _affected(item, item.digest, overwrites, again=again)
 
     def delete(self, item: Item, observed: RecordSet, *, again: bool = False) -> None:
         """Plan to delete an observed record set for an item."""
         self.deletes[observed.key] = observed
         self.affected.setdefault(item.key, _affected(item, "", again=again))
-
-    def _rely_on(self, item: Item, markers: tuple[Marker, ...]) -> None:
-        if markers:
-            self.affected[item.key] = replace(self.affected[item.key], markers=markers)
 
     def _delete_ours(self, item: Item, deletion: Delete) -> None:
         """Plan to delete the item's own records. Several items can have records in one record set."""
@@ -172,5 +168,7 @@ def _depends(record_set: RecordSet, dialect: Dialect) -> bool:
     return record_set.key.type == "DS" or bool(dialect.targets(record_set))
 
 
-def _affected(item: Item, digest: str, *, again: bool = False, overwrites: str = "") -> Affected:
-    return Affected(item.key.namespace, item.key.name, digest, item.type, again, (), item.set_identifier, overwrites)
+def _affected(
+    item: Item, digest: str, overwrites: str = "", markers: tuple[Marker, ...] = (), *, again: bool
+) -> Affected:
+    return Affected(*item.key, digest, item.type, again, (), item.set_identifier, overwrites, markers=markers)

@@ -79,7 +79,7 @@ def _report_on_its_way(state: RecordState, write: Write, draft: NameDraft, conte
     if state.key in context.in_bulk:
         return
     item, age = state.item, context.now - write.change.submitted_at
-    if state.reads_lag and age >= context.quiet:
+    if state.evidence.unseen and not context.dialect.traits.best_effort and age >= context.quiet:
         draft.report(item, Wait(WaitCause.LAGGING_READS))
     elif timedelta() <= age < context.quiet:
         draft.outcomes[item.key] = outcomes.under_way(item)

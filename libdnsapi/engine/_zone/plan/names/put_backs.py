@@ -46,7 +46,8 @@ def _due(
         old, content = state.replaced, state.lost
         if old is None or content is None:
             continue
-        wanting = _wanting(state, states, draft, context)
+        # Its successors may still want the place, or its own edited item.
+        wanting = [new for new in states if not new.leaves and succeeds(new.item, state.item, draft, context)]
         if not wanting and not ((old.theirs or state.item.revoked) and old.put_backs < MOST_DOUBLINGS):
             continue
         if state.leaves:
@@ -55,13 +56,6 @@ def _due(
             draft.retry_at = earliest(retry_at, draft.retry_at)
         elif all(each.wanted in old.retried for each in wanting if each.key in draft.creates):
             yield state, old, content, wanting
-
-
-def _wanting(
-    old: RecordState, states: Sequence[RecordState], draft: NameDraft, context: ZoneContext
-) -> list[RecordState]:
-    """Return the items that still want the place of a record set: its successors, or its own edited item."""
-    return [new for new in states if not new.leaves and succeeds(new.item, old.item, draft, context)]
 
 
 def _waits_until(old: ReplacedRecord, now: datetime) -> datetime | None:

@@ -11,7 +11,7 @@ from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.descriptions import difference, shown
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
-from libdnsapi.engine._zone.model.record_sets import others, picked
+from libdnsapi.engine._zone.model.record_sets import others
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 
@@ -36,22 +36,16 @@ class SetChange(NamedTuple):
 
 def set_changes(group: ChangeGroup) -> Iterator[SetChange]:
     """Yield the changes of a name, deletions first. Records of others that stay in a record set are left out."""
-    staying = {handle for record_set in group.after for handle in record_set.handles}
-    old = {each.key: _without(each, staying) for each in group.before}
-    new = {each.key: each for each in group.after if not each.handles}
+    old = {each.key: each for each in group.before}
+    new = {each.key: each for each in group.after}
     items = [each for each in group.affected if not is_marker(each.key)]
     writers = {each.set_key: each for each in items if each.digest or group.puts_back}
     leavers = {each.set_key: each for each in items if not (each.digest or group.puts_back)}
     for key in {**old, **new}:
         change = SetChange(key, old.get(key), new.get(key), writers.get(key.set_key), leavers.get(key.set_key))
-        if change.old and change.new and change.leaver and not change.writer:
+        if change.old and change.new and (change.new.handles or (change.leaver and not change.writer)):
             change = change._replace(old=others(change.old, [change.new]), new=None)
         yield change
-
-
-def _without(record_set: RecordSet, handles: Container[str]) -> RecordSet:
-    going = [place for place, handle in enumerate(record_set.handles) if handle not in handles]
-    return record_set if len(going) == len(record_set.handles) else picked(record_set, going)
 
 
 def cause_of(change: SetChange, snapshot: ZoneSnapshot, drifted: Container[ObjectKey]) -> WriteCause:
