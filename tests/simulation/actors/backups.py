@@ -44,8 +44,6 @@ class Backups:
         if not self._saved.get(ZONE_UNITS) or self._today:
             return
         self._lose_cluster()
-        if way == "velero-all":
-            self._stage.judges[0].restored_by_tool(self._saved[RECORD_SETS].values())
         self._world.processes["core"].kill(core_after)
         for each in self._worlds:
             each.processes["engine"].kill(engine_after)
@@ -126,6 +124,8 @@ class Backups:
             status = document.get("status", {})
             self._create(kind, document, without_generations(status) if way == "kubectl" else status)
         elif way.startswith("velero") and (kind is ZONES or way == "velero-all" or _is_live(document)):
+            if kind is RECORD_SETS and not _is_live(document):
+                self._stage.judges[0].restored_by_tool(document)
             self._create(kind, document, {})
 
     def _create(self, kind: ResourceType, document: Document, status: Document) -> None:

@@ -39,10 +39,10 @@ class RestoreJudge:
         self._old_tokens, self._is_confirmed = {"", *old.objects.confirmed}, False
         self._findings: list[tuple[str, str]] = []
 
-    def restored_by_tool(self, claims: Iterable[Document]) -> None:
-        """Note the RecordSets that a backup tool creates without `kubectl dns restore`."""
-        specs = (claim["spec"] for claim in claims if _name(claim) not in self._with_item)
-        self._seem_new = {(key_of(spec), content_of(spec)) for spec in specs}
+    def restored_by_tool(self, claim: Document) -> None:
+        """Note a RecordSet that a backup tool creates without `kubectl dns restore`."""
+        if _name(claim) not in self._with_item:
+            self._seem_new.add((key_of(claim["spec"]), content_of(claim["spec"])))
 
     def broken(self, promise: str, what: str) -> None:
         self._findings.append((promise, f"at {self.objects.now:.2f} s, after the restore, {what}"))

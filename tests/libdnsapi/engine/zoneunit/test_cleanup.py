@@ -120,6 +120,8 @@ async def test_a_zone_that_was_deleted_by_hand_is_no_obstacle() -> None:
     world.start()
     await world.delete_unit()
     await world.run()
+    assert OURS in world.unit.metadata.finalizers
+    await world.pass_time(timedelta(minutes=3))
     assert OURS not in world.unit.metadata.finalizers
 
 
