@@ -217,9 +217,9 @@ def test_a_zone_that_a_crash_left_without_tags_gets_them(bad_day: Day) -> None:
 
 
 def test_a_zone_whose_deletion_was_cut_short_by_a_crash_goes(bad_day: Day) -> None:
-    """A zone that is gone has nothing left to clean up."""
+    """A zone that is gone has nothing left to clean up. It takes three minutes to confirm that."""
     cluster, zone = bad_day.cluster, bad_day.zone("leaving")
-    eventually(lambda: cluster.is_gone(zone), within=PENDING_SECONDS, what="the end of the zone")
+    eventually(lambda: cluster.is_gone(zone), within=LATER_SECONDS, what="the end of the zone")
     assert hosted_zones(bad_day, "leaving") == []
 
 

@@ -91,3 +91,16 @@ def test_the_remains_of_an_edit_that_broke_off_go_after_the_delay() -> None:
         s.tenants.delete(WWW)
         s.time.wait(400)
         assert answers(s) == []
+
+
+def test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off_in_a_crash() -> None:
+    with Simulation("bridge", protected=True) as s:
+        publish(s, "www", size=3)
+        s.stranger.write("add", "www", "A")
+        s.bridge.break_write(after=1)
+        s.machine.kill_at("write", after=True)
+        s.owner.ask_for_comparison()
+        s.time.wait(10)
+        s.tenants.delete(WWW)
+        s.time.wait(400)
+        assert "192.0.9.1" in answers(s)

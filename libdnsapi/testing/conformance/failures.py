@@ -187,6 +187,8 @@ class TestFailures:
             assert len(await provider.service.zones_of(world.domain)) == 1
             await world.delete_zone()
             await _run(world)
+            if deletes and moment.call and not world.is_released:  # the engine confirms that the zone is gone
+                await world.pass_time(timedelta(minutes=3))
             assert world.is_released
             assert bool(await provider.service.zones_of(world.domain)) != deletes
             if not moment.call:

@@ -687,7 +687,7 @@
 - rule: A failed batch may be applied
   story: test_a_creation_with_a_500_and_a_raised_ttl_is_ours
   function: engine.apply.submission:Submission._bulk_failed
-  old: self.partly.extend(batch)
+  old: self._note_partly(batch, error)
   new: pass
   provider: bridge
 - rule: A record set with an adjusted TTL is ours
@@ -855,7 +855,7 @@
 # Rules that matter only if several steps come in one order
 - rule: After a lost call, an equal value with other settings is not ours
   seed: 730018
-  function: engine.plan.evidence.record_ids:in_writes
+  function: engine.plan.evidence.record_ids:has_fingerprint
   old: state.evidence.applied is not None or observed.ttl is None
   new: 'True'
   provider: short-races
@@ -872,7 +872,7 @@
   new: 'return any('
   provider: cloudflare
 - rule: The values that a repair was to remove are not ours
-  story: test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off
+  story: test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off_in_a_crash
   function: engine.plan.evidence.fingerprints:stored
   old: 'item.was_unattended'
   new: 'False'
