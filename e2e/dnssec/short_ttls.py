@@ -1,17 +1,18 @@
 """`short_ttls MODULE SECONDS OPTIONS` runs a controller that assumes an emulator's TTL where no API tells it.
 
-The real assumptions are an hour and a day. All other waiting times stay as they are.
+The real assumptions are an hour, a day and two days. All other waiting times stay as they are.
 """
 
 import runpy
 import sys
 from importlib import import_module
 
+from libdnsapi.api import _dnssec
 from libdnsapi.engine._zone.plan.signing import states
 
 if __name__ == "__main__":
     module, ttl = sys.argv.pop(1), int(sys.argv.pop(1))
-    states.ASSUMED_KEY_TTL = ttl
+    states.ASSUMED_KEY_TTL = _dnssec.UNSEEN_TTL = ttl
     if module == "cloudflare_controller":
         vars(import_module(f"{module}.signing"))["LARGEST_TTL"] = ttl
     runpy.run_module(module, run_name="__main__")

@@ -101,6 +101,12 @@ class Review:
             return "release", f"Its RecordSet {why}. The provider keeps what it has."
         if due := ledgers.due_at(item):
             return "delete", f"Its RecordSet was deleted. The record stays at least until {due}."
+        claim = self.record_sets.get(owner := ledgers.owner(item))
+        is_following = (
+            claim and "deletionTimestamp" not in claim["metadata"] and claims.child_of(claim["spec"], owner[0])
+        )
+        if is_following and ledgers.is_deleted(item):
+            return "delete", "It is withdrawn for the Zone that its fromZone names."
         return ("delete", "Its RecordSet was deleted.") if self._is_deleted(item) else None
 
     def _outside(self, claim: Document, *, adopts: bool) -> Row:

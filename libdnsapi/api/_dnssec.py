@@ -11,6 +11,8 @@ SIGNED, UNSIGNED = "Signed", "Unsigned"
 """The values of `spec.dnssec.state`."""
 REGISTRY_TTL = timedelta(hours=48)
 """How long a DS counts as cached if its parent is no Zone here."""
+UNSEEN_TTL = 48 * 3600
+"""The seconds that stand for a TTL which no controller saw. Tests shorten it, so read it through this module."""
 
 
 class SigningState(StrEnum):
@@ -38,7 +40,7 @@ STATES: Mapping[str, StateRow] = {
     SigningState.SETTLING: StateRow(
         False,
         "The zone is signed, but it is too early for a DS.",
-        "the zone's largest TTL has passed, or the parent already has a matching DS",
+        "the zone's largest TTL has passed, also an earlier one, or the parent already has a matching DS",
     ),
     SigningState.READY: StateRow(
         True, "The zone is signed, and its parent may publish the DS.", "Unsigned is asked for, or the CDS says delete"

@@ -193,6 +193,11 @@ def follow_restored(wanted: Item, restored: RestoredItem, *, confirmed: bool) ->
     return _with(wanted, restored=restored, allowed=None if confirmed else False)
 
 
+def confirm_restored(item: Item, *, confirmed: bool) -> Item:
+    """Note whether today's objects ask for what a restored item asks for."""
+    return _with(item, restored=item.restored and item.restored.model_copy(update={"confirmed": confirmed}))
+
+
 def confirm(item: Mapping[str, Any]) -> dict[str, Any]:
     """Confirm a restored item in JSON on the operator's behalf."""
     return {**item, "restored": item["restored"] | {"confirmed": True}}

@@ -1,6 +1,7 @@
 """A signed Zone at Route 53 with a signed child at each provider that signs. The parent has their NS and DS.
 
 All TTLs are short, so that Zones settle in about a minute. Cloudflare's own TTLs cannot be, so its Zone needs a day.
+The DNS server's zone is older than its Zone, and needs two.
 """
 
 from collections.abc import Iterator, Sequence
@@ -107,9 +108,11 @@ def moments(kube: Kube, sites: Sequence[NamedSite]) -> Iterator[str]:
     published = [site.own(claim("www", ttl=60 if site is slow else TTL)) for site in sites]
     for one in kube.apply_all([*published, *(_following(parent, site, "NS") for site in sites[1:])]):
         await_word(kube, one, "True/Programmed")
-    for one in kube.apply_all(_following(parent, site, "DS") for site in (route53, google, server)):
+    for one in kube.apply_all(_following(parent, site, "DS") for site in (route53, google)):
         _await_state(kube, one["spec"]["name"], "Ready")
         await_word(kube, one, "True/Programmed")
+    _await_state(kube, server.name, "Settling", "CachedAnswers")
+    _take_over_ds(kube, parent, server, _following(parent, server, "DS"))
     _await_state(kube, parent.name, "Ready")
     waiting = _following(parent, slow, "DS")
     await_word(kube, kube.apply(waiting), "True/Accepted")
@@ -139,7 +142,7 @@ def _take_over_ds(kube: Kube, parent: NamedSite, child: NamedSite, waiting: Docu
     record = RecordDocument(name=child.backend.domain, type="DS", ttl=TTL, values=(ds,))
     parent.backend.stack.emulator.edit(RecordEdits(hosted_zone_id=parent.backend.zone()["id"], put=(record,)))
     kube.merge_patch(
-        DNS, "Zone", "dns", parent.name, {"metadata": {"annotations": {RECONCILE_REQUEST_ANNOTATION: "1"}}}
+        DNS, "Zone", "dns", parent.name, {"metadata": {"annotations": {RECONCILE_REQUEST_ANNOTATION: child.name}}}
     )
     _await_state(kube, child.name, "Ready")
     await_word(kube, waiting, "True/Programmed")

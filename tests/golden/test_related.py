@@ -52,6 +52,8 @@ def without_new_fields(world: Installation) -> list[object]:
         for document in (world.api.read(resource, key) for key in world.api.keys(resource)):
             spec, status = document["spec"], document.get("status", {})
             status.get("zone", status).pop("unmanagedRecordSets", None)
+            for child in status.get("zone", status).get("childZones", ()):
+                child.update(basis=None, ttl=None)
             found.append((spec | {"nameServers": None} if resource is ZONE_GRANTS else spec, status))
     return found
 

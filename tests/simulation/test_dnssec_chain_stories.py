@@ -1,8 +1,11 @@
 """The parent's NS and DS change only in ways that validating resolvers accept."""
 
+from unittest.mock import patch
+
 import pytest
 
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.engine.errors import Failure, ServiceError
 from tests.simulation.dnssec.provider import MANUAL, PLAIN, SLOW
 from tests.simulation.dnssec.simulation import HOUR, DnssecSimulation
 
@@ -31,6 +34,39 @@ def test_a_rollover_waits_for_a_ds_that_is_cached_with_a_higher_ttl() -> None:
         s.signer.roll()
         s.rest()
         assert s.ds != ds
+
+
+def test_a_rollover_keeps_the_ttl_that_the_same_edit_lowers() -> None:
+    with DnssecSimulation(MANUAL) as s:
+        ds = s.secure(ttl=HOUR)
+        s.parent.pause()
+        s.parent.follow(ttl=60)
+        s.signer.roll()
+        s.time.wait(HOUR)
+        s.rest()
+        assert (s.ds != ds, s.said("ds")) == (True, "Programmed")
+
+
+def test_a_refused_rollover_with_the_old_ttl_is_not_sent_again_at_once() -> None:
+    with DnssecSimulation(MANUAL) as s:
+        s.secure(ttl=600)
+        s.signer.roll()
+        s.parent.pause()
+        s.time.wait(200)
+        s.parent.paste(ttl=60)
+        with patch.object(s.world.provider, "submit", side_effect=ServiceError(Failure.BATCH_REFUSED, "No.")) as submit:
+            s.parent.resume()
+            s.time.wait(60)
+        assert 0 < submit.call_count < 5
+
+
+def test_the_ttl_of_a_ds_is_not_lowered_while_its_old_values_are_cached() -> None:
+    with DnssecSimulation(MANUAL) as s:
+        ds = s.secure(ttl=HOUR)
+        s.signer.roll()
+        s.time.wait(900)
+        assert s.ds != ds
+        s.parent.follow(ttl=60)
 
 
 def test_no_cds_means_no_change_and_the_cds_for_deletion_removes_the_ds() -> None:
@@ -157,6 +193,9 @@ def test_a_rollback_of_the_field_releases_no_ds_that_waits() -> None:
         s.parent.paste()
         s.time.wait(10)
         s.blue.ask(None)
+        s.signer.trouble("denied")
+        s.blue.compare()
+        s.time.wait(60)
         s.rest()
         assert s.ds
 
@@ -232,7 +271,7 @@ def test_a_zone_without_the_field_needs_no_dnssec_calls(trouble: str, *, was_rea
         s.time.wait(HOUR)
         before = s.objects.zone("blue")["status"]["conditions"]
         s.parent.paste()
-        s.time.wait(125 if trouble == "hang" else 1)
+        s.time.wait(1.1 * HOUR if was_readable else 125 if trouble == "hang" else 1)
         assert (ds := s.ds)
         s.signer.trouble(trouble)
         s.time.wait(HOUR)

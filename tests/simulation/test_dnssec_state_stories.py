@@ -240,6 +240,7 @@ def test_all_controllers_are_killed_in_every_state() -> None:
     with DnssecSimulation(SLOW) as s:
         s.blue.create("")
         s.parent.move("blue")
+        s.until("Unsigned")
         ways = {
             "Signed": ("Settling Provider", "Settling CachedAnswers", "Ready"),
             "Unsigned": ("Leaving ParentDS", "Leaving CachedDS", "Unsigned"),

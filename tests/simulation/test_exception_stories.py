@@ -128,18 +128,6 @@ def test_signing_stops_although_a_stranger_had_a_ds_between_two_reads() -> None:
     assert USES[Excuse.ANSWER_BETWEEN_READS.name]
 
 
-def test_signing_stops_although_the_ds_had_a_higher_ttl_after_the_backup() -> None:
-    USES.clear()
-    with DnssecSimulation(PLAIN) as s:
-        s.secure()
-        s.backups.back_up()
-        s.parent.follow(ttl=HOUR)
-        s.time.wait(60)
-        s.blue.ask("Unsigned")
-        s.backups.recover("command")
-    assert USES[Excuse.ANSWER_AFTER_BACKUP.name]
-
-
 def test_a_record_that_a_stranger_deletes_after_a_lost_replacement_is_put_back() -> None:
     with needing(Excuse.DELETED_WHILE_UNCONFIRMED, "no-promises", protected=True) as s:
         publish(s, "www")

@@ -528,6 +528,24 @@ spec:
                       maxItems: 32
                       type: array
                       description: The values of the NS record, whoever created it.
+                    basis:
+                      maxLength: 32
+                      type: string
+                      description: Identifies the ledger and its last restore. If it changes, the delegation's past
+                        is unknown.
+                    ttl:
+                      minimum: 0
+                      type: integer
+                      description: The highest TTL of the NS record since it has led to these name servers.
+                      format: int64
+                    formerUntil:
+                      format: date-time
+                      type: string
+                      description: Until when resolvers may ask earlier name servers.
+                    movedUntil:
+                      format: date-time
+                      type: string
+                      description: Until when resolvers may have their answers. A first DS waits for that.
                     dnssec:
                       description: Present if a DS is published, wanted or cached, or if the Zone below has spec.dnssec.
                       properties:
@@ -553,7 +571,7 @@ spec:
                             description: A DS record set that is no longer published in this form.
                             properties:
                               ds:
-                                description: Its values.
+                                description: 'Its values. Empty: they are unknown, as after a restore.'
                                 items:
                                   maxLength: 1024
                                   type: string

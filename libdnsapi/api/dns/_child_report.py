@@ -1,6 +1,7 @@
 """What a zone says about the Zones below it: whether it delegates them, and to which name servers."""
 
 from collections.abc import Collection, Iterable
+from datetime import datetime
 from typing import Annotated
 
 from pydantic import Field
@@ -21,6 +22,14 @@ class ChildReport(WireModel):
     """The name of the NS record: that domain, or a name between it and this zone. Absent if there is none."""
     name_servers: tuple[Annotated[str, Field(max_length=253)], ...] | None = Field(default=None, max_length=MAX_SERVERS)
     """The values of the NS record, whoever created it."""
+    basis: str | None = Field(default=None, max_length=32)
+    """Identifies the ledger and its last restore. If it changes, the delegation's past is unknown."""
+    ttl: int | None = Field(default=None, ge=0)
+    """The highest TTL of the NS record since it has led to these name servers."""
+    former_until: datetime | None = None
+    """Until when resolvers may ask earlier name servers."""
+    moved_until: datetime | None = None
+    """Until when resolvers may have their answers. A first DS waits for that."""
     dnssec: DSReport | None = None
     """Present if a DS is published, wanted or cached, or if the Zone below has spec.dnssec."""
 

@@ -53,7 +53,7 @@ class SigningReport(DNSSECStatus):
     key_ttl: int | None = Field(default=None, ge=0, alias="keyTTL")
     """The highest TTL of its DNSKEY records. Unbound trusts validated keys for that long after their DS has expired."""
     lowered_until: datetime | None = None
-    """Until when resolvers may have answers from before largestTTL was lowered."""
+    """Until when resolvers may have answers from before largestTTL was lowered, or first read."""
     ds_ttl: int | None = Field(default=None, ge=0, alias="dsTTL")
     """The TTL of the last DS at a parent Zone; 0 if no DS was ever offered. Absent: a registrar may have one."""
     leaving_since: datetime | None = None
@@ -76,7 +76,7 @@ class FormerDS(WireModel):
     """A DS record set that is no longer published in this form."""
 
     ds: tuple[Text, ...] = Field(max_length=MAX_ENTRIES)
-    """Its values."""
+    """Its values. Empty: they are unknown, as after a restore."""
     until: datetime
     """Until when resolvers may have it, or keys that they validated with it."""
 

@@ -128,19 +128,19 @@ class Signer(_Actor):
             self._provider.set_ttl(self._objects.zone_id(child), ttl)
             self._changed_behind_our_back()
 
-    def roll(self, child: str = "blue", *, assumed_ttl: int = 0) -> None:
-        """Begin a rollover with two keys (RFC 6781, section 4.1.2). A signer's policy can assume a higher DS TTL."""
+    def roll(self, child: str = "blue") -> None:
+        """Begin a rollover with two keys (RFC 6781, section 4.1.2)."""
         if (keys := self._objects.keys(child)) and len(keys.published) == 1:
             self.set(child, made=(*keys.made, self._provider.new_key()))
-            self._world.clock.loop.create_task(self._roll(keys, keys.made, assumed_ttl))
+            self._world.clock.loop.create_task(self._roll(keys, keys.made))
 
-    async def _roll(self, keys: Keys, both: tuple[str, ...], assumed_ttl: int) -> None:
+    async def _roll(self, keys: Keys, both: tuple[str, ...]) -> None:
         """The old key goes when the parent has shown only the new DS for its TTL. We answer for that being safe."""
         judge = self._world.judge
         await asyncio.sleep(KEY_TTL)
         while keys.made == both:
             keys.offered, ds = both[1:], judge.caches.current("DS")
-            expired_at = ds.since + self._provider.propagation + max(ds.ttl, assumed_ttl)
+            expired_at = ds.since + self._provider.propagation + ds.ttl
             if fits(ds.values, keys.offered) and judge.now > expired_at:
                 keys.made = keys.offered
                 judge.changed(judge.now if ds.is_ours else None)
@@ -163,7 +163,10 @@ class Registrar(_Actor):
         self._put("DS", ttl, self._ds_of(child))
 
     def remove_ds(self) -> None:
-        self._provider.remove(self._world.parent_id, RecordKey(CHILD_DOMAIN, "DS"))
+        self.remove("DS")
+
+    def remove(self, type_: str) -> None:
+        self._provider.remove(self._world.parent_id, RecordKey(CHILD_DOMAIN, type_))
         self._changed_behind_our_back()
 
     def _put(self, type_: str, ttl: int, values: Sequence[str]) -> None:

@@ -26,7 +26,9 @@ class DnssecAuthor(Author):
     def steps(self, objects: Objects) -> Iterator[Step]:
         self._objects, self._is_manual = objects, objects.provider.is_manual
         for child in CHILDREN[: self.one(1, 2)]:
-            yield from (step(f"{child}.create", ""), step("time.wait", 5), self._signing(child))
+            yield from (step(f"{child}.create", self.one("", "", None)), step("time.wait", 5))
+            if self._random.random() < 0.8:
+                yield self._signing(child)
         yield from (step("parent.delegate"), step("parent.follow", ttl=self.one(*TTLS)))
         yield step("time.wait", self.one(10, 900, 900))
         backup = self._random.randrange(self.SCENES - 4)
@@ -40,13 +42,14 @@ class DnssecAuthor(Author):
             if self._restores and scene == backup:
                 yield step("backups.back_up")
             if self._restores and scene == restore:
-                yield step("backups.recover", self.one("etcd", "command", "snapshot"))
+                yield step("backups.recover", self.one("etcd", "command", "snapshot", "velero"))
 
     def _actors(self) -> list[Callable[[str], Step]]:
         return [*[self._owner] * 4, *[self._parent] * 3, *[self._stranger] * self._strangers]
 
     def _creation_of(self, child: str) -> Step:
-        return step(f"{child}.create", "" if self._is_manual else "Signed", adopts=self.one(False, True))
+        state = "" if self._is_manual else "Signed"
+        return step(f"{child}.create", self.one(state, state, None), adopts=self.one(False, True))
 
     def _signing(self, child: str) -> Step:
         return step("signer.start", child) if self._is_manual else step(f"{child}.ask", "Signed")
@@ -59,8 +62,9 @@ class DnssecAuthor(Author):
             (6 if is_secure else 1, cds if self._is_manual else step(f"{child}.ask", "Unsigned")),
             (2, step(f"{child}.ask", self.one(None, ""))),
             (2, step(f"{child}.delete")),
-            (1, step(f"{child}.{self.one('pause', 'resume', 'publish')}")),
-            (2, step("signer.roll", child, assumed_ttl=max(TTLS))),
+            (1, step(f"{child}.{self.one('pause', 'resume')}")),
+            (2, step(f"{child}.publish", self.one(*TTLS))),
+            (2, step("signer.roll", child)),
         )
 
     def _parent(self, child: str) -> Step:

@@ -14,7 +14,7 @@ class SignedBackups(Backups):
 
     def back_up(self) -> None:
         super().back_up()
-        self._saved_at, self._snapshot = self._world.judge.now, self._api.snapshot()
+        self._snapshot = self._api.snapshot()
 
     def recover(self, way: str) -> None:
         """Follow the whole runbook."""
@@ -48,7 +48,7 @@ class SignedBackups(Backups):
             kind: {name: each for name, each in documents.items() if is_live(each)}
             for kind, documents in self._read(*CLAIMS).items()
         }
-        world.judge.forgotten = self._saved_at, world.judge.now
+        world.judge.restored_at = world.judge.now
 
     def _roll_back(self) -> None:
         self._lose_cluster()

@@ -29,10 +29,10 @@ class ChainJudge:
         self.objects, self._provider, self._parent_id, self._networks = objects, objects.provider, parent_id, networks
         self.caches = Caches()
         self.last_write = 0.0
-        self.forgotten = (inf, inf)
-        """From a backup to its restore."""
+        self.restored_at = inf
         self.may_lose_ds = False
         """True if anything has asked for the DS to go since everything was last at rest."""
+        self._had_claim = False
         self._may_stop_until: dict[str, float] = defaultdict(lambda: -inf)
         self._listed_ttl: dict[str, int] = defaultdict(int)
         self._offered: dict[str, list[str]] = {}
@@ -133,11 +133,9 @@ class ChainJudge:
         had_one, self._offered[child] = self._offered.get(child), ds
         if had_one or not ds or keys is None:
             return
-        if Excuse.NOT_NOTICED_YET.covers(
-            self.forgotten[1] <= self.now and self._is_recent(self.forgotten[1], self.now)
-        ):
+        if Excuse.NOT_NOTICED_YET.covers(self.restored_at <= self.now and self._is_recent(self.restored_at, self.now)):
             return  # the status of the backup
-        if any(fits(each.values, keys.made) for each in self.caches.answers["DS"]):
+        if any(fits(each.values, keys.made) for each in self.caches.cached("DS", self.now)):
             return  # the parent's DS was there first, so the offer does no harm
         for each in self.caches.cached(keys.server, self.now):
             if not each.values and not self._is_unknown(keys.server, each, self.now):
@@ -146,7 +144,8 @@ class ChainJudge:
     def _note_wishes(self) -> None:
         objects = self.objects
         target = objects.followed("ds")
-        self.may_lose_ds |= not is_live(objects.claim("ds"))
+        self._had_claim |= bool(objects.claim("ds"))
+        self.may_lose_ds |= self._had_claim and not is_live(objects.claim("ds"))
         for child in CHILDREN:
             if (keys := objects.keys(child)) is None:
                 continue
@@ -165,16 +164,10 @@ class ChainJudge:
 
     def _is_unknown(self, subject: str, answer: Answer, sent_at: float) -> bool:
         """Return True if no controller could have known of an answer when it made a call."""
-        backup, restore = self.forgotten
-        alike = (each for each in self.caches.answers[subject] if each.values == answer.values)
-        was_saved = any(
-            each.until > backup - each.ttl and each.since < backup and each.ttl >= answer.ttl for each in alike
-        )
-        if Excuse.ANSWER_AFTER_BACKUP.covers(backup < answer.until < restore <= self.now and not was_saved):
-            return True
         if answer.is_ours or (subject == "DS" and not self.objects.zone(PARENT)):  # a registry's DS must be assumed
             return False
-        is_missed = answer.until < inf and answer.read_at == inf
+        was_watched = any(each.read_at <= answer.until for each in self.caches.answers[subject])
+        is_missed = was_watched and answer.until < inf and answer.read_at == inf
         return Excuse.ANSWER_BETWEEN_READS.covers(is_missed or self._is_recent(answer.since, sent_at))
 
     def _is_recent(self, moment: float, until: float) -> bool:

@@ -20,6 +20,7 @@ class Results:
     def __init__(self, objects: Objects, caches: Caches) -> None:
         self._objects = objects
         self._ds, self._ns = caches.current("DS").values, caches.current("NS").values
+        self._ds_ttl = caches.current("DS").ttl
 
     def findings(self) -> Findings:
         objects = self._objects
@@ -77,16 +78,23 @@ class Results:
         shown = claim["spec"]["rdata"].get("values") or claim["status"].get("ds", ())
         if condition(claim["status"], "Programmed")["status"] == "True" and set(shown) != self._ds:
             yield TRUE, f"the DS is Programmed with {len(shown)} values that differ from the published ones"
+        said = condition(claim["status"], "Programmed")
+        is_ours = condition(claim["status"], "Accepted")["status"] == "True" and said["reason"] != CONFLICT
+        if is_ours and self._ds and set(shown) == self._ds and self._ds_ttl != claim["spec"]["ttl"]:
+            yield ENDS, f"the DS keeps its old TTL: {said['message']}"
 
     def _delegation(self, child: str, keys: Keys) -> Findings:
         objects, status = self._objects, self._objects.status(child)
         accepted, said = (condition(objects.claim("ds").get("status", {}), each) for each in ("Accepted", "Programmed"))
         is_foreign = said["reason"] == CONFLICT and bool(self._ds)
         follows = objects.followed("ds") == child and not is_foreign and status.get("state", "Failing") != "Failing"
+        pasted = set(objects.claim("ds")["spec"]["rdata"].get("values", ()) if is_live(objects.claim("ds")) else ())
         if self._ns != {keys.server}:
             is_ours = not self._ns or condition(objects.claim("ns")["status"], "Programmed")["reason"] != CONFLICT
             if is_ours and (follows or not self._ds):
                 yield ENDS, f"the delegation does not lead to {child}"
+        elif status.get("state") == "Ready" and fits(pasted, keys.published) and not is_foreign and pasted != self._ds:
+            yield ENDS, f"a pasted DS that fits {child} is not published: {said['message']}"
         elif follows and self._ds != set(status.get("ds", ())):
             yield ENDS, f"the DS does not follow {child}, which is {status['state']}: {said['message']}"
         elif follows and status["state"] != "Settling" and {said["status"], accepted["status"]} != {"True"}:

@@ -1,7 +1,9 @@
 """What a story about DNSSEC is written with."""
 
 from math import inf
+from unittest.mock import patch
 
+from libdnsapi.api import _dnssec
 from tests.simulation.actors.faults import FaultyCalls, Machine
 from tests.simulation.dnssec.actors import Child, Parent, Registrar, Signer
 from tests.simulation.dnssec.backups import SignedBackups
@@ -18,9 +20,12 @@ HOUR, DAY = 3600, 86400
 
 
 class DnssecSimulation(Simulation):
-    """Begins with the parent Zone, unless the parent is a `registry`. Zones are compared every `interval` seconds."""
+    """Begins with the parent Zone, unless the parent is a `registry`. Zones are compared every `interval` seconds.
 
-    def __init__(
+    The controllers assume `unseen_ttl` for a TTL that they did not see. The real two days would cost too much CPU.
+    """
+
+    def __init__(  # noqa: PLR0913 — the options of a story
         self,
         provider: str,
         *,
@@ -29,7 +34,10 @@ class DnssecSimulation(Simulation):
         registry: bool = False,
         zone_ttl: int = 600,
         interval: int = 600,
+        unseen_ttl: int = HOUR,
     ) -> None:
+        self._assumption = patch.object(_dnssec, "UNSEEN_TTL", unseen_ttl)
+        self._assumption.start()
         self.time = stage = Stage(PROVIDERS["google"])
         signer = SigningProvider(provider, stage.clock, zone_ttl)
         self.world = world = SignedWorld(stage, signer, deletes_zones=deletes_zones, interval=interval)
@@ -40,6 +48,12 @@ class DnssecSimulation(Simulation):
         self.provider, self.child_provider = (FaultyCalls(side.network) for side in world.sides)
         if not registry:
             self.parent.create(protected=protected)
+
+    def __exit__(self, error_type: type[BaseException] | None, *error: object) -> None:
+        try:
+            super().__exit__(error_type, *error)
+        finally:
+            self._assumption.stop()
 
     @property
     def ds(self) -> frozenset[str]:
@@ -57,7 +71,7 @@ class DnssecSimulation(Simulation):
 
     def until(self, state: str, child: str = "blue") -> None:
         """Wait until a Zone's state begins with these words."""
-        for _ in range(HOUR):
+        for _ in range(2 * HOUR):
             if self.state(child).startswith(state):
                 return
             self.time.wait(1)
@@ -87,6 +101,7 @@ class DnssecSimulation(Simulation):
         for owner in (self.parent, self.blue, self.green):
             owner.resume()
         ttl = max((each.ttl for answers in judge.caches.answers.values() for each in answers), default=0)
+        ttl = max(ttl, _dnssec.UNSEEN_TTL)
         began, changed_at = judge.now, -inf
         while changed_at < judge.last_write or any(Results(self.objects, judge.caches).findings()) or self._waits():
             if judge.now > began + 8 * (ttl + self._comparison) + 2 * DAY * self._waits():
@@ -99,4 +114,10 @@ class DnssecSimulation(Simulation):
     end = rest
 
     def _waits(self) -> bool:
-        return any(self.objects.cause(child).startswith("Cached") for child in CHILDREN)
+        claims = (self.objects.claim(name).get("status", {}).get("waitsFor", {}) for name in ("ns", "ds"))
+        has_deadline = any(wait.get("cause") == "CachedDelegation" for wait in claims) and self._has_cached_past()
+        return has_deadline or any(self.objects.cause(child).startswith("Cached") for child in CHILDREN)
+
+    def _has_cached_past(self) -> bool:
+        reports = self.objects.zone(PARENT).get("status", {}).get("childZones", ())
+        return any(report.get("dnssec", {}).keys() & {"former", "movedUntil"} for report in reports)

@@ -39,6 +39,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.dns._child_zones import name_servers
 from libdnsapi.dns._ds import fits
+from libdnsapi.ledger._restores import is_in_review
 
 
 def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
@@ -47,24 +48,26 @@ def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> 
     The finalizer goes before the item, as for a deleted claim. Otherwise the item would seem lost after a crash.
     """
     item, child = place.item, facts.claim.child_key
-    if (
-        item is None
-        or child is None
-        or not (item.is_leaving or child_ends(facts, item) or _ds_ends(name, facts, place))
-    ):
+    if item is None or child is None:
+        return None
+    if not (item.is_leaving or child_ends(facts, item) or _ds_ends(name, facts, place)):
         return None
     if not item.is_leaving:
         outcome = deletion_outcome(name.snapshot, facts.claim)
         if outcome is not Outcome.DELETED:
             return ClaimDecision(facts, outcome, place) if isinstance(outcome, Verdict) else None
         item = withdrawn(name.snapshot, item)
+    if name.snapshot.unit and is_in_review(name.snapshot.unit):  # the end of a restore drops unconfirmed deletions
+        is_needed = bool(facts.child and facts.child.ends) or _ds_ends(name, facts, place)
+        item = transitions.confirm_restored(item, confirmed=is_needed)
+    if item != place.item:
         name.placement.update(place, item)
     what, when = (
         ("DS", "is Ready and delegated") if is_ds(facts.claim) else ("delegation", "exists and has name servers")
     )
     message = f"The {what} is being withdrawn. It is published again when Zone {child} {when}."
     verdict = undecided(Reason.ZONE_NOT_RESOLVED, message)
-    is_over = item is place.item and place.is_clean and len(facts.placed) == 1
+    is_over = item == place.item and place.is_clean and len(facts.placed) == 1
     finalizers = without_finalizer(facts, unplaced=False) if is_over else None
     marked = PlacedItem(place.ref, item, place.status, place.foreign, place.unobserved)
     return ClaimDecision(facts, verdict, marked, finalizers, programmed=removal(place.status))

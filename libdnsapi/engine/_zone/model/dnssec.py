@@ -3,12 +3,15 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from hashlib import sha256
 
 from libdnsapi.api.dns._child_report import ChildReport, server_names
-from libdnsapi.api.dns._dnssec import DSReport, SigningReport
+from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
+from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.signing import Signing
+from libdnsapi.ledger._restores import is_in_review
 
 AUTOMATIC_TTL = 300
 """Stands for the TTL of an alias, and for one that the provider chooses."""
@@ -21,9 +24,26 @@ def cached_until(now: datetime, ttl: int) -> datetime:
     return now.replace(microsecond=0) + timedelta(seconds=ttl + ttl // 20 + 5)
 
 
+def effective_ttl(record_set: RecordSet) -> int:
+    """Return for how long resolvers keep a record set."""
+    return AUTOMATIC_TTL if record_set.ttl in (None, 1) else record_set.ttl or 0
+
+
+def ledger_basis(unit: ZoneUnit, restored_at: datetime | None) -> str:
+    """Return a value that changes with each restore. A report with another one may lack a part of the past."""
+    return sha256(f"{unit.metadata.uid} {restored_at} {is_in_review(unit)}".encode()).hexdigest()[:12]
+
+
 def shown_time(moment: datetime) -> str:
     """Return a time for a message."""
     return f"{moment:%Y-%m-%dT%H:%M:%SZ}"
+
+
+def last_expiry(former: Sequence[FormerDS], at_least: datetime) -> tuple[datetime, str]:
+    """Return when no resolver has any of these DS record sets, and that time for a message."""
+    until = max([at_least, *(one.until for one in former)])
+    is_assumed = FormerDS(ds=(), until=until) in former
+    return until, shown_time(until) + (", because the delegation's past is unknown" if is_assumed else "")
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,7 +113,5 @@ class SigningCall:
     """When this changes, the signing is read again."""
     circumstances: tuple[object, ...]
     """When these change, earlier failures are forgotten too."""
-    largest_ttl: int | None = field(default=None, compare=False)
-    """The largest TTL of the last comparison. It is kept with the result, because finding it reads all records."""
     switches: bool = field(default=False, compare=False)
     key: str = field(default="", compare=False)

@@ -2,14 +2,15 @@
 
 from dataclasses import replace
 from datetime import timedelta
-from hashlib import sha256
+from itertools import chain
 
+from libdnsapi.api import _dnssec
 from libdnsapi.api._dnssec import SIGNED, SigningCause, SigningState
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, SigningReport
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
 from libdnsapi.engine._zone.model.actions import Plan
-from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, SigningCall, SigningSight, cached_until
+from libdnsapi.engine._zone.model.dnssec import SigningCall, SigningSight, effective_ttl, ledger_basis
 from libdnsapi.engine._zone.model.observation import LASTING, Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import circumstances_of, is_shared, paused
@@ -17,6 +18,7 @@ from libdnsapi.engine._zone.plan.signing.states import (
     WITHDRAWAL_TIME,
     Facts,
     Step,
+    after_ttl,
     changed,
     error_wait,
     next_step,
@@ -25,7 +27,6 @@ from libdnsapi.engine._zone.plan.signing.states import (
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.engine.signing import Signing, Switch
-from libdnsapi.ledger._restores import is_in_review
 
 
 def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *, is_served: bool, ends: bool) -> Plan:
@@ -39,14 +40,21 @@ def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *
         return plan
     is_refused = plan.status.zone.accepted.status == ConditionStatus.FALSE and not ends
     wanted = None if spec is None or spec.state is None or is_refused else spec.state == SIGNED and not ends
-    stored, call, sight = _stored(snapshot), None, observation.signing
-    report = snapshot.zone_status.dnssec and stored
+    read, call = _read(snapshot, observation, wanted=wanted), None
+    sight = SigningSight(read, Signing(Switch.OFF)) if snapshot.state.private else observation.signing
+    is_due = sight is None or sight.call != read or (sight.again_at is not None and sight.again_at <= snapshot.now)
+    stored, new = _with_largest_ttl(snapshot, observation, plan, is_due=is_due), None
     if not is_served or observation.zone.lost or (observation.reading and observation.reading.failures >= LASTING):
-        unknown = told(stored, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
-        report = _answering(snapshot, unknown)
+        new = told(stored, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
     elif observation.records is not None:
-        new, call = _next(snapshot, observation, stored, wanted=wanted)
-        report = report if new is None else _answering(snapshot, new)
+        call = read if is_due else None
+        # A call that hangs can be outdated whenever it ends, so a failure counts until the next result.
+        if sight is not None and sight.signing is None and sight.call.circumstances == read.circumstances:
+            new = _unreadable(stored, sight)
+        elif sight is not None and sight.signing is not None and not is_due:
+            new, switches = _step(snapshot, observation, stored, sight, sight.signing)
+            call = replace(sight.call, switches=True) if switches else None
+    report = _answering(snapshot, new) if new else snapshot.zone_status.dnssec and stored
     stuck_at = report.leaving_since + WITHDRAWAL_TIME if report and report.leaving_since else None
     times = (report.until if report else None, stuck_at, sight.again_at if sight else None)
     wake_at = earliest(plan.wake_at, *(time for time in times if time and time > snapshot.now))
@@ -67,14 +75,17 @@ def must_unsign(snapshot: ZoneSnapshot, observation: Observation) -> bool:
 
 
 def _stored(snapshot: ZoneSnapshot) -> SigningReport:
-    """Return the stored report. After a restore its waiting times begin again, because a DS may have come since."""
+    """Return the stored report. Before the first one and before a restore, there may have been any TTL or DS."""
     unit, stored = snapshot.unit, snapshot.zone_status.dnssec or SigningReport(state=SigningState.UNKNOWN)
     has_ds = any(one.dnssec and one.dnssec.ds for one in snapshot.parents)
     had_spec = stored.keys is not None if unit.spec.zone.dnssec else stored.had_spec and not has_ds
     stored = changed(stored, had_spec=had_spec or None)
-    basis = sha256(f"{unit.metadata.uid} {snapshot.state.restored_at} {is_in_review(unit)}".encode()).hexdigest()[:12]
+    basis = ledger_basis(unit, snapshot.state.restored_at)
     if stored.basis == basis:
         return stored
+    is_created = snapshot.state.zone_token.startswith(unit.metadata.uid) and not stored.basis
+    if not (is_created and unit.spec.zone.dnssec and snapshot.zone_generation == 1):  # else it was always watched
+        stored = after_ttl(stored, snapshot.now, _dnssec.UNSEEN_TTL)
     again = changed(stored, until=None, stopping=None, asked_at=None, answers=None, ds_ttl=stored.ds_ttl or None)
     return changed(again, basis=basis, was_ready=None, leaving_since=stored.leaving_since and snapshot.now)
 
@@ -90,33 +101,25 @@ def _read(snapshot: ZoneSnapshot, observation: Observation, *, wanted: bool | No
     return SigningCall(snapshot.state.zone_id, wanted, occasion, circumstances, key=key)
 
 
-def _largest_ttl(observation: Observation) -> int | None:
-    """Return None for a zone that was just created, because its SOA and NS were not listed yet."""
-    record_sets = (one for at_name in (observation.records or {}).values() for one in at_name)
-    ttls = (AUTOMATIC_TTL if one.ttl is None else one.ttl for one in record_sets)
-    return max(ttls, default=0) if observation.compared_at else None
+def _with_largest_ttl(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *, is_due: bool) -> SigningReport:
+    """Return the stored report with the zone's largest TTL. Between reads, only the next batch is searched for it."""
+    stored, seen = _stored(snapshot), observation.signing and observation.signing.signing
+    if observation.records is None or observation.compared_at is None:
+        return stored  # the SOA and NS of a new zone were not listed yet
+    record_sets = [one for group in plan.waiting.batch for one in group.record_sets] if plan.waiting else []
+    if is_due or stored.largest_ttl is None:
+        record_sets.extend(chain.from_iterable(observation.records.values()))
+    ttl = max([seen.unlisted_ttl if seen else 0, *map(effective_ttl, record_sets)])
+    if ttl < (earlier := stored.largest_ttl or 0):
+        if not (is_due and seen) or snapshot.state.pending_record_set_changes:
+            return stored
+        stored = after_ttl(stored, snapshot.now, earlier)
+    return changed(stored, largest_ttl=ttl)
 
 
 def _answering(snapshot: ZoneSnapshot, report: SigningReport) -> SigningReport:
     asked = {one.dnssec.asked_at for one in snapshot.parents if one.dnssec and one.dnssec.asked_at}
     return changed(report, answers=tuple(sorted(asked)[:MAX_ENTRIES]) or None)
-
-
-def _next(
-    snapshot: ZoneSnapshot, observation: Observation, stored: SigningReport, *, wanted: bool | None
-) -> tuple[SigningReport | None, SigningCall | None]:
-    """Return the new report, if the last read allows one, and the call to make."""
-    read = _read(snapshot, observation, wanted=wanted)
-    sight = SigningSight(read, Signing(Switch.OFF)) if snapshot.state.private else observation.signing
-    is_due = sight is None or sight.call != read or (sight.again_at is not None and sight.again_at <= snapshot.now)
-    call = replace(read, largest_ttl=_largest_ttl(observation)) if is_due else None
-    # A call that hangs can be outdated whenever it ends, so a failure counts until the next result.
-    if sight is not None and sight.signing is None and sight.call.circumstances == read.circumstances:
-        return _unreadable(stored, sight), call
-    if sight is None or sight.signing is None or is_due:
-        return None, call
-    step = _step(snapshot, observation, stored, sight, sight.signing)
-    return step.report, replace(sight.call, switches=True) if step.switches else None
 
 
 def _unreadable(stored: SigningReport, sight: SigningSight) -> SigningReport | None:
@@ -147,7 +150,7 @@ def _step(
         propagation=timedelta() if sight.has_propagated else snapshot.propagation,
         late_call=max(snapshot.settings.unconfirmed_wait, snapshot.settings.longest_call),
     )
-    step = next_step(facts, _with_ttl(facts, stored))
+    step = next_step(facts, stored)
     if obstacle and step.report.state != SigningState.FAILING:
         return Step(told(step.report, SigningState(step.report.state), SigningCause.UNSUPPORTED, obstacle))
     return step
@@ -161,13 +164,3 @@ def _obstacle(snapshot: ZoneSnapshot, observation: Observation, seen: Signing, *
     if signs and (snapshot.state.added_servers or snapshot.unit.spec.zone.additional_name_servers):
         return "another provider serves the domain too"
     return "only the server's administrator can turn signing on and off" if seen.switch is Switch.MANUAL else ""
-
-
-def _with_ttl(facts: Facts, stored: SigningReport) -> SigningReport:
-    """Note the zone's largest TTL. Lowering it does not shorten what resolvers already have."""
-    if facts.sight.call.largest_ttl is None:
-        return stored
-    ttl, until = max(facts.sight.call.largest_ttl, facts.seen.unlisted_ttl), stored.lowered_until
-    if stored.largest_ttl and ttl < stored.largest_ttl:
-        until = max(until or facts.now, cached_until(facts.now, stored.largest_ttl))
-    return changed(stored, largest_ttl=ttl, lowered_until=until)

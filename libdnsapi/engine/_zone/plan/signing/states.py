@@ -16,7 +16,7 @@ from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, DSReport, SigningReport
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.dns._ds import canonical, fits
-from libdnsapi.engine._zone.model.dnssec import SigningSight, cached_until, shown_time
+from libdnsapi.engine._zone.model.dnssec import SigningSight, cached_until, last_expiry, shown_time
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import Recovery, consequence, failure_message
 from libdnsapi.engine.signing import Signing, Switch
@@ -111,7 +111,8 @@ def _signed(facts: Facts, report: SigningReport) -> SigningReport:
         expired_at = cached_until(facts.now + facts.propagation, report.largest_ttl)
         until = report.until or max(expired_at, report.lowered_until or facts.now)
         if facts.now < until:
-            return told(changed(report, until=until), State.SETTLING, Cause.CACHED_ANSWERS, shown_time(until))
+            why = ", because an earlier TTL was higher or is unknown" if until == report.lowered_until else ""
+            return told(changed(report, until=until), State.SETTLING, Cause.CACHED_ANSWERS, shown_time(until) + why)
     if ds is None:
         return told(report, State.SETTLING, Cause.CDS)
     return told(changed(report, ds=ds, until=None, ds_ttl=report.ds_ttl or None), State.READY)
@@ -120,8 +121,7 @@ def _signed(facts: Facts, report: SigningReport) -> SigningReport:
 def _after_leaving(facts: Facts, report: SigningReport) -> SigningReport:
     """End `Leaving`. A zone that was Ready, and has been signed ever since, need not settle again."""
     if report.stopping and facts.seen.keys:  # the call may still arrive
-        late = cached_until(facts.now + facts.late_call, 0)
-        report = changed(report, lowered_until=max(late, report.lowered_until or late))
+        report = after_ttl(report, facts.now + facts.late_call, 0)
     until = facts.now if report.was_ready and not report.stopping else None
     return changed(report, leaving_since=None, stopping=None, asked_at=None, until=until, was_ready=None)
 
@@ -164,8 +164,8 @@ def _cached_ds(facts: Facts, report: SigningReport) -> tuple[SigningReport, tupl
         until = report.until or now.replace(microsecond=0) + REGISTRY_TTL + timedelta(seconds=report.key_ttl or 0)
     else:
         return changed(report, until=None, asked_at=None), (Cause.REGISTRAR, token)
-    until = max([until, *(one.until for parent in facts.reports for one in parent.former or ())])
-    return changed(report, until=until), (Cause.CACHED_DS, shown_time(until)) if now < until else None
+    until, about = last_expiry([one for parent in facts.reports for one in parent.former or ()], until)
+    return changed(report, until=until), (Cause.CACHED_DS, about) if now < until else None
 
 
 def _is_outdated(facts: Facts, asked_at: datetime, until: datetime | None) -> bool:
@@ -194,6 +194,11 @@ def told(report: SigningReport, state: State, cause: Cause | None = None, about:
     waits_for = cause and WaitsFor(cause=cause.value, needs_person=CAUSES[cause].needs_person)
     message = f"{STATES[state].meaning} {CAUSES[cause].message.format(about) if cause else ''}".strip()
     return changed(report, state=state.value, waits_for=waits_for, message=message[:MAX_TEXT])
+
+
+def after_ttl(report: SigningReport, since: datetime, ttl: int) -> SigningReport:
+    """Return a report that does not settle while resolvers may have an earlier answer with this TTL."""
+    return changed(report, lowered_until=max(cached_until(since, ttl), report.lowered_until or since))
 
 
 def changed(report: SigningReport, **fields: object) -> SigningReport:

@@ -5,11 +5,12 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from hashlib import sha256
 
+from libdnsapi.api import _dnssec
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, MAX_SERVERS, ChildReport, server_names
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, DSReport, FormerDS
 from libdnsapi.dns._ds import canonical, fits
 from libdnsapi.dns.visibility import ancestors
-from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, RelatedZone, cached_until
+from libdnsapi.engine._zone.model.dnssec import RelatedZone, cached_until, effective_ttl, ledger_basis
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.observation import Observation
@@ -23,23 +24,22 @@ Records = Mapping[str, tuple[RecordSet, ...]]
 def child_reports(snapshot: ZoneSnapshot, observation: Observation) -> tuple[ChildReport, ...] | None:
     """Return a report for each Zone below. None before the records are read.
 
-    A report outlives its Zone while resolvers may have the DS, because the Zone can come back with other keys.
+    A report outlives its Zone while resolvers may have its NS or DS, because the Zone can come back with other keys.
     """
     if (records := observation.records) is None:
         return None
     stored = {one.domain_name: one for one in snapshot.zone_status.child_zones or ()}
     watched = {domain for domain, one in stored.items() if one.dnssec is not None}
-    domains = sorted(
-        sorted({*watched, *snapshot.child_domains}, key=lambda one: (one not in watched, one))[:MAX_CHILDREN]
-    )
+    domains = sorted([*dict.fromkeys((*sorted(watched), *snapshot.child_domains, *stored))][:MAX_CHILDREN])
     items, found = at_names(set(domains), snapshot.objects, snapshot.items) if domains else {}, list[ChildReport]()
     for domain in domains:
-        report = _report(domain, snapshot.unit.spec.zone.domain_name, records)
+        report = _report(domain, snapshot, records)
         seen = {one.key.type: one for one in records.get(domain, ())}
         name = _Delegation(snapshot, stored.get(domain, report), report, seen, items.get(domain, ()))
-        if not report.is_indirect and (dnssec := _ds_report(name, observation)):
-            found.append(report.model_copy(update={"dnssec": dnssec}))
-        elif domain in snapshot.child_domains:
+        if not report.is_indirect:
+            moves = _track_moves(name)
+            report = moves.model_copy(update={"dnssec": _ds_report(name, moves, observation)})
+        if report.dnssec or report.moved_until or domain in snapshot.child_domains:
             found.append(report)
     return tuple(found)
 
@@ -50,13 +50,14 @@ def deadlines(report: DSReport) -> Iterator[datetime | None]:
     yield from (one.until for one in report.former or ())
 
 
-def _report(domain: str, apex: str, records: Records) -> ChildReport:
+def _report(domain: str, snapshot: ZoneSnapshot, records: Records) -> ChildReport:
     """Report the NS record that is nearest to the apex, because resolvers follow it (RFC 1034, 4.3.2)."""
+    apex, basis = snapshot.unit.spec.zone.domain_name, ledger_basis(snapshot.unit, snapshot.state.restored_at)
     for name in reversed((domain, *ancestors(domain))):
         values = (value for each in records.get(name, ()) if each.key.type == "NS" for value in each.values)
-        if len(name) > len(apex) and (servers := sorted(server_names(values))):
-            return ChildReport(domain_name=domain, delegated_at=name, name_servers=tuple(servers[:MAX_SERVERS]))
-    return ChildReport(domain_name=domain)
+        if len(name) > len(apex) and (servers := sorted(server_names(values))[:MAX_SERVERS]):
+            return ChildReport(domain_name=domain, delegated_at=name, name_servers=tuple(servers), basis=basis)
+    return ChildReport(domain_name=domain, basis=basis)
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,67 +79,81 @@ class _Delegation:
         """True while a write of the DS may not have reached all name servers."""
         return any(item.type == "DS" and item.hash in self.snapshot.state.changing for item in self.items)
 
+    @property
+    def has_unknown_past(self) -> bool:
+        """True after a restore, and if the NS is older than its reports. Its NS and DS may have just changed."""
+        is_tracked = self.old.dnssec or self.old.ttl is not None or not self.old.name_servers
+        return not is_tracked or self.old.basis not in (None, self.new.basis)
 
-def _ds_report(name: _Delegation, observation: Observation) -> DSReport | None:
+    def largest_ttl(self, *, delegated: bool) -> int:
+        """Return the largest known TTL of the Zones that the NS leads to, or of the domain's other Zones."""
+        zones = (one for one in self.zones if self.new.reaches(one.servers) == delegated)
+        return max((one.signing.largest_ttl or 0 for one in zones if one.signing), default=0)
+
+
+def _track_moves(name: _Delegation) -> ChildReport:
+    """Return the new report with the time until which resolvers may have answers from earlier name servers."""
+    old, new, now, unseen = name.old, name.new, name.snapshot.now, _dnssec.UNSEEN_TTL
+    # Earlier releases have their TTL and deadline only in `dnssec`.
+    old_ttl = old.ttl or ((old.dnssec or DSReport()).delegation_ttl or 0) - name.largest_ttl(delegated=True)
+    ends, former_until, ttl = [(old.dnssec or old).moved_until or now], old.former_until, None
+    if seen := name.seen.get("NS"):
+        ttl = max(effective_ttl(seen), old_ttl if new.reaches(old.name_servers or ()) else 0)
+    dropped = set(old.name_servers or ()).difference(new.name_servers or ())
+    left = [one.signing for one in name.zones if dropped <= one.servers and one.signing and one.signing.largest_ttl]
+    if name.has_unknown_past:
+        old_ttl, left = max(old_ttl, ttl or 0, unseen), []
+    if dropped or name.has_unknown_past:
+        former_until = max(cached_until(now + name.snapshot.propagation, old_ttl), former_until or now)
+        ends += [one.lowered_until or now for one in left] or [cached_until(former_until, unseen)]
+    if former_until:  # the TTLs of the former zone can still rise
+        ends.append(cached_until(former_until, name.largest_ttl(delegated=False)))
+    moved = {"former_until": former_until, "moved_until": max(ends)} if max(ends) > now else {}
+    return new.model_copy(update={"ttl": ttl, **moved})
+
+
+def _ds_report(name: _Delegation, moves: ChildReport, observation: Observation) -> DSReport | None:
     is_wanted = any(item.type == "DS" for item in name.items) or any(one.has_dnssec for one in name.zones)
     if not (is_wanted or "DS" in name.seen or name.old.dnssec):
         return None
     old, now = name.old.dnssec or DSReport(), name.snapshot.now
     ds, ttl = (old.ds, old.ttl) if name.is_changing else (None, None)
     if seen := name.seen.get("DS"):
-        ds, ttl = tuple(one[:MAX_TEXT] for one in canonical(seen.values)[:MAX_ENTRIES]), _ttl(seen)
+        ds, ttl = tuple(one[:MAX_TEXT] for one in canonical(seen.values)[:MAX_ENTRIES]), effective_ttl(seen)
     key_ttl = _key_ttl(name, old, ds)
     report = DSReport(
         ds=ds,
         ttl=ttl,
         keyTTL=key_ttl or None,
-        former=_former(name.snapshot, old, key_ttl, is_replaced=ds != old.ds or (ttl or 0) < (old.ttl or 0)),
-        delegationTTL=_delegation_ttl(name, old),
-        moved_until=_moved_until(name, old),
+        former=_former(name, old, key_ttl, is_replaced=ds != old.ds or (ttl or 0) < (old.ttl or 0)),
+        delegationTTL=moves.ttl and moves.ttl + name.largest_ttl(delegated=True),
+        moved_until=moves.moved_until,
         answers=_answers(name, old, observation),
     )
     if pending := _pending(name, report):
         asked_at = old.asked_at if pending == old.pending else now
         report = report.model_copy(update={"pending": pending, "asked_at": asked_at})
-    return report if is_wanted or ds or any(deadlines(report)) else None
-
-
-def _ttl(record_set: RecordSet) -> int:
-    return AUTOMATIC_TTL if record_set.ttl in (None, 1) else record_set.ttl or 0
+    return report if is_wanted or ds or report.former else None
 
 
 def _key_ttl(name: _Delegation, old: DSReport, ds: Sequence[str] | None) -> int:
     """Return for how long resolvers may trust a child's keys after their DS. The value outlives a deleted child."""
     values = [*(ds or ()), *(old.ds or ()), *(value for one in old.former or () for value in one.ds)]
     signed = (one.signing for one in name.zones if one.signing and fits(one.domain, values, one.signing.keys))
-    return max([old.key_ttl or 0, *(one.key_ttl or 0 for one in signed)]) if values else 0
+    return max([old.key_ttl or 0, *(one.key_ttl or 0 for one in signed)]) if values or old.former else 0
 
 
-def _former(snapshot: ZoneSnapshot, old: DSReport, key_ttl: int, *, is_replaced: bool) -> tuple[FormerDS, ...] | None:
+def _former(name: _Delegation, old: DSReport, key_ttl: int, *, is_replaced: bool) -> tuple[FormerDS, ...] | None:
     """Return the DS record sets that resolvers may still have. A lower TTL does not shorten what they have."""
-    now, raised = snapshot.now, timedelta(seconds=key_ttl - (old.key_ttl or 0))
+    now, raised = name.snapshot.now, timedelta(seconds=key_ttl - (old.key_ttl or 0))
     until = {one.ds: one.until + raised for one in old.former or () if one.until > now}
-    if old.ds and is_replaced:
-        end = cached_until(now + snapshot.propagation, old.ttl or 0) + timedelta(seconds=key_ttl)
-        until[old.ds] = max(until.get(old.ds, now), end)
+    ended = {old.ds: old.ttl or 0} if old.ds and is_replaced else {}
+    if name.has_unknown_past:
+        ended[()] = _dnssec.UNSEEN_TTL
+    for ds, ttl in ended.items():
+        end = cached_until(now + name.snapshot.propagation, ttl) + timedelta(seconds=key_ttl)
+        until[ds] = max(until.get(ds, now), end)
     return tuple(FormerDS(ds=ds, until=until[ds]) for ds in sorted(until, key=until.__getitem__)[-MAX_ENTRIES:]) or None
-
-
-def _delegation_ttl(name: _Delegation, old: DSReport) -> int | None:
-    """Return the highest value since these name servers were published, because a deleted Zone is emptied first."""
-    if "NS" not in name.seen:
-        return None
-    inner = (one.signing.largest_ttl or 0 for one in name.zones if one.signing and name.new.reaches(one.servers))
-    earlier = old.delegation_ttl if name.new.reaches(name.old.name_servers or ()) else 0
-    return max(_ttl(name.seen["NS"]) + max(inner, default=0), earlier or 0)
-
-
-def _moved_until(name: _Delegation, old: DSReport) -> datetime | None:
-    now = name.snapshot.now
-    until = old.moved_until or now
-    if old.delegation_ttl and not name.new.reaches(name.old.name_servers or ()):
-        until = max(until, cached_until(now + name.snapshot.propagation, old.delegation_ttl))
-    return until if until > now else None
 
 
 def _pending(name: _Delegation, report: DSReport) -> str | None:
