@@ -87,7 +87,7 @@ def test_a_ds_waits_for_a_delegation_that_moved_before_its_parent_was_a_zone() -
         s.blue.create("Signed")
         for child in ("green", "blue"):
             s.time.wait(60)
-            s.registrar.delegate(child)
+            s.registrar.delegate(child, HOUR)
         s.parent.create(protected=False)
         s.parent.follow()
         s.rest()
@@ -115,7 +115,8 @@ def test_signing_outlives_a_ds_that_had_a_higher_ttl_after_the_backup() -> None:
         s.backups.recover("command")
         s.until("Leaving CachedDS")
         s.time.wait(10)
-        assert "past is unknown" in s.objects.status("blue")["message"]
+        message = s.objects.status("blue")["message"]
+    assert "past is unknown" in message
 
 
 @pytest.mark.parametrize("way", ["command", "velero", "snapshot"])

@@ -236,6 +236,18 @@ def test_no_ds_is_offered_for_signing_that_stopped_while_it_settled() -> None:
         s.until("Ready")
 
 
+def test_a_zone_settles_again_if_its_signing_was_interrupted_before_the_first_ds() -> None:
+    with DnssecSimulation(PLAIN) as s:
+        s.blue.create("Signed")
+        s.parent.delegate()
+        s.until("Ready")
+        s.signer.stop(keeps_key=True)
+        s.time.wait(60)
+        s.parent.follow()
+        s.rest()
+        assert s.ds
+
+
 def test_all_controllers_are_killed_in_every_state() -> None:
     with DnssecSimulation(SLOW) as s:
         s.blue.create("")
@@ -256,7 +268,7 @@ def test_all_controllers_are_killed_in_every_state() -> None:
 
 
 def _restore_in_leaving(way: str) -> None:
-    with DnssecSimulation(PLAIN) as s:
+    with DnssecSimulation(PLAIN, unseen_ttl=60) as s:  # a DS can have a higher TTL than the assumed one
         s.secure(ttl=1800)
         s.blue.ask("Unsigned")
         s.until("Leaving CachedDS")

@@ -150,9 +150,9 @@ class Signer(_Actor):
 class Registrar(_Actor):
     """Writes into the parent zone without dnsapi: as its registry, or as a stranger if it is a Zone."""
 
-    def delegate(self, child: str = "blue") -> None:
+    def delegate(self, child: str = "blue", ttl: int = 300) -> None:
         if keys := self._objects.keys(child):
-            self._put("NS", 300, [f"{keys.server}."])
+            self._put("NS", ttl, [f"{keys.server}."])
 
     def copy_ds(self, child: str = "blue", ttl: int = 300) -> None:
         """Publish the DS of a Zone's status, while that Zone is to stay signed."""

@@ -26,12 +26,14 @@ class SignedBackups(Backups):
             self.restore(way)
             self._world.below.processes["engine"].kill(1)
         self.apply_manifests()
+        self._world.wait(120)
+        if way in {"etcd", "command", "snapshot"}:  # nothing was written yet, so only today's wishes count
+            self._world.judge.may_lose_ds = self._might_lose_ds
         self.finish()
 
     def finish(self) -> None:
         """Do what `kubectl dns restore --yes` does, for each Zone."""
         world, kinds = self._world, {kind.kind: kind for kind in LEDGER}
-        world.wait(120)
         for ledger in ledgers.grouped(each for found in self._read(*LEDGER).values() for each in found.values()):
             zone = world.objects.zone(ledger.unit["metadata"]["name"])
             left = finishing.left_over(Review(ledger, zone or None, self._read(RECORD_SETS)[RECORD_SETS]))
@@ -48,7 +50,7 @@ class SignedBackups(Backups):
             kind: {name: each for name, each in documents.items() if is_live(each)}
             for kind, documents in self._read(*CLAIMS).items()
         }
-        world.judge.restored_at = world.judge.now
+        world.judge.restored_at, self._might_lose_ds = world.judge.now, world.judge.may_lose_ds
 
     def _roll_back(self) -> None:
         self._lose_cluster()

@@ -80,7 +80,7 @@ class Results:
             yield TRUE, f"the DS is Programmed with {len(shown)} values that differ from the published ones"
         said = condition(claim["status"], "Programmed")
         is_ours = condition(claim["status"], "Accepted")["status"] == "True" and said["reason"] != CONFLICT
-        if is_ours and self._ds and set(shown) == self._ds and self._ds_ttl != claim["spec"]["ttl"]:
+        if is_ours and self._ns and self._ds and set(shown) == self._ds and self._ds_ttl != claim["spec"]["ttl"]:
             yield ENDS, f"the DS keeps its old TTL: {said['message']}"
 
     def _delegation(self, child: str, keys: Keys) -> Findings:

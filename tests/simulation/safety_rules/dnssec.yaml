@@ -5,9 +5,9 @@
   new: 'False'
   provider: dnssec
 - rule: Settling counts a TTL that was lowered
-  function: engine.plan.signing.calls:_with_ttl
-  old: ttl < stored.largest_ttl
-  new: 'False'
+  function: engine.plan.signing.calls:_with_largest_ttl
+  old: snapshot.now, earlier
+  new: snapshot.now, 0
   provider: dnssec
   story: test_a_ttl_that_was_just_lowered_does_not_shorten_settling
 - rule: Settling allows for a change that nobody confirmed
@@ -63,7 +63,7 @@
   old: if now < until
   new: if False
   provider: dnssec
-  seed: 1
+  story: test_leaving_counts_from_when_no_name_server_has_the_ds
 - rule: Leaving counts a DS TTL that was lowered
   function: engine.plan.zone.child_reports:_ds_report
   old: (ttl or 0) < (old.ttl or 0)
@@ -126,7 +126,7 @@
   story: test_a_pasted_ds_that_fits_no_key_waits
 - rule: A pasted DS waits for Settling
   function: engine.plan.names.chains:_too_early
-  old: not _has_settled(child)
+  old: not has_settled
   new: 'False'
   provider: dnssec
   story: test_a_pasted_ds_waits_while_the_child_settles
@@ -150,12 +150,12 @@
   story: test_the_keys_are_read_again_after_a_ds_has_waited
 - rule: A DS waits for the answers of the former name servers
   function: engine.plan.names.chains:_too_early
-  old: earlier.isdisjoint(values)
+  old: not is_still_cached
   new: 'False'
   provider: dnssec
-  seed: 8
+  story: test_a_zone_that_is_signed_half_an_hour_after_its_move_stays_valid
 - rule: A DS waits until a move has reached all name servers
-  function: engine.plan.zone.child_reports:_moved_until
+  function: engine.plan.zone.child_reports:_track_moves
   old: ' + name.snapshot.propagation'
   new: ''
   provider: dnssec
@@ -167,8 +167,8 @@
   provider: dnssec
   story: test_a_ds_waits_while_the_delegation_leads_to_servers_of_no_zone
 - rule: A rollover waits for a DS with a higher TTL
-  function: engine.plan.names.chains:_after_lowered_ttl
-  old: one.ds == report.ds
+  function: engine.plan.names.chains:_after_longer_ds
+  old: one.ds != canonical(new.values)
   new: 'False'
   provider: dnssec
   story: test_a_rollover_waits_for_a_ds_that_is_cached_with_a_higher_ttl
@@ -208,3 +208,75 @@
   new: had_spec=None
   provider: dnssec
   story: test_a_rollback_of_the_field_releases_no_ds_that_waits
+- rule: Settling assumes a high TTL before the first read
+  function: engine.plan.signing.calls:_stored
+  old: _dnssec.UNSEEN_TTL
+  new: '0'
+  provider: dnssec
+  story: test_settling_counts_a_ttl_that_was_lowered_before_the_zone_was_watched
+- rule: Settling counts each TTL that was sent
+  function: engine.plan.signing.calls:_with_largest_ttl
+  old: if plan.waiting else
+  new: if False else
+  provider: dnssec
+  story: test_settling_counts_a_ttl_that_was_published_between_two_comparisons
+- rule: Settling begins again after signing was interrupted
+  function: engine.plan.signing.states:next_step
+  old: stored.keys == ()
+  new: 'False'
+  provider: dnssec
+  story: test_a_zone_settles_again_if_its_signing_was_interrupted_before_the_first_ds
+- rule: A DS waits for the unseen TTLs of the former zone
+  function: engine.plan.zone.child_reports:_track_moves
+  old: former_until, unseen
+  new: former_until, 0
+  provider: dnssec
+  story: test_a_ds_waits_for_the_unknown_ttls_of_a_former_zone_that_was_deleted
+- rule: The report of a move outlives its Zone
+  function: engine.plan.zone.child_reports:child_reports
+  old: report.moved_until
+  new: 'False'
+  provider: dnssec
+  story: test_a_ds_waits_for_the_unknown_ttls_of_a_former_zone_that_was_deleted
+- rule: A delegation that is seen for the first time has just moved
+  function: engine.plan.zone.child_reports:_track_moves
+  old: dropped or name.has_unknown_past
+  new: dropped
+  provider: dnssec
+  story: test_a_ds_waits_for_a_delegation_that_moved_before_its_parent_was_a_zone
+- rule: A restore assumes a cached DS
+  function: engine.plan.zone.child_reports:_former
+  old: name.has_unknown_past
+  new: 'False'
+  provider: dnssec
+  story: test_signing_outlives_a_ds_that_had_a_higher_ttl_after_the_backup
+- rule: A rollover keeps the TTL of the DS
+  function: engine.plan.names.chains:_keep_ttl_in_rollover
+  old: ttl=report.ttl
+  new: ttl=new.ttl
+  provider: dnssec
+  story: test_a_rollover_keeps_the_ttl_that_the_same_edit_lowers
+- rule: A lower TTL waits for the old values of the DS
+  function: engine.plan.names.chains:_ds_wait
+  old: effective_ttl(new) < (report.ttl or 0)
+  new: 'False'
+  provider: dnssec
+  story: test_the_ttl_of_a_ds_is_not_lowered_while_its_old_values_are_cached
+- rule: A restore keeps a withdrawal that is still needed
+  function: core.plan.deletion.withdrawals:decide_withdrawal
+  old: confirmed=is_needed
+  new: confirmed=False
+  provider: dnssec
+  story: test_a_child_that_was_deleted_during_a_move_to_it_goes_after_a_restore
+- rule: A restore drops a withdrawal that is no longer needed
+  function: core.plan.deletion.withdrawals:decide_withdrawal
+  old: confirmed=is_needed
+  new: confirmed=True
+  provider: dnssec
+  story: test_a_withdrawal_that_only_the_backup_asks_for_removes_no_ds
+- rule: A withdrawn RecordSet loses Programmed before its item
+  function: core.plan.deletion.withdrawals:decide_withdrawal
+  old: verdict, finalizers=
+  new: verdict, place, finalizers=
+  provider: dnssec
+  story: test_a_withdrawn_ds_that_is_wanted_for_a_moment_does_not_seem_lost

@@ -9,6 +9,7 @@ A DS with `rdata.fromZone` is withdrawn in the same way, and also when it would 
 """
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import (
@@ -45,7 +46,7 @@ from libdnsapi.ledger._restores import is_in_review
 def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
     """Decide about a RecordSet with `fromZone` whose record is withdrawn. Return None if the record stays.
 
-    The finalizer goes before the item, as for a deleted claim. Otherwise the item would seem lost after a crash.
+    The finalizer and Programmed go before the item. Otherwise it would seem lost after a crash, or a new admission.
     """
     item, child = place.item, facts.claim.child_key
     if item is None or child is None:
@@ -67,10 +68,9 @@ def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> 
     )
     message = f"The {what} is being withdrawn. It is published again when Zone {child} {when}."
     verdict = undecided(Reason.ZONE_NOT_RESOLVED, message)
-    is_over = item == place.item and place.is_clean and len(facts.placed) == 1
-    finalizers = without_finalizer(facts, unplaced=False) if is_over else None
-    marked = PlacedItem(place.ref, item, place.status, place.foreign, place.unobserved)
-    return ClaimDecision(facts, verdict, marked, finalizers, programmed=removal(place.status))
+    if item == place.item and place.is_clean and len(facts.placed) == 1:
+        return ClaimDecision(facts, verdict, finalizers=without_finalizer(facts, unplaced=False))
+    return ClaimDecision(facts, verdict, replace(place, item=item), programmed=removal(place.status))
 
 
 def _ds_ends(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:

@@ -79,6 +79,8 @@ def next_step(facts: Facts, stored: SigningReport) -> Step:
     ds_ttl = max((one.ttl or 1 for one in facts.published if facts.fits(one.ds)), default=stored.ds_ttl)
     key_ttl = (ASSUMED_KEY_TTL if seen.key_ttl is None else seen.key_ttl) if keys or seen.deletes_ds else 0
     report = changed(stored, keys=keys, ds_ttl=ds_ttl, key_ttl=max(key_ttl, stored.key_ttl or 0) or None)
+    if keys and stored.keys == () and facts.reports and not facts.published:
+        report = changed(report, ds=None)  # signing was interrupted, so the same key must settle again
     may_sign = keys or seen.failure or (seen.deletes_ds and seen.switch is Switch.HALFWAY)
     if may_sign and (facts.wanted is False or (facts.wanted is None and seen.deletes_ds)):
         return _leaving(facts, report)
