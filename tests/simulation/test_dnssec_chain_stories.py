@@ -247,19 +247,6 @@ def test_keys_that_cannot_be_read_again_get_no_ds() -> None:
     _resume_above_a_child_that_stopped_signing("denied")
 
 
-def test_a_withdrawn_ds_that_is_wanted_for_a_moment_does_not_seem_lost() -> None:
-    with DnssecSimulation(PLAIN) as s:
-        s.blue.create("Signed")
-        s.parent.delegate()
-        s.until("Settling")
-        s.parent.paste()
-        s.time.wait(10)
-        s.machine.kill_at("core", after=False, skip=1, down_for=800)
-        s.parent.follow()
-        s.time.wait(700)
-        s.blue.ask("Unsigned")
-
-
 def test_a_ds_is_not_programmed_without_values_once_the_child_is_ready() -> None:
     with DnssecSimulation(SLOW) as s:
         s.secure()

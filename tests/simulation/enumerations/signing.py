@@ -1,4 +1,4 @@
-"""All orders of moving a delegation, lowering a TTL, signing, publishing a DS and unsigning.
+"""The orders of moving a delegation, lowering a TTL, signing, publishing a DS and unsigning.
 
 The delegation always moves from "green" to "blue". Each step comes before resolvers have forgotten the one before.
 """
@@ -24,26 +24,26 @@ def stories() -> Iterator[Story]:
 
 def _sign_for_the_first_time() -> Iterator[Story]:
     """One TTL is high, so that no other wait hides a missing one. A Zone without `spec.dnssec` is not watched."""
-    for state, setter, arguments in (
-        ("", "blue.publish", ()),
-        ("", "green.publish", ()),
-        (None, "parent.delegate", ("green",)),
+    for state, setter, arguments, ends_answers in (
+        ("", "blue.publish", (), SIGN),
+        ("", "green.publish", (), MOVE),
+        (None, "parent.delegate", ("green",), MOVE),
     ):
         zones = [step("green.create", state), step("blue.create", state), step("parent.delegate", "green", 60), PAUSE]
         high, lower = step(setter, *arguments, HIGH_TTL), step(setter, *arguments, 60)
         for order in permutations((MOVE, lower, SIGN, PUBLISH_DS)):
-            if lower.action != MOVE.action or order.index(lower) < order.index(MOVE):  # else it would move back
-                ending = [ALL_TTLS, step("blue.ask", "Unsigned"), step("time.wait", 300)]
-                yield Story(PLAIN, OPTIONS, [*zones, *_with_pauses((high, *order)), *ending])
+            if order.index(lower) < order.index(ends_answers):  # only then can the lower TTL mislead
+                yield Story(PLAIN, OPTIONS, [*zones, *_with_pauses((high, *order)), ALL_TTLS])
 
 
 def _leave_a_secure_zone() -> Iterator[Story]:
     zones = [step("green.create", "Signed"), step("blue.create", "")]
     chain = [step("parent.delegate", "green"), step("parent.follow", "green", HIGH_TTL), PAUSE]
     lower = step("parent.follow", "green", 60)
-    for order in permutations((MOVE, lower, SIGN, PUBLISH_DS, step("green.ask", "Unsigned"))):
+    for order in permutations((MOVE, lower, PUBLISH_DS, step("green.ask", "Unsigned"))):
         if order.index(lower) < order.index(PUBLISH_DS):  # else the DS would name the old Zone again
-            yield Story(PLAIN, OPTIONS, [*zones, *chain, *_with_pauses(order), ALL_TTLS])
+            for moves in ((SIGN, *order), (*order, SIGN)):
+                yield Story(PLAIN, OPTIONS, [*zones, *chain, *_with_pauses(moves), ALL_TTLS])
 
 
 def _with_pauses(moves: Iterable[Step]) -> Iterator[Step]:

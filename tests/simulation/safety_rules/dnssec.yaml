@@ -279,4 +279,4 @@
   old: verdict, finalizers=
   new: verdict, place, finalizers=
   provider: dnssec
-  story: test_a_withdrawn_ds_that_is_wanted_for_a_moment_does_not_seem_lost
+  seed: 7
