@@ -45,7 +45,6 @@ class Excuse(Enum):
     EQUAL_AFTER_RESTORE = (
         "A backup cannot tell a stranger's record from ours if it has the saved or the wanted content."
     )
-    ANSWER_AFTER_BACKUP = "A backup does not know a DS, NS or TTL that came after it, and went before the restore."
     LATE_CALL = "A call that arrives after 30 s may be left alone, because a stranger's equal record looks the same."
     LOST_ANSWER_AND_LAG = "A call without an answer that reads show late may be left alone, like one that arrives late."
     DELETED_WHILE_UNCONFIRMED = "A stranger's deletion looks like half of our failed replacement, so it is undone."
