@@ -137,7 +137,12 @@ class Story:
     def _with(self, steps: list[Step], promise: str) -> "Story":
         """Return the story with only these steps if it still breaks the promise, or else as it is."""
         shorter = replace(self, steps=steps)
-        return shorter if steps != self.steps and (error := shorter.play()) and error.promise == promise else self
+        is_possible = steps != self.steps and shorter._list_restore() in ([], self._list_restore())
+        return shorter if is_possible and (error := shorter.play()) and error.promise == promise else self
+
+    def _list_restore(self) -> list[Step]:
+        """Half of a restore breaks promises for reasons of its own."""
+        return [each for each in self.steps if each.action.startswith(("etcd.", "backups."))]
 
     def __str__(self) -> str:
         option = "".join(f", {name}={value!r}".replace("'", '"') for name, value in self.options.items() if value)

@@ -49,3 +49,22 @@ def test_leaders_follow_a_restore_without_a_raised_revision() -> None:
 
 def test_leaders_follow_a_restored_revision_that_has_overtaken_theirs() -> None:
     restore_after_a_busy_day(raises_revision=False, leaders_stay=True, other_writes=5000)
+
+
+def test_a_result_that_only_the_snapshots_ledger_has_is_corrected_once_that_is_marked() -> None:
+    with Simulation("route53") as s:
+        s.time.wait(60)
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(3)
+        s.machine.kill("core", down_for=200)
+        s.time.wait(100)
+        s.etcd.back_up()
+        s.tenants.delete("team-a/www-a")
+        s.etcd.roll_back(raises_revision=False)
+        s.time.wait(120)
+        s.etcd.mark()
+        s.etcd.read_statuses()
+        s.etcd.apply_manifests()
+        s.time.wait(120)
+        s.etcd.finish()
+        assert not answers(s)

@@ -30,6 +30,7 @@ class Etcd(Backups):
             return
         world, api = self._world, self._api
         self._lose_cluster()
+        self._tell_judges(is_unmarked=True)
         namespaces = self._read(NAMESPACES)[NAMESPACES]
         for take_over in () if leaders_stay else self._replicas:
             take_over(down_for + LEASE)
@@ -59,7 +60,12 @@ class Etcd(Backups):
         for kind, documents in self._read(*LEDGER).items():
             for key, document in documents.items():
                 self._world.patch(kind, key, {"metadata": {"annotations": first_annotations(document)}})
+        self._tell_judges(is_unmarked=False)
         self._allow_writes()
+
+    def _tell_judges(self, *, is_unmarked: bool) -> None:
+        for judge in self._stage.judges[: len(self._worlds)]:
+            judge.is_unmarked = is_unmarked
 
     def _allow_writes(self) -> None:
         for network, refusal in self._refusals.items():

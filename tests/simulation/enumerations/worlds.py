@@ -7,11 +7,11 @@ from itertools import chain
 from random import Random
 
 from tests.simulation.actors.contents import MORE_NAMES
-from tests.simulation.enumerations import contests, groups, returns
+from tests.simulation.enumerations import contests, followers, groups, returns, signing
 from tests.simulation.story import Step, Story, step
 
 AT_ONE_NAME = {"contests": contests, "groups": groups, "returns": returns}
-SUBJECTS = {**AT_ONE_NAME}
+SUBJECTS = {**AT_ONE_NAME, "signing": signing, "copies": followers}
 FAULTS = (
     *(step("machine.kill_at", route, after=True) for route in ("core", "engine", "write")),
     *(step("machine.fail_write", process, applied=False) for process in ("core", "engine")),

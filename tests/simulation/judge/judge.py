@@ -17,7 +17,7 @@ from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.shifts import half_shifts
 from tests.simulation.judge.sizes import SizeJudge
-from tests.simulation.judge.teams import early_entries
+from tests.simulation.judge.teams import early_entries, find_passed_over
 from tests.simulation.judge.waiting import WaitingClaims
 from tests.simulation.judge.waits import false_waits
 from tests.simulation.judge.writes import Finding, KeyWrite
@@ -271,6 +271,8 @@ class Judge:
     def _placed(self, claim: Claim) -> None:
         if claim.placed_at == inf and self.objects.was_protected:
             self._found(early_entries(claim, self.objects, self.ownership))
+        if claim.placed_at == inf:
+            self._found(find_passed_over(claim, self.objects))
         claim.placed_at = min(claim.placed_at, self.objects.now)
         self.ownership.claim_changed(claim)
 

@@ -22,6 +22,9 @@ class RestoreJudge:
         self._records, self._ours = old.ownership.records, set(old.ownership.writable)
         self._today = {_name(claim): claim for claim in today}
         items = [item for ledger in saved for item in ledger["spec"].get("recordSets", ())]
+        self._live_in_backup = _live_in(saved)
+        self.is_unmarked = False
+        """True while nothing shows the controllers that etcd is from a snapshot."""
         self._saved = {(key_of(item), content_of(item)) for item in items}
         self._wanted: dict[Key, set[Content]] = defaultdict(set)
         for claim in self._today.values():
@@ -108,8 +111,14 @@ class RestoreJudge:
             self._claims[name] = document
         if name in self._today and _is_deleted(document) and not _is_deleted(before):
             self._deleted.add(key_of(document["spec"]))
-        if _is_programmed(document) and not _is_programmed(before):
+        if _is_programmed(document) and not _is_programmed(before) and not self._repeats_the_snapshot(document):
             self._check_status(document)
+
+    def _repeats_the_snapshot(self, claim: Document) -> bool:
+        """Return True for a result that the snapshot's ledger had, and its RecordSet had yet to get."""
+        key = key_of(claim["spec"])
+        is_saved = (_name(claim), key) in self._live_in_backup and (key, content_of(claim["spec"])) in self._saved
+        return Excuse.NOT_COMPARED_YET.covers(self.is_unmarked and is_saved)
 
     def _check_status(self, claim: Document) -> None:
         there = at(self._records, key_of(claim["spec"]))

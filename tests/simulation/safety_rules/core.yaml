@@ -194,7 +194,7 @@
   story: test_an_outage_that_ends_just_before_a_record_is_due_keeps_it
 - rule: A waiting record is not due on a stale cache
   function: core.plan.deletion.due:is_due
-  old: 'item.key.namespace in snapshot.current_namespaces'
+  old: 'item.key in snapshot.compared'
   new: 'True'
   provider: rfc2136
   story: test_nothing_is_due_while_the_cache_lacks_a_record_set

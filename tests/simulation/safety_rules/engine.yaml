@@ -613,11 +613,11 @@
   new: ',))'
   provider: bridge
 - rule: A deleted ledger waits for core's decision about a deleted RecordSet
-  story: test_a_deleted_ledger_keeps_the_record_of_a_deleted_record_set_while_core_is_down
-  function: engine.gather.gatherer:Gatherer._live_claims
-  old: self._stores.record_sets.digest(key) is not None
-  new: (claim := self._stores.record_sets.digest(key)) and not claim.leaving
-  provider: no-promises
+  story: test_a_deleted_ledger_waits_until_core_has_retained_its_last_record
+  function: engine.plan.cleanup:waits_for_claims
+  old: key in snapshot.live_claims
+  new: 'False'
+  provider: route53
 
 # Azure
 - rule: Azure's refused call is repeated while the name is empty

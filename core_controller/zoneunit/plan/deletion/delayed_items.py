@@ -126,7 +126,8 @@ def _is_awaited(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool
     knows_no_delays = (
         name.snapshot.waits_only_for_successor(item) and place.has_answer and not (place.cause or place.has_digest)
     )
-    return item.key in name.awaited and not (item.is_unconfirmed or knows_no_delays)
+    is_entering = any(_enters(said) for key, said in name.entering.items() if key.namespace != item.key.namespace)
+    return (is_entering or item.key in name.awaited) and not (item.is_unconfirmed or knows_no_delays)
 
 
 def _has_refused_sibling(name: NameState, item: RecordSetItem) -> bool:

@@ -1,5 +1,6 @@
 """Invalidates a zone's cached provider state when the Zone, its class, its identity or its items change."""
 
+from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import circumstances_of
@@ -31,6 +32,9 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     content = memory.content
     if content.note_confirmations(confirmations(snapshot)) and snapshot.confirmed_adoptions and content.records:
         content.names_in_doubt(unowned_names(snapshot, content.records, content.marker_index))
+    # A name may have left this zone because of a delegation that is gone by now. So they are read together.
+    cuts = {one.delegated_at for one in snapshot.zone_status.child_zones or ()}
+    content.names_changed([cut for name in content.changed if cuts for cut in ancestors(name) if cut in cuts])
     reports = ((one.domain, one.signing) for zones in snapshot.children.values() for one in zones)
     content.note_questions(frozenset((domain, one.asked_at) for domain, one in reports if one and one.asked_at))
     if (snapshot.unit.spec.zone.dnssec or snapshot.parents) and memory.comparison.compared_at is None:
