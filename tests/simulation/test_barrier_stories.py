@@ -7,7 +7,7 @@ from tests.simulation.sources.simulation import SourcesSimulation
 WWW = "team-a/www-a"
 
 
-def test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_behind() -> None:
+def test_an_unprotected_name_stays_for_a_route_whose_watch_is_behind() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
         s.teams.apply("Ingress/team-a/web")
         s.time.wait(60)
@@ -55,11 +55,11 @@ def test_a_record_set_that_the_engine_has_not_seen_keeps_a_true_status_in_a_dele
         assert answers(s) == ["192.0.1.1"]
 
 
-def test_a_deleted_ledger_waits_until_core_has_asked_for_the_deletion_of_its_last_record() -> None:
-    with Simulation("rfc2136") as s:
+def test_a_deleted_ledger_waits_until_core_has_retained_its_last_record() -> None:
+    with Simulation("route53", deletes_zones=True) as s:
         publish(s, "www")
         s.machine.kill("core", down_for=60)
-        s.tenants.delete(WWW)
+        s.tenants.abandon(WWW)
         s.owner.delete_zone(with_ledger=True)
         s.time.wait(200)
-    assert answers(s) == []
+        assert answers(s) == ["192.0.1.1"]

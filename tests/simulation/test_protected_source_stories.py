@@ -148,3 +148,15 @@ def test_a_standby_gets_no_ipv6_while_the_main_member_stays_beyond_its_delay() -
         s.teams.apply("Ingress/team-a/web", member="main", role="heavy")
         s.time.wait(400)
         assert s.answer("www", "AAAA") == []
+
+
+def test_a_kept_name_with_both_families_passes_to_a_namespace_that_has_only_ipv4() -> None:
+    with SourcesSimulation("route53", pipeline="cluster", policy="upsert-only", protected=True) as s:
+        s.pipeline.apply(namespaceHandover=True)
+        s.teams.apply("Ingress/team-b/web", balancer="dual")
+        s.time.wait(60)
+        s.teams.move("Ingress/team-b/web", "Ingress/team-a/web", balancer="one")
+        for _ in range(1600):
+            s.time.wait(0.5)
+            assert s.answer("www") != []
+        assert (s.answer("www"), s.answer("www", "AAAA")) == (["192.0.2.1"], [])

@@ -22,6 +22,7 @@ from libdnsapi.api.externaldns.names import (
 )
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import Reason
+from libdnsapi.dns._addresses import ADDRESS_TYPES
 
 
 def plan_keeping(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired) -> None:
@@ -64,15 +65,18 @@ def _heirs(
     others = [one for one in snapshot.existing if one.key in keys]
     if not snapshot.endpoints and _has_waited(plan, old, pipeline, snapshot):
         others = list(snapshot.rivals)
-    return [one for one in others if pipeline_key(one) == pipeline.key and _needs_place(one, old)]
+    return [one for one in others if pipeline_key(one) == pipeline.key and _needs_place(one, old, pipeline)]
 
 
-def _needs_place(new: RecordSet, old: RecordSet) -> bool:
+def _needs_place(new: RecordSet, old: RecordSet, pipeline: Pipeline) -> bool:
     """Return True if only a conflict with the old RecordSet blocks the new one. Core checks for conflicts last."""
     if new.metadata.deleting or new.zone_key != old.zone_key:
         return False
     has_its_type = new.spec.type is old.spec.type
-    if competes(old, new.zone_key, set_key(new)) or (has_its_type and new.key.namespace != old.key.namespace):
+    # In a protected Zone, all addresses of a name belong to one namespace.
+    are_addresses = new.spec.type in ADDRESS_TYPES and old.spec.type in ADDRESS_TYPES
+    has_one_owner = has_its_type or (are_addresses and pipeline.protects(old.zone_key))
+    if competes(old, new.zone_key, set_key(new)) or (has_one_owner and new.key.namespace != old.key.namespace):
         return _says(new, Reason.RECORD_SET_CONFLICT)
     return has_its_type and _says(new, Reason.PROVIDER_CONFLICT) and needs_place_of(new.spec.to_json(), old)
 

@@ -11,7 +11,7 @@
   old: '{one.uid for one in final}'
   new: ()
   provider: sources
-  story: test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_behind
+  story: test_an_unprotected_name_stays_for_a_route_whose_watch_is_behind
 - rule: The barrier waits for a watch that is behind
   function: runtime.reflector:Reflector.await_existing
   old: number(self._version) < needed

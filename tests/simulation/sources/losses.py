@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from math import inf
 
+from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.names import PROMISE
 from tests.simulation.judge.resolver import Answer, Service, service_of
@@ -41,8 +42,16 @@ class Loss:
         is_wanted = all(_service(self._wishes(each), self.family) > self.after.service for each in self.moments)
         if is_wanted and not Excuse.GAP_AT_THE_END.covers(self.is_ending and not self.when_due):
             yield PROMISE, f"{what}, although {self._wishes(self.moments[-1])[0].source} asks for it"
-        elif not self.is_replaced and _never_deletes(owner, self.moments):
+        elif not (self.is_replaced or self._blocks_heir()) and _never_deletes(owner, self.moments):
             yield "Every deletion was asked for", f"{what}, although no pipeline with the policy sync covers it"
+
+    def _blocks_heir(self) -> bool:
+        """A protected name's addresses belong to one namespace, so a hand-over ends the family that the heir lacks."""
+        heir = self.owner.document["metadata"].get("annotations", {}).get(YIELDS_TO_ANNOTATION)
+        if not self.when_due or heir in {None, self.owner.namespace}:
+            return False
+        asked = (each.at(heir, self.owner.key.name) for each in self.moments if each.hands_over)
+        return any(wishes and not any(wish.has(self.family) for wish in wishes) for wishes in asked)
 
     def _is_back(self, moment: Moment) -> bool:
         """Return True if one namespace, whichever, asks for the name, and a pipeline covers it."""
