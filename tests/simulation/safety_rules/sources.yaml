@@ -50,6 +50,12 @@
   story: test_leaders_follow_a_restored_revision_that_has_overtaken_theirs
 
 # The sources
+- rule: A member that was deleted before a restart still counts for the address families
+  story: test_a_standby_gets_no_ipv6_if_the_sources_restart_while_the_main_member_waits
+  function: sources.records.deleted_members:DeletedMembers.waiting
+  old: self._guess_earlier_members(standing)
+  new: '[]'
+  provider: protected-sources-groups
 - rule: A CRD is read before its objects count as deleted
   story: test_routes_that_go_with_their_crd_keep_their_names_while_the_watch_of_crds_is_behind
   function: sources.records.reconciler:HostReconciler.reconcile

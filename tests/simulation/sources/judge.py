@@ -138,8 +138,22 @@ class SourcesJudge:
             return
         for owner in (each for each in self.published.at(key.name) if (each.domain, each.key) == (domain, key)):
             moments = self.objects.since(self._calm_before(owner.created_at))
-            if all(serves_only_ipv4(each.at(owner.namespace, key.name)) for each in moments):
+            if all(serves_only_ipv4(each.at(owner.namespace, key.name)) for each in moments) or self._has_waiting_main(
+                owner
+            ):
                 self.broken(PROMISE, f"the standby {key} gets all clients that have IPv6")
+
+    def _has_waiting_main(self, new: Made) -> bool:
+        """Return True if a standby's first AAAA was made while a member that had served beside it waited."""
+        group = [each for each in self.published.at(new.key.name) if each.namespace == new.namespace]
+        older = [each for each in group if each.created_at < new.created_at]
+        if any(each.key.type == "AAAA" or each.by_hand or each.is_orphan for each in older):
+            return False
+        own = (each for each in older if each.key.member == new.key.member and each.deleted_at == inf)
+        joined_at = min((each.created_at for each in own), default=inf)
+        serving = {record.key for record in resolve(self.zones, new.key.name, "A").records}
+        deleted = (each for each in older if joined_at + ROUNDING < each.deleted_at < new.created_at)
+        return any(each.key in serving and self.now < self._due_at(each) for each in deleted if self._delay(each))
 
     def _check_loss(self, record: Record, family: str, earlier: dict[str, Served], write: Write) -> None:
         before, after = (resolve(each, record.key.name, family) for each in (earlier, self.zones))
