@@ -30,8 +30,10 @@ class DelayChecks:
 
     def drop_unreadable(self, items: list[ObjectKey]) -> frozenset[ObjectKey]:
         """Leave out the items of namespaces with an unreadable RecordSet, which may be the one that has come back."""
-        namespaces = {key.namespace for key in self._caches.record_sets.unfit()} if items else set()
-        return frozenset(key for key in items if key.namespace not in namespaces)
+        unreadable = {key.namespace: key for key in self._caches.record_sets.unfit()} if items else {}
+        for namespace in unreadable.keys() & {key.namespace for key in items}:
+            log.info("deletions wait for a RecordSet that is new or unreadable", record_set=str(unreadable[namespace]))
+        return frozenset(key for key in items if key.namespace not in unreadable)
 
     async def refresh_zone(self, unit: ObjectKey) -> bool:
         """Read the Zone and its ZoneUnit into the caches. Return False if that fails."""
