@@ -78,7 +78,7 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     payloads = Payloads(InterpretingEngine(), PatientConversions(conversions, manager.clock))
     limits = LedgerLimits(settings.inline_record_sets, settings.record_sets_per_slice, settings.ledger_object_bytes)
     gatherer = CoreGatherer(caches, payloads, limits, statuses.newest)
-    applier = CoreApplier(manager.client, caches, manager.recorder, statuses, manager.confirm_leadership)
+    applier = CoreApplier(manager.client, caches, manager.recorder, statuses, manager.confirm_with(claims))
     barrier = Barrier[tuple[ObjectKey, str]](
         lambda: [claims], lambda at: mappers.queue_names(at[0], at[1:]), manager.clock
     )

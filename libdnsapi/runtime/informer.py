@@ -135,6 +135,11 @@ class Follower(Generic[S]):
         """True if the API server has sent nothing for longer than any timeout."""
         return self.installed and self._reflector.stuck
 
+    @property
+    def predates_outage(self) -> bool:
+        """True if the cache has not been listed since an outage of the API server."""
+        return self.installed and self._reflector.predates_outage
+
     def view(self) -> CacheView:
         """Return the state of the cache."""
         unfit = sorted(map(str, self.store.unfit()))

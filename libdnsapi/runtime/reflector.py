@@ -183,6 +183,8 @@ class Reflector:
         self._failures = 0
         self._is_in_doubt = False
         """True if the server may have been replaced since it confirmed our version."""
+        self.predates_outage = False
+        """True from an outage until the next list. The cache may show changes that a restore has undone."""
         self._one_list = asyncio.Lock()
         self._stream_is_void = False
         """True if a list has gone back behind the open stream, which then skips the changes in between."""
@@ -313,6 +315,7 @@ class Reflector:
                 self.state = step(self.state, Outcome.EXPIRED)
         except UnavailableError:
             if self._failures + 1 >= OUTAGE:
+                self.predates_outage = True
                 self.state = step(self.state, Outcome.EXPIRED)
             raise
 
@@ -344,6 +347,7 @@ class Reflector:
                 if rewound := number(version) < before:
                     self._version, self._stream_is_void = version, True
                 await self._sink.replace(found.items, number(version), rewound=rewound)
+        self.predates_outage = False
         self._lists.inc()
         return version
 
@@ -383,6 +387,7 @@ class Reflector:
     def _fail(self, error: KubernetesError, outcome: Outcome) -> timedelta:
         went_silent = self.state is State.WATCHING and error.reason == "Timeout"  # the server's machine may be gone
         self.state = step(self.state, Outcome.EXPIRED if went_silent else outcome)
+        self.predates_outage |= went_silent
         if isinstance(error, NotFoundError):
             self._sink.missing()
         if outcome is Outcome.EXPIRED:

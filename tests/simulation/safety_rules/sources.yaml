@@ -42,6 +42,12 @@
   new: 'if False:'
   provider: etcd
   story: test_second_replicas_follow_a_restore_without_a_raised_revision
+- rule: After an outage of etcd, core edits no ledger before it has listed the RecordSets
+  function: runtime.manager:Manager.confirm_with
+  old: if cache.predates_outage
+  new: if False
+  provider: etcd
+  story: test_a_deletion_in_the_snapshot_ends_although_core_lists_the_ledger_before_the_record_sets
 - rule: An outage of etcd ends with a list
   function: runtime.reflector:Reflector._check_server
   old: 'if self._failures + 1 >= OUTAGE:'
