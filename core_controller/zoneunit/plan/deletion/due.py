@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 
+from core_controller.zoneunit.plan.deletion.delays import entry_deadline
 from core_controller.zoneunit.plan.deletion.outages import has_time_to_return, last_stretch_at, postponed
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api.dns._protection import WaitingDeletions
@@ -55,11 +56,11 @@ def next_look(snapshot: UnitSnapshot, group: NameGroup) -> datetime | None:
     """Return when a name must be decided again. The end of any other wait is a watch event."""
     items = list(_waiting(group))
     times = [item.deletion_due_at for item in items if item.deletion_due_at and item.deletion_due_at > snapshot.now]
-    stretches = [last_stretch_at(snapshot, due_at) for due_at in times]
-    times += [at for at in stretches if at > snapshot.now]
+    times += [last_stretch_at(snapshot, due_at) for due_at in times]
+    times += [entry_deadline(snapshot, item) for item in items if group.claims]
     if any(_seems_due(snapshot, item) and not is_due(snapshot, item) for item in items):
         times.append(snapshot.now + CACHE_RETRY)
-    return min(times, default=None)
+    return min((at for at in times if at > snapshot.now), default=None)
 
 
 def waiting_deletions(snapshot: UnitSnapshot) -> WaitingDeletions | None:
