@@ -41,8 +41,11 @@ class Tally:
             self.failures.append(found.failure)
 
     def report_findings(self, pool: Executor, seconds: float) -> int:
-        """Shorten every failed story, and print one for each distinct finding. Return the exit status."""
-        findings = group_failures(pool.map(partial(Failure.shorten, seconds=seconds), self.failures))
+        """Shorten every failed story, and print one for each new finding. Return the exit status."""
+        failures = [*pool.map(partial(Failure.shorten, seconds=seconds), self.failures)]
+        for cause, stories in Counter(failure.cause for failure in failures if failure.cause).items():
+            print(f"Known fault, in {stories} stories: {cause}")
+        findings = group_failures(failure for failure in failures if not failure.cause)
         for number, alike in enumerate(findings, 1):
             print(f"\nFinding {number} of {len(findings)}, in {len(alike)} stories: {alike[0]}\n\n{alike[0].story}")
         return 1 if findings else 0

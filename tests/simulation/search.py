@@ -8,6 +8,7 @@ from math import inf
 
 from tests.simulation.authors.author import Author
 from tests.simulation.authors.kinds import KINDS
+from tests.simulation.causes import CAUSES
 from tests.simulation.enumerations.worlds import SUBJECTS, draw_story, list_stories
 from tests.simulation.judge.exceptions import USES
 from tests.simulation.judge.judge import BrokenPromiseError
@@ -27,6 +28,8 @@ class Failure:
     story: Story
     error: BrokenPromiseError
     seed: int = 0
+    cause: str = ""
+    """The name of a known fault. `shorten` finds it."""
 
     def __str__(self) -> str:
         return f"{self.origin} {self.error}"
@@ -46,7 +49,9 @@ class Failure:
         if self.error.promise == TOO_LONG:  # each attempt would take as long
             return self
         story = self.story.shortest(self.error.promise, seconds)
-        return replace(self, story=story, error=story.play() or self.error)
+        error = story.play() or self.error
+        known = next((cause.name for cause in CAUSES if cause.explains(story, error)), "")
+        return replace(self, story=story, error=error, cause=known)
 
     def report(self, seconds: float = inf) -> str:
         """Return the finding with a short test that can be pasted."""

@@ -80,7 +80,7 @@ class Excuse(Enum):
     KEPT_GOES_WITH_ZONE = "A confirmed deletion of the Zone also takes its kept records."
     GAP_BEFORE_FREEZE = "A frozen follower still gets the copy that keeps a name answering."
 
-    # Avoidable: another design would not need these. Add none: keep a new fault in test_known_faults.py.
+    # Avoidable: another design would not need these. Add none: mend a new fault, or name it in causes.py.
     SPLIT_TEXT_STAYS = "The engine puts back only into an empty place, so a split text stays after a second fault."
     IGNORED_IN_HISTORY = "The history lists a write that a webhook provider accepted and ignored."
     PUT_BACK_WITHOUT_HISTORY = "The engine does not learn of the bridge's own deletion and put-back."

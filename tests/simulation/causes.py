@@ -1,0 +1,36 @@
+"""The known faults, by cause. A search counts their stories apart, so that no new fault hides behind one."""
+
+import re
+from typing import NamedTuple
+
+from tests.simulation.judge.judge import BrokenPromiseError
+from tests.simulation.story import Story
+
+
+class Cause(NamedTuple):
+    """Each has a story in test_known_faults.py, and a row in docs/reference/edge-cases.md."""
+
+    name: str
+    promise: str
+    steps: tuple[str, ...]
+    """Patterns of the steps without which it cannot happen."""
+
+    def explains(self, story: Story, error: BrokenPromiseError) -> bool:
+        """Return True if the story has each of these steps, and keeps all promises without the last."""
+        if error.promise != self.promise or not all(re.search(pattern, str(story)) for pattern in self.steps):
+            return False
+        others = [step for step in story.steps if not re.search(self.steps[-1], str(step))]
+        return Story(story.provider, story.options, others).play() is None
+
+
+LOST_DELEGATION = Cause(
+    "A stranger removes a delegation while a name moves to the child",
+    "A wanted name keeps working",
+    (r"pipeline\.add_zones", r'stranger\.write\("delete", "sub", "NS"'),
+)
+UNREADABLE_KEYS = Cause(
+    "A DS is not checked against unreadable keys of a Zone without spec.dnssec",
+    "No answer becomes bogus",
+    (r"\.(create|ask)\(None", r"signer\.trouble|child_machine\."),
+)
+CAUSES = (LOST_DELEGATION, UNREADABLE_KEYS)
