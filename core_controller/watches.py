@@ -32,7 +32,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
-from libdnsapi.api.meta import KubernetesObject, Namespace, ObjectKey
+from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.api.names import (
     ALLOW_ADOPTION_ANNOTATION,
     ALLOW_RETAIN_ANNOTATION,
@@ -153,7 +153,8 @@ class Mappers:
             self.queue_names(unit, {placed.item.name for placed in places if placed.item is not None})
 
     def _is_own_write(self, old: RecordSet, new: RecordSet) -> bool:
-        return _only_status_differs(old, new) and self._caches.own_statuses.is_ours(new.key, new.status)
+        only_status_differs = old.metadata.generation == new.metadata.generation and _same_metadata(old, new)
+        return only_status_differs and self._caches.own_statuses.is_ours(new.key, new.status)
 
     def zone(self, change: Change[Zone]) -> None:
         """Queue a changed Zone, with all its DNS names if the change affects its RecordSets."""
@@ -218,12 +219,8 @@ class Mappers:
     def _ledger(self, unit: ObjectKey, ref: LedgerRef, old: LedgerState, new: LedgerState) -> None:
         """Queue the DNS names that changed in a ledger object. An entry without an item uses its RecordSet's name."""
         items, bare = changed_names(old, new, self._caches.own_items.get(ref))
-        self.queue_names(unit, items | {name for key in bare if (name := self._asked(key)) is not None})
-
-    def _asked(self, key: ObjectKey) -> str | None:
-        """Return the owner name that a claim asks for, None if the claim is gone or fits no model."""
-        claim = self._caches.record_sets.fitting(key)
-        return None if claim is None else claim.spec.name
+        claims = map(self._caches.record_sets.fitting, bare)
+        self.queue_names(unit, items | {claim.spec.name for claim in claims if claim is not None})
 
     def queue_names(self, unit: ObjectKey, names: Iterable[str]) -> None:
         """Queue these DNS names of a Zone. Without names, the pass checks only the Zone itself."""
@@ -251,10 +248,6 @@ def _is_deletion(old: RecordSet, new: RecordSet) -> bool:
     return old.metadata.uid == new.metadata.uid and new.metadata.deleting and not old.metadata.deleting
 
 
-def _only_status_differs(old: RecordSet, new: RecordSet) -> bool:
-    return old.metadata.generation == new.metadata.generation and _same_metadata(old, new)
-
-
 def _same_metadata(old: RecordSet, new: RecordSet) -> bool:
     return (
         old.metadata.uid == new.metadata.uid
@@ -264,18 +257,13 @@ def _same_metadata(old: RecordSet, new: RecordSet) -> bool:
     )
 
 
-def _same_annotation(name: str, old: KubernetesObject, new: KubernetesObject) -> bool:
-    return old.metadata.annotations.get(name) == new.metadata.annotations.get(name)
-
-
 def _record_sets_see_the_same(old: Zone, new: Zone) -> bool:
+    annotations = (ALLOW_RETAIN_ANNOTATION, KEEP_RECORDS_ANNOTATION, ALLOW_ADOPTION_ANNOTATION)
     return (
         old.metadata.generation == new.metadata.generation
         and old.metadata.uid == new.metadata.uid
         and old.metadata.deletion_timestamp == new.metadata.deletion_timestamp
-        and _same_annotation(ALLOW_RETAIN_ANNOTATION, old, new)
-        and _same_annotation(KEEP_RECORDS_ANNOTATION, old, new)
-        and _same_annotation(ALLOW_ADOPTION_ANNOTATION, old, new)
+        and all(old.metadata.annotations.get(name) == new.metadata.annotations.get(name) for name in annotations)
         and _acceptance(old) == _acceptance(new)
         and visibility_of(old) is visibility_of(new)
     )

@@ -12,9 +12,7 @@ from typing import assert_never
 import structlog
 
 from core_controller.zoneunit.caches import CoreCaches, observe_claim
-from core_controller.zoneunit.delay_checks import DelayChecks
-from core_controller.zoneunit.delegation_checks import DelegationChecks
-from core_controller.zoneunit.namespace_checks import confirm_namespaces
+from core_controller.zoneunit.live_checks import LiveChecks
 from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES, FEW_WRITES, FINALIZERS_IN_A_ROW
 from core_controller.zoneunit.plan.actions import (
     Action,
@@ -59,8 +57,7 @@ class CoreApplier:
         self._client = client
         self._caches = caches
         self._ledgers = Ledgers(client, caches.units, caches.slices)
-        self._delegations = DelegationChecks(client, caches, self._ledgers)
-        self.delay_checks = DelayChecks(client, caches, self._ledgers)
+        self.live_checks = LiveChecks(client, caches, self._ledgers)
         self._recorder = recorder
         self._statuses = statuses
         self._few = asyncio.Semaphore(CONCURRENT_WRITES)
@@ -75,9 +72,7 @@ class CoreApplier:
         LedgerRefusedError if the API server refused them. After a ConflictError the cache has the live object, so the
         next pass plans with it.
         """
-        await self._delegations.confirm(plan)
-        await confirm_namespaces(self._client, self._caches.namespaces, plan.namespaces)
-        await self.delay_checks.confirm_releases(unit, plan)
+        await self.live_checks.confirm(unit, plan)
         unsafe = await self._unsafe_releases(unit, plan)
         late: list[Failure] = [(release, _unseen(release)) for release in unsafe]
         finalizers = [a for a in plan.actions if isinstance(a, SetFinalizers) and a not in unsafe]

@@ -26,7 +26,7 @@ from core_controller.zoneunit.snapshot import (
 from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
-from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.contract.versions import Contract
@@ -128,7 +128,7 @@ class CoreGatherer:
             name=name,
             claims=tuple([await self._facts(entries, claim, view, contract, delayed) for claim in claims]),
             items=items,
-            owners={placed.item.key: self._owner(unit, placed) for placed in items if placed.item is not None},
+            owners={placed.item.key: self._owner(unit, placed.item) for placed in items if placed.item is not None},
             unreadable=frozenset(each.item.key for each in items if each.item and self._is_unreadable(each.item.key)),
             ending=self._ending(view.zone, name, items) if view is not None else (),
             awaits_followers=bool(completed)
@@ -195,11 +195,8 @@ class CoreGatherer:
         others = {other.key for each in seen for other in (each.belongs_to, each.delegates_past) if other is not None}
         return {key: zone for key in others if (zone := self._caches.zones.fitting(key)) is not None}
 
-    def _owner(self, unit: ObjectKey, placed: PlacedItem) -> OwnerState:
+    def _owner(self, unit: ObjectKey, item: RecordSetItem) -> OwnerState:
         """Return whether the claim of an item still exists."""
-        item = placed.item
-        if item is None:
-            return OwnerState.MISSING
         if (claim := self._caches.record_sets.fitting(item.key)) is None:
             last = self._caches.late_finalizers.deleted(item.key)
             is_deleted = last is not None and last.zone_key == unit and is_item_of(item, last)

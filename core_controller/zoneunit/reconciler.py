@@ -147,7 +147,7 @@ class CoreReconciler:
 
         The webhook is asked first, because that can take long.
         """
-        snapshot, checks = await self._gatherer.snapshot(key, names, self._clock.now()), self._applier.delay_checks
+        snapshot, checks = await self._gatherer.snapshot(key, names, self._clock.now()), self._applier.live_checks
         due = {group.name: checks.drop_unreadable(find_due_items(snapshot, group)) for group in snapshot.groups}
         allowed = [items for name, items in due.items() if self._barrier.allows((key, name), items)]
         compared = frozenset[ObjectKey]().union(*allowed)

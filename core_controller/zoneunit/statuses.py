@@ -270,13 +270,12 @@ class ClaimStatuses:
 
         A condition may have changed and changed back between two writes.
         """
-        with suppress(UndecodableError):
-            claim = self._claims.get(write.key)
-            if claim is not None and claim.metadata.uid == write.uid:
-                before = {condition.type: condition for condition in claim.status.conditions}
-                kept = tuple(_as_long_as(before.get(each.type), each) for each in write.status.conditions)
-                return write.status.model_copy(update={"conditions": kept})
-        return write.status
+        claim = self._claims.fitting(write.key)
+        if claim is None or claim.metadata.uid != write.uid:
+            return write.status
+        before = {condition.type: condition for condition in claim.status.conditions}
+        kept = tuple(_as_long_as(before.get(each.type), each) for each in write.status.conditions)
+        return write.status.model_copy(update={"conditions": kept})
 
 
 def _as_long_as(before: Condition | None, condition: Condition) -> Condition:
@@ -303,7 +302,5 @@ def emit(recorder: EventRecorder, events: Sequence[EmitEvent], claims: Store[C])
 
 
 def _still_has(claims: Store[C], regarding: ObjectReference, condition: Condition) -> bool:
-    with suppress(UndecodableError):
-        claim = claims.get(ObjectKey(regarding.namespace, regarding.name))
-        return claim is not None and claim.metadata.uid == regarding.uid and stands(claim.status.conditions, condition)
-    return False
+    claim = claims.fitting(ObjectKey(regarding.namespace, regarding.name))
+    return claim is not None and claim.metadata.uid == regarding.uid and stands(claim.status.conditions, condition)
