@@ -2,6 +2,7 @@
 
 from collections import Counter as Tally
 from collections.abc import Iterable, Iterator, Mapping
+from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 
@@ -31,50 +32,28 @@ class ZoneMetrics:
     def __init__(self, registry: CollectorRegistry | None = None, prefix: str = "engine") -> None:
         """Register all metrics. Their names begin with `prefix`. Without a registry, create one."""
         registry = registry or CollectorRegistry()
+        zone_gauge = partial(Gauge, labelnames=("zone",), registry=registry)
         self.record_sets = Gauge(
             f"{prefix}_zone_record_sets", "Records of a zone by state.", ("zone", "state"), registry=registry
         )
-        self.programmed = Gauge(
-            f"{prefix}_zone_programmed",
-            "1 if the zone and all its records are programmed.",
-            ("zone",),
-            registry=registry,
+        self.programmed = zone_gauge(f"{prefix}_zone_programmed", "1 if the zone and all its records are programmed.")
+        self.pending_age = zone_gauge(
+            f"{prefix}_zone_pending_change_age_seconds", "Age of a zone's oldest pending change."
         )
-        self.pending_age = Gauge(
-            f"{prefix}_zone_pending_change_age_seconds",
-            "Age of a zone's oldest pending change.",
-            ("zone",),
-            registry=registry,
+        self.isolated = zone_gauge(
+            f"{prefix}_zone_isolated_record_sets", "Records that the provider refused. They are not sent with others."
         )
-        self.isolated = Gauge(
-            f"{prefix}_zone_isolated_record_sets",
-            "Records that the provider refused. They are not sent with others.",
-            ("zone",),
-            registry=registry,
-        )
-        self.held = Gauge(
-            f"{prefix}_zone_held_deletions",
-            "1 while deletions in a zone wait for confirmation.",
-            ("zone",),
-            registry=registry,
-        )
-        self.paused = Gauge(
-            f"{prefix}_zone_paused",
-            "1 while a zone is paused.",
-            ("zone",),
-            registry=registry,
-        )
+        self.held = zone_gauge(f"{prefix}_zone_held_deletions", "1 while deletions in a zone wait for confirmation.")
+        self.paused = zone_gauge(f"{prefix}_zone_paused", "1 while a zone is paused.")
         self._problems = Gauge(
             f"{prefix}_zone_problems",
             "What fails in a zone: the zone itself, or this many RecordSets of a team. Absent while nothing fails.",
             ("zone", "reason", "team"),
             registry=registry,
         )
-        self._dnssec = Gauge(
+        self._dnssec = zone_gauge(
             f"{prefix}_zone_dnssec_broken",
             "1 if a watched zone's signing fails, or its parent's DS fits none of its keys.",
-            ("zone",),
-            registry=registry,
         )
         self._shown: dict[str, Mapping[Problem, int]] = {}
         self.drift = Counter(

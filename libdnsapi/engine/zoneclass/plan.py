@@ -21,7 +21,7 @@ from libdnsapi.engine.parameters import ParametersProblem
 from libdnsapi.engine.zoneclass.snapshot import ClassSnapshot
 
 RETRY = timedelta(seconds=30)
-AcceptanceCheck = Callable[[ClassSnapshot], Verdict | None]
+AcceptanceCheck = Callable[[ClassSnapshot], Verdict | None]  # a released name
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,11 +58,8 @@ def _holds(snapshot: ClassSnapshot) -> bool:
 
 def acceptance(snapshot: ClassSnapshot) -> Verdict:
     """Return the class's Accepted condition: the first objection, or True."""
-    for check in _CHECKS:
-        objection = check(snapshot)
-        if objection is not None:
-            return objection
-    return accepted("Provider, parameters and identity are acceptable")
+    objection = _parameters(snapshot) or _rules(snapshot) or snapshot.refusal or _identity(snapshot)
+    return objection or accepted("Provider, parameters and identity are acceptable")
 
 
 def _parameters(snapshot: ClassSnapshot) -> Verdict | None:
@@ -78,10 +75,6 @@ def _rules(snapshot: ClassSnapshot) -> Verdict | None:
         return None
     found = "; ".join(map(str, snapshot.rule_problems))
     return refused(Reason.INVALID_PARAMETERS, found)
-
-
-def _adapter(snapshot: ClassSnapshot) -> Verdict | None:
-    return snapshot.refusal
 
 
 def _identity(snapshot: ClassSnapshot) -> Verdict | None:
@@ -105,6 +98,3 @@ def _identity(snapshot: ClassSnapshot) -> Verdict | None:
 
 def _unresolved(message: str) -> Verdict:
     return undecided(Reason.IDENTITY_NOT_RESOLVED, message)
-
-
-_CHECKS: tuple[AcceptanceCheck, ...] = (_parameters, _rules, _adapter, _identity)

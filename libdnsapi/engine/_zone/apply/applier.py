@@ -73,15 +73,16 @@ class Applier:
             self._history.planned(snapshot, plan)
         if not await self._live_checks.stand(snapshot, plan, memory):
             return True
-        await self._hold(snapshot, plan)
+        releases = any(isinstance(action, Release) for action in plan.actions)
+        if not releases and (plan.writes_outside or plan.status.state.has_external):
+            await self._hold(snapshot, plan)
         batch = next((action for action in plan.actions if isinstance(action, SubmitChanges)), None)
         if service is not None and batch is not None:
             wrote = await self._send(snapshot, plan, batch, memory, service)
         else:
             wrote = await self._write_and_act(snapshot, plan, memory, service)
         await self._release_empty(snapshot)
-        released = any(isinstance(action, Release) for action in plan.actions)
-        return not released and (wrote or bool(plan.actions) or plan.again)
+        return not releases and (wrote or bool(plan.actions) or plan.again)
 
     async def _write_and_act(
         self, snapshot: ZoneSnapshot, plan: Plan, memory: ZoneMemory, service: Service | None
@@ -92,7 +93,7 @@ class Applier:
         """
         wrote = not status_can_wait(snapshot, plan) and await self._write_status(snapshot, plan)
         memory.state_stored(plan.status.state, snapshot.items)
-        state, notices = await self._act(snapshot, plan, plan.status.state, memory, service)
+        state, notices = await self._act(snapshot, plan, memory, service)
         self._post(snapshot, (*plan.notices, *notices))
         if state != plan.status.state:
             await self._writer.write_unit(snapshot, replace(plan.status, state=state))
@@ -147,7 +148,7 @@ class Applier:
             return
         memory.state_stored(with_intent.state, snapshot.items)
         sent, written = await asyncio.gather(
-            self._act(snapshot, plan, plan.status.state, memory, service),
+            self._act(snapshot, plan, memory, service),
             self._writer.write_slices(snapshot, plan.status),
             return_exceptions=True,
         )
@@ -179,9 +180,10 @@ class Applier:
             self._board.post(notice, snapshot.zone_key)
 
     async def _act(
-        self, snapshot: ZoneSnapshot, plan: Plan, state: UnitState, memory: ZoneMemory, service: Service | None
+        self, snapshot: ZoneSnapshot, plan: Plan, memory: ZoneMemory, service: Service | None
     ) -> tuple[UnitState, list[Notice]]:
         """Carry out the actions, records first. Return the state with the results, and the Events to emit."""
+        state = plan.status.state
         notices: list[Notice] = []
         for action in sorted(plan.actions, key=lambda action: isinstance(action, ChangeNetwork | ChangeApex)):
             if isinstance(action, Release):
@@ -193,10 +195,6 @@ class Applier:
 
     async def _hold(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
         """Before the first write to the provider, put finalizers on all objects that the cleanup will need."""
-        if any(isinstance(action, Release) for action in plan.actions):
-            return
-        if not (plan.writes_outside or plan.status.state.has_external):
-            return
         await self._keeper.hold(snapshot)
         places = {snapshot.unit.key}
         for key, result in plan.status.items.items():

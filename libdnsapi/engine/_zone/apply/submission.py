@@ -6,12 +6,11 @@ until the names have been read. With `Traits.bulk`, that is so after each failur
 """
 
 from collections import deque
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._zone.apply.alias_targets import follow_targets
 from libdnsapi.engine._zone.apply.rejections import after_put_backs, note_offence
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import Notice, SubmitChanges
@@ -35,7 +34,7 @@ from libdnsapi.engine._zone.plan.sending.isolation import (
     over_quota,
 )
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import after_call
-from libdnsapi.engine._zone.plan.sending.written import Call, event_sentences
+from libdnsapi.engine._zone.plan.sending.written import Call, event_sentences, set_changes
 from libdnsapi.engine.adapter import Completed, Dialect, Guard, Priority, Service
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.engine.failures import consequence
@@ -100,7 +99,7 @@ class Submission:
                 for batch in queue if atomic else ():
                     self._note_all(all_wait(batch, (), self.dialect))
                 break
-        follow_targets(self.calls, self.items, self.memory, self.dialect)
+        self._follow_targets()
         removals = unconfirmed(self.accepted, state.deletion_guard)
         guard = counted(state.deletion_guard, self.now, removals, self.action.managed)
         unanswered = [group for call in self.calls if not call.confirmed for group in call.batch]
@@ -111,6 +110,24 @@ class Submission:
         if self.dialect.traits.reads_pending:
             others = without_replaced(others, self.sent)
         return state.with_changes((*others, *self.sent)).model_copy(update={"deletion_guard": guard})
+
+    def _follow_targets(self) -> None:
+        """Schedule a read of aliases whose targets we deleted, and a retry of refused ones whose targets we created."""
+        changes = [(each, call) for call in self.calls for group in call.batch for each in set_changes(group)]
+        deleted = {each.key.name for each, _ in changes if each.new is None}
+        self.memory.content.names_in_doubt(item.name for item in self._aliases_to(deleted, self.items.values()))
+        created = {each.key.name for each, call in changes if each.old is None and call.confirmed}
+        rejections = self.memory.attempts.rejections()
+        waiting = [self.items[key] for key, each in rejections.items() if each.retry_at and key in self.items]
+        for item in self._aliases_to(created, waiting):
+            self.memory.attempts.item_refused(item.key, replace(rejections[item.key], retry_at=self.calls[0].time))
+
+    def _aliases_to(self, names: Collection[str], items: Iterable[Item]) -> Iterator[Item]:
+        """Yield the items that refer to one of these names."""
+        for item in items if names else ():
+            desired = item.desired
+            if desired and not desired.values and any(name in names for name in self.dialect.targets(desired)):
+                yield item
 
     def _change(self, groups: Sequence[ChangeGroup], change_id: str) -> PendingChange:
         return intent(groups, self.now).model_copy(update={"id": change_id, "status": Stage.PENDING})

@@ -165,15 +165,10 @@ class Gatherer:
         """
         if state.zone_id or identity is None:
             return None
-        others = map(self._stores.units.get, self._stores.units.by_index(BY_DOMAIN, unit.spec.zone.domain_name))
-        rivals = [
-            other
-            for other in others
-            if other is not None
-            and other.key != unit.key
-            and _has_zone_in(other, identity.account, private=private)
-            and (not state.zone_token or _age(other) < _age(unit))
-        ]
+        others = filter(None, map(self._stores.units.get, sorted(self._namesakes(unit, state))))
+        rivals = [other for other in others if _has_zone_in(other, identity.account, private=private)]
+        if state.zone_token:
+            rivals = [other for other in rivals if _age(other) < _age(unit)]
         return min(rivals, key=_age).key if rivals else None
 
     def _marks(self, unit: ObjectKey) -> frozenset[Mark]:

@@ -2,17 +2,16 @@
 
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._zone.memory.bulk import BulkMemory
 from libdnsapi.engine._zone.memory.retries import AT_ONCE
 from libdnsapi.engine._zone.model.attempts import Attempt, Rejection, Repeat
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item, LedgerObject
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.record_sets import same_set
-from libdnsapi.engine._zone.plan.sending.halving import batch_limit
+from libdnsapi.engine._zone.plan.sending.halving import FREE_FAILURES, batch_limit, failed_alone, failed_together
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.records import Records
@@ -20,6 +19,16 @@ from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import doubled
 
 _NOTHING = Attempt()
+
+
+@dataclass(slots=True)
+class BulkMemory:
+    """The state of the search for the record sets that make a zone's batches fail."""
+
+    failures: int = 0
+    """The batches with several changes that have failed since the last success."""
+    suspects_first: bool = False
+    """True if the last batch had no suspects."""
 
 
 @dataclass(slots=True)
@@ -94,7 +103,19 @@ class Attempts:
         self, batch: Sequence[ChangeGroup], error: ServiceError, now: datetime, settings: ZoneUnitSettings
     ) -> None:
         """Note a failed batch whose error names no record set, at a provider with `Traits.bulk`."""
-        for key, rejection in self.bulk.failed(batch, error, self.rejections(), now, settings).items():
+        known = self.rejections()
+        parts = [part for group in batch for part in group.parts]
+        if len(parts) == 1:
+            earlier = ((known.get(each.key), each.digest) for each in parts[0].affected)
+            failures = 1 + max((one.failures for one, digest in earlier if one and one.digest == digest), default=0)
+            wait = doubled(settings.retry_first, failures, settings.drift_interval)
+            rejections = failed_alone(parts[0], error, now + wait, failures)
+        else:
+            self.bulk.failures += 1
+            beyond = self.bulk.failures - FREE_FAILURES
+            wait = doubled(settings.retry_first, beyond, settings.retry_limit) if beyond > 0 else timedelta()
+            rejections = failed_together(parts, error, known, now, wait)
+        for key, rejection in rejections.items():
             self.item_refused(key, rejection)
 
     def note_accepted(

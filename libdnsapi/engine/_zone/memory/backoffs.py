@@ -30,7 +30,6 @@ class Backoffs:
 
     def take_request(self, snapshot: ZoneSnapshot) -> bool:
         """Store the Zone's reconcile request. Return True if it is new."""
-        request, zone = snapshot.reconcile_request, snapshot.unit.status.zone
-        handled = zone.handled_reconcile_request if zone is not None else None
+        request, handled = snapshot.reconcile_request, snapshot.zone_status.handled_reconcile_request
         last, self.retried = handled if self.retried is None else self.retried, request[:REQUEST_MAX_LENGTH]
         return bool(request) and last not in (None, self.retried)

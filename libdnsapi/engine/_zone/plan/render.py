@@ -92,8 +92,7 @@ def _item_status(
 ) -> JsonObject:
     conditions = before.conditions if before else ()
     conditions = _with_fact(conditions, ConditionType.ACCEPTED, result.accepted, now)
-    if result.programmed is not None:
-        conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now)
+    conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now)
     entry: JsonObject = {
         "recordSetNamespace": item.record_set_namespace,
         "recordSetName": item.record_set_name,
@@ -139,8 +138,7 @@ def _item_state(result: RecordOutcome) -> JsonObject:
 def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> JsonObject:
     result = plan.zone
     conditions = _with_fact(old.conditions, ConditionType.ACCEPTED, result.accepted, now)
-    if result.programmed is not None:
-        conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now, always=result.has_news)
+    conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now, always=result.has_news)
     children = old.child_zones if result.children is None else result.children
     status: JsonObject = {
         "conditions": _documents(conditions),
@@ -192,17 +190,17 @@ def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
 def _with_fact(
     conditions: tuple[Condition, ...],
     type_: ConditionType,
-    value: ConditionValue,
+    value: ConditionValue | None,
     now: datetime,
     *,
     always: bool = False,
 ) -> tuple[Condition, ...]:
-    """Return the conditions, with the condition of this type set to `value`.
+    """Return the conditions, with the condition of this type set to `value`. None changes nothing.
 
     A condition that stays True keeps its message, unless `always` is set.
     """
     known = fact(conditions, type_)
-    if known is not None and known.says(value) and not (always and known != value):
+    if value is None or (known is not None and known.says(value) and not (always and known != value)):
         return conditions
     verdict = Verdict(type=type_, status=ConditionStatus(value.status), reason=value.reason, message=value.message)
     return with_verdict(conditions, verdict, value.generation, now)

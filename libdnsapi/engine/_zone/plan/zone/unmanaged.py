@@ -35,12 +35,11 @@ def without_service(snapshot: ZoneSnapshot, acceptance: Acceptance) -> dict[Obje
 
 def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
     """Return the result for an item whose zone is not accepted, or not checked yet."""
+    message = f"The zone: {zone.message}"
     if zone.status is ConditionStatus.FALSE:
-        fact = ConditionValue(
-            ConditionStatus.FALSE, Reason.ZONE_NOT_ACCEPTED, f"The zone: {zone.message}", item.generation
-        )
+        fact = ConditionValue(ConditionStatus.FALSE, Reason.ZONE_NOT_ACCEPTED, message, item.generation)
     else:
-        fact = ConditionValue(ConditionStatus.UNKNOWN, zone.reason, f"The zone: {zone.message}", item.generation)
+        fact = ConditionValue(ConditionStatus.UNKNOWN, zone.reason, message, item.generation)
     programmed = uncompared(outcomes.while_unaccepted(item))
     if (item.leaving or item.revoked) and not item.facts.deletion_completed:
         programmed = outcomes.wait_condition(item, WaitCause.ZONE, zone.message)
