@@ -7,7 +7,7 @@ from unittest.mock import patch
 import pytest
 
 from core_controller.zoneunit.plan.placement import ItemPlacement
-from tests.simulation.helpers import WWW, answers, publish
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 
 OLD, NEW = ["192.0.1.1"], ["192.0.2.1"]
@@ -170,3 +170,38 @@ def test_a_record_set_that_never_enters_keeps_no_record_for_good(stays_for: int,
             for seconds, expected in ((stays_for - 5, OLD), (15, [])):
                 s.world.clock.loop.run_until_complete(asyncio.sleep(seconds))
                 assert answers(s) == expected
+
+
+@pytest.mark.parametrize("neighbours", [(), ("api",), ("api", "mail")])
+def test_another_namespaces_member_never_answers_beside_the_old_group(neighbours: tuple[str, ...]) -> None:
+    with Simulation("route53") as s:
+        s.tenants.join("team-a/www-a-green", weight=1)
+        s.tenants.join("team-b/www-a-blue", series=2, weight=1)
+        publish(s, *neighbours)
+        s.tenants.delete("team-a/www-a-green")
+        s.time.wait(60)
+        assert status(s, "team-b/www-a-blue").startswith("Programmed")
+
+
+def test_a_record_that_a_stranger_has_edited_is_left_to_them_and_not_handed_over() -> None:
+    with Simulation("cloudflare") as s:
+        publish(s, "www", size=2)
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.stranger.write("edit", "www", "A")
+        s.tenants.delete(WWW)
+        s.time.wait(60)
+        assert (sorted(answers(s)), s.claims) == (["192.0.1.2", "192.0.9.1"], ["team-b/www-a"])
+
+
+def test_a_record_set_that_has_just_returned_says_that_its_next_deletion_is_held() -> None:
+    with Simulation("route53", protected=True, most_deletions=1) as s:
+        publish(s, "www", "api")
+        s.tenants.delete(WWW)
+        s.time.wait(15)
+        s.owner.unprotect()
+        s.machine.kill("engine", down_for=30)
+        s.tenants.apply_again(WWW)
+        s.time.wait(15)
+        s.tenants.delete(WWW, "team-a/api-a")
+        s.time.wait(60)
+        assert "Deletion held" in status(s)

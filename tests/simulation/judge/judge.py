@@ -211,7 +211,9 @@ class Judge:
             return
         owners.remove(claim)
         claim.went_as_owner = True
-        is_replaced = claim.waits_since < inf and not owners and left != at(self.ownership.records, claim.key)
+        last_write = max(self.ownership.written_at[claim.key], default=-inf)
+        has_heir = any(heir.was_programmed or heir.placed_at < last_write for heir in owners)
+        is_replaced = claim.waits_since < inf and not has_heir and left != at(self.ownership.records, claim.key)
         if self.objects.may_have_retained(claim) or is_replaced:
             self.ownership.ours -= {record.id for record in left}
         elif left and not owners:

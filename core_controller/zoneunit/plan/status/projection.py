@@ -62,7 +62,7 @@ def item_result(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) ->
     if entry is not None and _may_be_of_other_servers(facts.claim, place):
         conditions = tuple(c for c in entry.conditions if c.type != ConditionType.PROGRAMMED or not c.is_true)
         entry = entry.model_copy(update={"conditions": conditions})
-    if entry is not None and item is not None and item.returned and place.cause in _ABOUT_DELETION:
+    if entry and item and item.returned and not item.is_leaving and place.cause in _ABOUT_DELETION:
         return entry.model_copy(update={"conditions": ()})
     if entry is None or item is None or not _is_older(entry.conditions, facts.claim):
         return entry

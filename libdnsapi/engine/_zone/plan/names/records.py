@@ -115,6 +115,8 @@ def _decide_each(states: Sequence[RecordState], draft: NameDraft, context: ZoneC
             draft.take(state, Wait(WaitCause.READ if is_next else WaitCause.DUPLICATE))
         elif not is_served:
             draft.take(state, decide_withheld(state, context))
+        elif item.set_identifier and not state.has_mark and any(_is_foreign_member(old.item, item) for old in staying):
+            draft.take(state, Wait(WaitCause.READ))  # core is about to hand the whole group over
         elif item.invalid_adoption:
             draft.outcomes[item.key] = invalid_adoption(item)
         else:
@@ -123,6 +125,10 @@ def _decide_each(states: Sequence[RecordState], draft: NameDraft, context: ZoneC
         decision = decide_leaving(state, _heir(state, staying, draft), context)
         draft.take(state, decision)
         draft.unsure |= decision == Wait(WaitCause.SECOND_READ) and not context.partial
+
+
+def _is_foreign_member(old: Item, new: Item) -> bool:
+    return old.waiting and bool(old.set_identifier) and old.type == new.type and old.key.namespace != new.key.namespace
 
 
 def _heir(state: RecordState, staying: Iterable[RecordState], draft: NameDraft) -> Heir:
