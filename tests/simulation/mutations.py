@@ -5,9 +5,11 @@ import inspect
 import pkgutil
 import sys
 import textwrap
+import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import contextmanager
+from itertools import chain, count, takewhile
 from pathlib import Path
 from types import CodeType
 from typing import NamedTuple
@@ -19,7 +21,8 @@ from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.search import search
 from tests.simulation.story import RUNS, TOO_LONG
 
-STORIES = 1000
+CPU_LIMIT = 120
+"""Seconds in which generated stories must notice a rule."""
 PACKAGES = {
     "engine": "libdnsapi.engine._zone",
     "history": "libdnsapi.engine._history",
@@ -78,10 +81,12 @@ def try_out(mutation: Mutation) -> tuple[bool, str]:
     """Return whether the simulation noticed, and how. The story must pass with the rule in place."""
     if mutation.story:
         return _try_kept_story(mutation)
+    until = time.process_time() + CPU_LIMIT
+    seeds = takewhile(lambda _: time.process_time() < until, chain([mutation.seed], count()))
     with mutation.applied():
-        failure = search(mutation.provider, (mutation.seed, *range(STORIES))).failure
+        failure = search(mutation.provider, seeds).failure
     if failure is None:
-        return False, f"not noticed in {STORIES} stories"
+        return False, f"not noticed in {CPU_LIMIT} s of CPU"
     if (
         failure.error.promise in {RUNS, TOO_LONG}
         or "reconcile failed" in str(failure.error)

@@ -103,7 +103,7 @@ def _decide_each(states: Sequence[RecordState], draft: NameDraft, context: ZoneC
     staying, leaving = [each for each in states if not each.leaves], [each for each in states if each.leaves]
     for state in staying:
         item = state.item
-        twins = [other for other in staying if other.item.set_key == item.set_key and other is not state]
+        twins = [other for other in staying if other is not state and _has_place_of(other.item, state)]
         is_served = item.allowed and context.serving
         if item.revoked and any(other.has_mark and not other.item.revoked for other in twins):
             draft.take(state, Complete())  # its successor has taken the record set over without a write
@@ -115,8 +115,6 @@ def _decide_each(states: Sequence[RecordState], draft: NameDraft, context: ZoneC
             draft.take(state, Wait(WaitCause.READ if is_next else WaitCause.DUPLICATE))
         elif not is_served:
             draft.take(state, decide_withheld(state, context))
-        elif item.set_identifier and not state.has_mark and any(_is_foreign_member(old.item, item) for old in staying):
-            draft.take(state, Wait(WaitCause.READ))  # core is about to hand the whole group over
         elif item.invalid_adoption:
             draft.outcomes[item.key] = invalid_adoption(item)
         else:
@@ -127,8 +125,12 @@ def _decide_each(states: Sequence[RecordState], draft: NameDraft, context: ZoneC
         draft.unsure |= decision == Wait(WaitCause.SECOND_READ) and not context.partial
 
 
-def _is_foreign_member(old: Item, new: Item) -> bool:
-    return old.waiting and bool(old.set_identifier) and old.type == new.type and old.key.namespace != new.key.namespace
+def _has_place_of(other: Item, state: RecordState) -> bool:
+    """Return True for an item of the same record set, or a waiting member of the group that a new namespace gets."""
+    item = state.item
+    is_new_member = bool(item.set_identifier and item.allowed and not state.has_mark)
+    is_foreign = other.waiting and other.type == item.type and other.key.namespace != item.key.namespace
+    return other.set_key == item.set_key or (is_new_member and is_foreign)
 
 
 def _heir(state: RecordState, staying: Iterable[RecordState], draft: NameDraft) -> Heir:
