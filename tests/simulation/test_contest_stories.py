@@ -7,8 +7,10 @@ from unittest.mock import patch
 import pytest
 
 from core_controller.zoneunit.plan.placement import ItemPlacement
+from tests.simulation.actors.contents import key
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
+from tests.simulation.world.records import MISSING_CHECK
 
 OLD, NEW = ["192.0.1.1"], ["192.0.2.1"]
 
@@ -205,3 +207,29 @@ def test_a_record_set_that_has_just_returned_says_that_its_next_deletion_is_held
         s.tenants.delete(WWW, "team-a/api-a")
         s.time.wait(60)
         assert "Deletion held" in status(s)
+
+
+def test_a_record_set_that_has_lost_its_own_name_holds_up_no_other_deletion() -> None:
+    with Simulation("route53") as s:
+        publish(s, "www")
+        s.tenants.create("team-a", "www", "TXT")
+        s.tenants.join("team-a/www-a-blue", weight=1, healthCheckID=MISSING_CHECK)
+        s.tenants.delete(WWW)
+        s.time.wait(90)
+        s.tenants.apply_again(WWW)
+        s.tenants.delete("team-a/www-txt")
+        s.time.wait(90)
+        assert (answers(s), answers(s, type_="TXT")) == (OLD, [])
+
+
+@pytest.mark.parametrize("provider", ["route53", "rfc2136"])
+@pytest.mark.parametrize("deletion", ["delete", "delete_at_once"])
+def test_a_name_keeps_an_address_if_another_namespace_has_only_the_other_family(provider: str, deletion: str) -> None:
+    with Simulation(provider, protected=True) as s:
+        publish(s, "www")
+        s.tenants.create("team-b", "www", "AAAA")
+        getattr(s.tenants, deletion)(WWW)
+        s.time.wait(400)
+        written_at = s.world.judge.ownership.written_at
+        assert answers(s) == []
+        assert written_at[key("www", "AAAA")][0] <= written_at[key("www", "A")][-1]

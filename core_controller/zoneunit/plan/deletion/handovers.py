@@ -4,7 +4,7 @@ The old owner is first offered to that namespace, so that its claims can enter t
 only when they are there. The provider then replaces the record in one change.
 """
 
-from collections.abc import Collection, Container, Iterable
+from collections.abc import Collection, Container
 
 from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict
@@ -16,13 +16,17 @@ from core_controller.zoneunit.plan.ownership.conflicts import age
 from core_controller.zoneunit.plan.ownership.items import desired_item, has_item, live_place, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import Handover, NameState
 from core_controller.zoneunit.plan.ownership.readiness import enters_with
-from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors, pipeline_successors
+from core_controller.zoneunit.plan.ownership.successors import (
+    find_kept_out,
+    foreign_successors,
+    own_successors,
+    pipeline_successors,
+)
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._addresses import ADDRESS_TYPES
 
 
 def offer_due_records(name: NameState) -> None:
@@ -31,23 +35,25 @@ def offer_due_records(name: NameState) -> None:
     A successor in the record's own namespace comes first. All items in a claim's way become free together. Otherwise
     the first would be deleted while the last still blocks.
     """
-    wanted_by = {item.key: foreign_successors(name, item) for _, item in name.delayed_items()}
-    if not any(wanted_by.values()):
+    kept_out = {item.key: find_kept_out(name, item) for _, item in name.delayed_items()}
+    if not any(kept_out.values()):
         return
     free = {item.key: (place, item) for place, item in name.delayed_items() if not own_successors(name, item)}
-    asking = {new.claim.key: new for key in free for new in wanted_by[key]}
+    asking = {claim: new for key in free for claim, new in kept_out[key].items()}
     able = [new for new in asking.values() if _can_enter(name, new, free.keys() | _ending(name))]
     promised: dict[ObjectKey, str] = {}
     for new in sorted(able, key=lambda new: (live_place(new) is None, age(new))):
         namespace = new.claim.key.namespace
-        way = {key: pair for key, pair in free.items() if _blocks(name, pair[1], new, wanted_by[key])}
+        way = {key: pair for key, pair in free.items() if new.claim.key in kept_out[key]}
         if any(promised.get(key, namespace) != namespace for key in way):
             continue
         is_free = all(_is_given_up(name, *pair) for pair in way.values()) and _can_enter(name, new, free)
         for key in way.keys() - promised.keys() if is_free or live_place(new) else ():
             name.offer(key, namespace)
         promised |= dict.fromkeys(way, namespace)
-        name.awaited |= {item.key for item in _patient(name, way.values(), is_free=is_free) if wanted_by[item.key]}
+        patient = _patient(name, way.values(), is_free=is_free)
+        # An address of another type is not replaced. It stays only if the name would otherwise have none.
+        name.awaited |= {item.key for item in patient if len(way) == 1 or foreign_successors(name, item)}
 
 
 def _ending(name: NameState) -> set[ObjectKey]:
@@ -84,18 +90,12 @@ def _can_enter(name: NameState, new: ClaimFacts, free: Container[ObjectKey]) -> 
     return not (lost or rules_verdict(snapshot, new) or adoption_verdict(snapshot, new, item))
 
 
-def _blocks(name: NameState, item: RecordSetItem, new: ClaimFacts, conflicting: Iterable[ClaimFacts]) -> bool:
-    are_addresses = item.type in ADDRESS_TYPES and new.claim.spec.type in ADDRESS_TYPES
-    is_shared = name.snapshot.waits_only_for_successor(item) or live_place(new) is not None
-    return (are_addresses and not is_shared) or any(one is new for one in conflicting)
-
-
 def _is_given_up(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool:
     """Return True if another namespace may replace a deleted record. The deletion guard must have checked it first."""
     if item.is_unconfirmed:
         return False  # its claim may have come back since the backup
     if item.is_leaving:
-        return not foreign_successors(name, item)
+        return place.cause == WaitCause.DELETION and not foreign_successors(name, item)
     return _has_passed_guard(name, place) and not (item.is_revoked or item.replaced_by) and is_due(name.snapshot, item)
 
 

@@ -27,7 +27,9 @@ def is_entering(name: NameState, namespace: str, place: PlacedItem) -> bool:
     That is so while it gets its finalizer, while it goes into another ledger object, or while an earlier item of its
     key is still being deleted.
     """
-    if any(_is_recreated(new) and new.claim.key.namespace == namespace for new in name.group.claims):
+    losers = {key for key, entry in name.entering.items() if entry.owner is not None}
+    recreated = {new.claim.key for new in name.group.claims if _is_recreated(new)}
+    if any(key.namespace == namespace for key in recreated - losers):
         return True
     return any(
         entry.awaits_finalizer or (entry.place is not None and entry.place.ref != place.ref)

@@ -27,7 +27,9 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.externaldns.names import POLICY_ANNOTATION, TAKES_KEPT_ANNOTATION, YIELDS_TO_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.dns._addresses import ADDRESS_TYPES
 from libdnsapi.dns.exclusions import dns_excludes
 
 
@@ -43,16 +45,28 @@ def own_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
 
 
 def foreign_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
-    """Return the successors in other namespaces, the oldest first.
+    """Return the successors in other namespaces, the oldest first."""
+    return [new for new in _find_foreign(name, old) if _excludes(name, new, old)]
 
-    Invalid ones keep no record alive. Nor do those that the provider refuses, if the record must go now.
-    """
+
+def find_kept_out(name: NameState, old: RecordSetItem) -> dict[ObjectKey, ClaimFacts]:
+    """Return those successors, and in a protected Zone the RecordSets that want another type of address."""
+    guarded = ADDRESS_TYPES if name.snapshot.protection is not None and old.type in ADDRESS_TYPES else ()
+    return {
+        new.claim.key: new
+        for new in _find_foreign(name, old)
+        if (new.claim.spec.type in guarded and not live_place(new)) or _excludes(name, new, old)
+    }
+
+
+def _find_foreign(name: NameState, old: RecordSetItem) -> Iterable[ClaimFacts]:
+    """Invalid RecordSets keep no record alive. Nor do those that the provider refuses, if the record must go now."""
     far = _candidates(name, old, (new for new in name.group.claims if new.claim.key.namespace != old.key.namespace))
     zone = ZoneVerdicts(name.zone.core, name.zone.core)  # a Zone that cannot reach its provider refuses nobody
     valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, zone, new) is None)
     if name.snapshot.has_no_delay(old) and _has_made_way(name, old):
         valid = (new for new in valid if not provider_refuses(new))
-    return [new for new in valid if _excludes(name, new, old)]
+    return valid
 
 
 def pipeline_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
