@@ -17,7 +17,7 @@ def stories() -> Iterator[Story]:
     for protected, (main, standby) in product((False, True), ROLES):
         for beginning, deletion, others in _list_worlds(main, standby):
             for moves in permutations((deletion, *others), 3):
-                if deletion in moves:
+                if deletion in moves and sum(RED in move.args for move in moves) <= 1:
                     steps = [*beginning, step("time.wait", 30)]
                     for move in moves:
                         steps += [move, step("time.wait", 15)]
@@ -33,6 +33,10 @@ def _list_worlds(main: dict, standby: dict) -> Iterator[tuple[list[Step], Step, 
     foreign = step("tenants.join", "team-b/www-a-red", series=3, **main)
     standby_cname = step("tenants.join", "team-a/www-cname-red", **standby)
     promotion, end_of_standby = step("tenants.route", GREEN, **main), step("tenants.delete", GREEN)
-    yield [simple], step("tenants.delete", SIMPLE), [blue, green, refused, foreign]
+    invalid = step("tenants.join", RED, series=3, latencyRegion="eu-west-1", **main)  # core refuses two policies
+    renamed, demoted = (step("tenants.join", RED, **role) for role in (main, standby))
+    rechecked = step("tenants.join", RED, healthCheckID="other", **main)
+    yield [simple], step("tenants.delete", SIMPLE), [blue, green, refused, invalid, foreign]
+    yield [blue, green], step("tenants.delete", BLUE), [end_of_standby, renamed, demoted, rechecked]
     yield [blue], step("tenants.delete", BLUE), [green, red, simple, standby_cname, foreign]
     yield [blue, green], step("tenants.delete", BLUE), [end_of_standby, promotion, refused, cname, blue]

@@ -20,6 +20,7 @@ ONLY_AFTER = (
     (DELETION, RETURN),
     (step("tenants.abandon", WWW), RETURN),
     (step("tenants.edit", WWW, series=3), RETURN),
+    (step("tenants.recreate", WWW, "new-www"), RETURN),
     (step("tenants.delete", "team-a/www-cname"), SUCCESSOR),
 )
 """Moves that do nothing without an earlier one."""

@@ -7,10 +7,10 @@ from itertools import chain
 from random import Random
 
 from tests.simulation.actors.contents import MORE_NAMES
-from tests.simulation.enumerations import contests, followers, groups, returns, signing
+from tests.simulation.enumerations import contests, deadlines, followers, groups, returns, signing, writes
 from tests.simulation.story import Step, Story, step
 
-AT_ONE_NAME = {"contests": contests, "groups": groups, "returns": returns}
+AT_ONE_NAME = {"contests": contests, "deadlines": deadlines, "groups": groups, "returns": returns, "writes": writes}
 SUBJECTS = {**AT_ONE_NAME, "signing": signing, "copies": followers}
 FAULTS = (
     *(step("machine.kill_at", route, after=True) for route in ("core", "engine", "write")),
@@ -84,4 +84,8 @@ def _take_own_steps(steps: Iterable[Step], name: str) -> Iterator[Step]:
     for move in steps:
         if _is_shared(move):
             return
-        yield replace(move, args=tuple(argument.replace("www", name) for argument in move.args))
+        yield replace(move, args=tuple(_rename(argument, name) for argument in move.args))
+
+
+def _rename(argument: object, name: str) -> object:
+    return argument.replace("www", name) if isinstance(argument, str) else argument

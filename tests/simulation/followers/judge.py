@@ -166,7 +166,9 @@ class PairJudge:
         owners = (each for one in keys for each in self._believed(self.originals.namespaces[one]))
         entitled = {copy["metadata"]["namespace"]}.union(*owners)
         overrides = set().union(*self._believed(self._overrides))
-        return {namespace for namespace, other in overrides if self._replaces(other, key)} & entitled
+        has_item = any(item["recordSetName"] == copy["metadata"]["name"] for item, _ in self._follower.items())
+        replaces = self._replaces if has_item else competes
+        return {namespace for namespace, other in overrides if replaces(other, key)} & entitled
 
     def _replaces(self, override: Key, copy: Key) -> bool:
         """A copied member yields only to a group that has its set identifier too."""

@@ -3,7 +3,7 @@
 from copy import deepcopy
 
 from tests.simulation.judge.exceptions import Excuse
-from tests.simulation.judge.objects import Document
+from tests.simulation.judge.objects import PREPARATION, Document
 from tests.simulation.judge.replacements import ReplacementJudge
 from tests.simulation.world.azure import AzureServer
 
@@ -24,7 +24,7 @@ class AzureJudge(ReplacementJudge):
     def _check_gap(self, name: str, since: float, free_at: float) -> None:
         """The old or the new record set is written promptly, unless something else goes wrong too."""
         ownership, until = self.ownership, free_at + PROMPTLY
-        is_touched = any(key.name == name and time >= since for key, time in ownership.touched_at.items())
+        is_touched = any(key.name == name and time >= since - PREPARATION for key, time in ownership.touched_at.items())
         writes = (each for key, log in ownership.history.items() if key.name == name for each in log)
         is_written = any(left and since <= time <= until for time, left in writes)
         is_disturbed = is_touched or not self.objects.network.worked(since, until)

@@ -250,6 +250,9 @@ class Judge:
             if entry.get("deletionCompleted"):
                 continue
             said = condition(entry, "Programmed")
+            is_refused = said["reason"] in {"ProviderConflict", "ProviderInvalidRequest"}
+            is_refused |= claim.condition("Accepted")["status"] == "False"
+            claim.refused_until = inf if is_refused else min(claim.refused_until, self.objects.now)
             if item.get("deletionRequested"):
                 claim.leaves = claim.deleting
                 continue

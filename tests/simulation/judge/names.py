@@ -39,7 +39,7 @@ class NameJudge:
         """A main record that is not due keeps its clients, unless its namespace has asked for another main record."""
         write, objects, key = part.write, part.objects, part.key
         olds = [old for old in part.owners if old.kept_since == inf and write.sent_at < due_at(old, objects) < inf]
-        if not olds or olds != part.owners or not part.deletes:
+        if not olds or olds != part.owners or not part.deletes or olds[0].yields_to:  # an override has no delay
             return
         was_main = all(service_of(record.routing) is Service.FULL for record in (*part.removed, olds[0].wanted))
         if not was_main or resolve({DOMAIN: Served((), write.after)}, key.name, key.type).service != Service.STANDBY:

@@ -90,6 +90,8 @@ class Claim:
     """Until when a successor may have held its record up."""
     stopped_until: float = -inf
     """Until when a pause, a hold or the Zone's end held its record up."""
+    refused_until: float = -inf
+    """Until when its entry or its status said that it is refused."""
     inherits: bool = False
     """It came for a waiting record."""
     yields_to: str = ""
@@ -272,7 +274,7 @@ class Objects:
         self.claims[claim.namespace, claim.document["metadata"]["uid"]] = self.claims.pop((claim.namespace, claim.name))
 
     def claim_gone(self, claim: Claim) -> None:
-        claim.gone_at = self.now
+        claim.gone_at, claim.refused_until = self.now, min(claim.refused_until, self.now)
         name = claim.name if claim.released_at == inf else claim.document["metadata"]["uid"]
         self.former.append(self.claims.pop((claim.namespace, name)))
 

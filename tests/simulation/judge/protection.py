@@ -42,13 +42,23 @@ def _is_due(part: KeyWrite) -> Iterator[Finding]:
 
 
 def _has_new_member(old: Claim, part: KeyWrite) -> bool:
-    """A member hands over to one that joins its group, or needs other settings. One that only comes back is neither."""
+    """A member goes early for its new name, or for a refused member. Any other member answers beside it."""
     claims = (*part.objects.claims.values(), *part.objects.former)
-    return bool(old.key.member) and any(
-        new.key in part.write.creates or (old.deleted_at <= new.placed_at < inf and not new.inherits)
-        for new in claims
-        if (new.namespace, new.key.group) == (old.namespace, old.key.group) and new.key != old.key
-    )
+    group = [claim for claim in claims if (claim.namespace, claim.key.group) == (old.namespace, old.key.group)]
+    for new in (claim for claim in group if old.key.member and claim.key != old.key and claim.placed_at < inf):
+        joins = new.key in part.write.creates or (old.deleted_at <= new.placed_at and not new.inherits)
+        is_renaming = joins and not set(old.contents).isdisjoint(new.contents)
+        if is_renaming or (new.refused_until >= old.deleted_at and not _replaces_another(new, old, group)):
+            return True
+    return False
+
+
+def _replaces_another(new: Claim, old: Claim, group: list[Claim]) -> bool:
+    """Return True if another waiting member has the settings of the refused one, and so is the one in its way."""
+    waiting = (claim for claim in group if claim.waits_since < new.real_since and claim.gone_at == inf)
+    settings = new.wanted.ttl, new.wanted.routing
+    alike = [claim for claim in (old, *waiting) if (claim.wanted.ttl, claim.wanted.routing) == settings]
+    return bool(alike) and old not in alike and all(len(set(claim.contents)) == 1 for claim in (new, old, *alike))
 
 
 def _spares_replacements(part: KeyWrite) -> Iterator[Finding]:
@@ -118,16 +128,33 @@ def overdue(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
         is_immediate = old.immediate == {True} and old.blocked_until == -inf
         due = max(old.released_at, old.blocked_until) + (0 if is_immediate else delay)
         if not is_immediate and delay:
-            due = max(due, outages.excused_until(objects, delay))
+            due = max(
+                due, outages.excused_until(objects, delay), _find_last_in_the_way(old, objects, ownership) + delay
+            )
         since = max(due, old.stopped_until, _may_lag_until(old, ownership)) + PROMPTLY
         if objects.now > since and objects.network.worked(objects.now - COMPARISON - delay, objects.now):
             yield "It ends", f"the record of {old} has been due since {due:.0f} s, and still waits"
 
 
+def _find_last_in_the_way(old: Claim, objects: Objects, ownership: Ownership) -> float:
+    """Return when the last record was deleted that goes to another namespace together with this one."""
+
+    def excludes(one: Claim, other: Claim) -> bool:
+        return one.key.group == other.key.group or ownership.excludes(one.key, other.key)
+
+    last = -inf
+    for new in objects.at(old.key.name):
+        if new.namespace != old.namespace and not new.deleting and excludes(new, old):
+            in_the_way = (other for other in objects.released if excludes(new, other) or new.shares_clients_with(other))
+            last = max(last, *(other.released_at for other in in_the_way))
+    return last
+
+
 def _may_lag_until(claim: Claim, ownership: Ownership) -> float:
     """A write that a stranger has undone looks like one that reads do not show yet. Every change waits for that."""
     last = max(ownership.written_at[claim.key], default=-inf)
-    return last + LONGEST_LAG if ownership.touched_at.get(claim.key, -inf) >= last else -inf
+    batch = (key for key, times in ownership.written_at.items() if key.name == claim.key.name and last in times)
+    return last + LONGEST_LAG if any(ownership.touched_at.get(key, -inf) >= last for key in batch) else -inf
 
 
 def must_be_released(claim: Claim, objects: Objects) -> bool:

@@ -28,7 +28,17 @@ def is_outranked(part: KeyWrite, old: Claim, new: Claim) -> bool:
         or Excuse.NAME_STILL_TAKEN.covers(any(_has_name_until(rival) > due_at(old, objects) for rival in rivals))
         or Excuse.ANOTHER_SUCCESSOR_WON.covers(any(_comes_first(claim, old, new) for claim in successors))
         or Excuse.ORDER_BEFORE_GAP.covers(_must_go(part, old) and _is_blocked(part, new, rivals))
+        or Excuse.ANOTHER_SUCCESSOR_WON.covers(_must_go(part, old) and _has_older_rival(part, old, new))
     )
+
+
+def _has_older_rival(part: KeyWrite, old: Claim, new: Claim) -> bool:
+    """Return True if the name is promised to an older claim that excludes this one, and still waits for a delay."""
+    claims = part.objects.at(old.key.name)
+    delayed = [claim for claim in claims if claim is not old and _may_be_delayed(part, claim)]
+    older = (claim for claim in claims if claim is not new and claim.real_since < new.real_since + ROUNDING)
+    rivals = (claim for claim in older if not claim.deleting and _keeps_out(part, claim, new))
+    return any(_keeps_out(part, record, rival) for rival in rivals for record in delayed)
 
 
 def _excludes(part: KeyWrite, one: Claim, other: Claim) -> bool:
@@ -40,8 +50,8 @@ def _keeps_out(part: KeyWrite, rival: Claim, new: Claim) -> bool:
 
 
 def _has_name_until(claim: Claim) -> float:
-    """A deleted claim whose policy is not Delete keeps its name as long as it exists."""
-    return claim.deleted_at if claim.deletion_policy == "Delete" else claim.gone_at
+    """A deleted claim whose policy is not Delete, or whose record is kept, has its name as long as it exists."""
+    return claim.deleted_at if claim.deletion_policy == "Delete" and claim.kept_since == inf else claim.gone_at
 
 
 def _comes_first(successor: Claim, old: Claim, new: Claim) -> bool:

@@ -21,4 +21,5 @@ def is_true(reason: str, claim: Claim, objects: Objects, ownership: Ownership) -
     if reason == "ExternalResourceMismatch":
         return claim.adopts and (ownership.differs(claim) or has_other_ids)
     lacks_check = any(each.lacks_health_check for each in objects.at(claim.key.name))
-    return lacks_check or ownership.zone.has_refused(claim.key.name, since=claim.real_since)
+    asked_at = min(version.since for version in claim.versions.values() if version.content == claim.contents[-1])
+    return lacks_check or ownership.zone.has_refused(claim.key.name, since=max(claim.real_since, asked_at))

@@ -26,6 +26,9 @@ class RestoreJudge:
         self.is_unmarked = False
         """True while nothing shows the controllers that etcd is from a snapshot."""
         self._saved = {(key_of(item), content_of(item)) for item in items}
+        for item in items:
+            if (_owner(item), key_of(item)) not in self._live_in_backup:
+                self._saved.update(_list_earlier_contents(item, old))
         self._wanted: dict[Key, set[Content]] = defaultdict(set)
         for claim in self._today.values():
             self._wanted[key_of(claim["spec"])].add(content_of(claim["spec"]))
@@ -136,6 +139,14 @@ class RestoreJudge:
             return False
         is_accepted = condition(claim["status"], "Accepted")["status"] == "True"
         return is_accepted and content(at(self._records, key_of(claim["spec"]))) == content_of(claim["spec"])
+
+
+def _list_earlier_contents(item: Document, old: Judge) -> Iterable[tuple[Key, Content]]:
+    """While an edit is on its way, the backup's mark still has the content before it."""
+    for claim in (*old.objects.claims.values(), *old.objects.former):
+        earlier = claim.versions.get(item["observedGeneration"] - 1)
+        if earlier and (str(claim), claim.key) == (_owner(item), key_of(item)):
+            yield claim.key, earlier.content
 
 
 def _live_in(ledgers: list[Document]) -> set[tuple[str, Key]]:
