@@ -86,6 +86,8 @@ def _show(found: Confirmation, zone: ZoneKey, shape: str, *, everything: bool) -
         output.line(f"  {one.name}  {one.title}  {', '.join(one.values)}  {'/'.join(one.owner)}{why}".rstrip())
     if len(shown) < len(records):
         output.line(f"  ... {len(records) - len(shown)} more (--all)")
+    if any(one.due_at and one.summary.waits_for == WaitCause.SUCCESSOR for one in records):
+        output.say("After a confirmation, a record no longer stays for a blocked RecordSet of another namespace.")
 
 
 def _agreed(going: Deletions, token: str, *, yes: bool, is_named: bool) -> bool:

@@ -42,8 +42,8 @@ def command(
 
     It also keeps the RecordSets that block a deleted namespace because the Zone refuses their deletion-policy.
 
-    In a protected Zone it keeps all waiting records, and reserves each for its namespace. In other Zones it stops if
-    another namespace waits for one of the names.
+    In a protected Zone it keeps the waiting records, and reserves each for its namespace. In other Zones it stops if
+    another namespace waits for one of the names. It leaves out a record that stays for a blocked successor.
 
     Exit status: 0 kept, or no deletions are held; 1 nothing was kept, or a record became due first;
     4 timed out.
@@ -120,6 +120,8 @@ def _keep(cluster: Cluster, hold: Hold, patience: float) -> int:
 def _say_nothing_is_held(hold: Hold) -> None:
     zone = "/".join(claims.key_of(hold.zone))
     output.say(f"No deletions are held for a confirmation in Zone {zone}, so nothing was kept.")
+    if (hold.zone.get("status") or {}).get("waitingDeletions"):
+        output.say("To keep a record that waits for a successor, apply its RecordSet again and delete the successor.")
     for line in PAUSED if zone_facts.is_paused(hold.zone) else ():
         output.say(line.format(zone=zone))
 

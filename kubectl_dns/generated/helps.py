@@ -889,9 +889,9 @@ Usage: kubectl dns keep [OPTIONS] [NAMESPACE/]ZONE
   It also keeps the RecordSets that block a deleted namespace because the Zone
   refuses their deletion-policy.
 
-  In a protected Zone it keeps all waiting records, and reserves each for its
+  In a protected Zone it keeps the waiting records, and reserves each for its
   namespace. In other Zones it stops if another namespace waits for one of the
-  names.
+  names. It leaves out a record that stays for a blocked successor.
 
   Exit status: 0 kept, or no deletions are held; 1 nothing was kept, or a
   record became due first; 4 timed out.

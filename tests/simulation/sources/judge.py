@@ -46,6 +46,8 @@ class SourcesJudge:
 
     def __init__(self, zones: Sequence[Zone], network: Network) -> None:
         self._zones, self._network = zones, network
+        self._joined_at: dict[object, float] = {}
+        """By group, TTL and routing: when we last created such a member."""
         self.published = Published()
         self.objects = Wishes(self.published.has)
         self.last_write = 0.0
@@ -109,6 +111,8 @@ class SourcesJudge:
             for family in FAMILIES:
                 self._check_loss(record, family, earlier, write)
         for record in sorted(after - before):
+            if record.key.member and not at(write.before, record.key):
+                self._joined_at[record.key.group, record.ttl, record.routing] = self.now
             if record.key.type == "AAAA" and not resolve(earlier, record.key.name, "AAAA").service:
                 self._check_first_ipv6(record.key, zone.domain)
 
@@ -116,7 +120,10 @@ class SourcesJudge:
         if not self.published.at(record.key.name):
             self.broken("Every deletion was asked for", f"a record without a RecordSet was deleted: {record}")
         owners = self.published.owners(domain, record.key)
-        if owners and all(map(self._delay, owners)) and sent_at < (due := min(map(self._due_at, owners))):
+        joined_at = self._joined_at.get((record.key.group, record.ttl, record.routing), -inf)
+        if all(owner.deleted_at < joined_at for owner in owners):
+            return  # a replacement of a member can take two writes
+        if all(map(self._delay, owners)) and sent_at < (due := min(map(self._due_at, owners))):
             self.broken(protection.PROMISE, f"{owners[0].key} was deleted, but is not due before {due:.0f} s")
 
     def _delay(self, made: Made) -> float:
