@@ -2,6 +2,8 @@
 
 import pytest
 
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.names import ZONEUNIT_FINALIZER
 from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.simulation import Simulation
 
@@ -54,3 +56,14 @@ def test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down() -> 
         s.owner.delete_zone(with_ledger=True)
         s.time.wait(200)
         assert not s.world.zone.id
+
+
+def test_core_keeps_a_deleted_ledger_that_has_lost_the_providers_finalizer() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s, "www")
+        s.owner.delete_zone(with_ledger=True)
+        s.world.patch(ZONE_UNITS, s.world.key, {"metadata": {"finalizers": [ZONEUNIT_FINALIZER]}})
+        s.time.wait(120)
+        s.tenants.delete(WWW)
+        s.time.wait(120)
+        assert (s.claims, answers(s)) == ([], [])

@@ -159,7 +159,7 @@ class Judge:
         self._found(false_waits(kind, document))
         if self.delegation.takes(kind, document, gone=event == "DELETED"):
             return
-        protection.note_obstacles(self.objects, self.ownership)
+        self._found(protection.overdue(self.objects, self.ownership))
         self._waiting.object_changed(kind, document, gone=event == "DELETED")
         match kind:
             case "ZoneClass":

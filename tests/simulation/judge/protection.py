@@ -23,7 +23,6 @@ def findings(part: KeyWrite) -> Iterator[Finding]:
         yield from _is_due(part)
         yield from _spares_replacements(part)
         yield from _is_needed(part)
-        yield from overdue(part.objects, part.ownership)
 
 
 def _is_due(part: KeyWrite) -> Iterator[Finding]:
@@ -123,7 +122,7 @@ def _may_hold_up(old: Claim, new: Claim, ownership: Ownership) -> bool:
 def overdue(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
     """What is due goes, unless it is held."""
     note_obstacles(objects, ownership)
-    for old in objects.released:
+    for old in (claim for claim in objects.released if claim.released_at + PROMPTLY < objects.now):
         delay = max(each or 0 for each in delays(old, objects, inf))
         is_immediate = old.immediate == {True} and old.blocked_until == -inf
         due = max(old.released_at, old.blocked_until) + (0 if is_immediate else delay)

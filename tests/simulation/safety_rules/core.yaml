@@ -120,7 +120,7 @@
   new: 'if False:'
   provider: route53
 - rule: The ledger gets core's finalizer
-  story: test_core_keeps_a_deleted_ledger_for_a_record_set_that_the_engine_has_not_seen
+  story: test_core_keeps_a_deleted_ledger_that_has_lost_the_providers_finalizer
   function: core.plan.unit:_unit_release
   old: 'if zone is not None and snapshot.holders:'
   new: 'if False:'
@@ -412,16 +412,19 @@
   old: if is_soon or
   new: if True or
   provider: contests
+  seed: 10
 - rule: The oldest RecordSet gets a free name
   function: core.plan.deletion.handovers:offer_due_records
   old: age(new))
   new: new.claim.key)
+  seed: 32
   provider: contests
 - rule: A lone standby does not replace a waiting main record
   function: core.plan.ownership.successors:are_standbys
   old: if not successors or
   new: if True or
   provider: groups
+  seed: 1
 - rule: A uid keeps a record whose RecordSet has just gone
   function: core.plan.deletion.reservations:is_to_keep
   old: uid in listed_uids(request)

@@ -1,6 +1,5 @@
-# The seeds that `.ci/run` plays; `make test-all` adds the other ones of test_seeds.py. A kind without a row plays all.
-# Together they reach each line of the product and each transition of a ledger item that all seeds reach.
-# They also include each seed that safety_rules/ names for noticing a rule.
+# The seeds that `.ci/run` plays. They were chosen from a larger set, so that they reach the same lines of the product
+# and the same transitions of a ledger item.
 azure: [220, 222, 223]
 azure-unseen: [0]
 bridge: [240, 242, 243, 244]
