@@ -110,9 +110,9 @@ class SourcesJudge:
                 self._check_deletion(record, zone.domain, write.sent_at)
             for family in FAMILIES:
                 self._check_loss(record, family, earlier, write)
+        joined = (record for record in after - before if record.key.member and not at(write.before, record.key))
+        self._joined_at |= {(record.key.group, record.ttl, record.routing): self.now for record in joined}
         for record in sorted(after - before):
-            if record.key.member and not at(write.before, record.key):
-                self._joined_at[record.key.group, record.ttl, record.routing] = self.now
             if record.key.type == "AAAA" and not resolve(earlier, record.key.name, "AAAA").service:
                 self._check_first_ipv6(record.key, zone.domain)
 

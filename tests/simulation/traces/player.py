@@ -20,7 +20,7 @@ from tests.simulation.authors.kinds import KINDS
 from tests.simulation.search import search
 from tests.simulation.traces.recorder import recording
 
-NO_STORIES = {"test_hunt.py", "test_resolver.py", "test_seeds.py"}
+NO_STORIES = {"test_enumerations.py", "test_hunt.py", "test_resolver.py", "test_seeds.py"}
 
 
 @dataclass(eq=False)
