@@ -33,7 +33,7 @@ def test_a_deletion_waits_for_a_hidden_zone(provider: str) -> None:
 
 def test_the_deletion_of_a_ledger_waits_for_records_in_a_hidden_zone() -> None:
     with published() as s:
-        s.account.hide_zone(100)
+        s.account.hide_zone(600)
         s.tenants.delete("team-a/www-a")
         s.owner.delete_zone(with_ledger=True)
 

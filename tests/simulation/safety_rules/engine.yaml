@@ -197,9 +197,10 @@
 
 # Comparisons
 - rule: The periodic comparison reads the whole zone
-  function: engine.observe.observer:_needs_all
-  old: return is_time or
-  new: return
+  function: engine.memory.comparison:Comparison.schedule
+  old: settings.drift_interval * stretch
+  new: settings.drift_interval * 1000
+  seed: 13
   provider: rfc2136
 - rule: A reconcile request causes a comparison
   story: test_a_reconcile_request_finds_an_edit_without_a_new_serial
