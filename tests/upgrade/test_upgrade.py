@@ -98,10 +98,13 @@ def without_values(objects: list[Document]) -> dict[str, Document]:
 
 
 def without_counts(objects: list[Document]) -> list[Document]:
-    """Return the objects without the one field that an upgrade from 0.5.0 adds to a claim."""
+    """Return the objects without the fields that an upgrade from 0.5.0 adds to a claim."""
     found = deepcopy(objects)
     for zone in (one for one in found if one["kind"] == "Zone"):
         zone["status"].pop("unmanagedRecordSets", None)
+        for child in zone["status"].get("childZones", ()):
+            for field in ("basis", "ttl", "formerUntil", "movedUntil"):
+                child.pop(field, None)
     return found
 
 
