@@ -28,7 +28,7 @@ def test_all_other_small_worlds_keep_the_promises(subject: str) -> None:
 def test_a_small_world_keeps_the_promises_with_a_fault_at_each_call(subject: str, fault: Step) -> None:
     found = try_each_call(subject, 0, fault)
     assert found.failure is None, found.failure.report()
-    assert found.counts["stories"] - 1 == found.counts["accidents"] > 0
+    assert found.counts["calls with a fault"] > 0
 
 
 @pytest.mark.parametrize("subject", AT_ONE_NAME)
@@ -37,3 +37,10 @@ def test_worlds_that_are_played_side_by_side_lose_no_step(subject: str) -> None:
         return sum(str(story).count("s.tenants.") + str(story).count("s.stranger.") for story in stories)
 
     assert count_own_steps(list_stories(subject)) == count_own_steps(list_worlds(subject))
+
+
+def test_the_calls_of_a_world_with_its_own_fault_come_to_an_end() -> None:
+    number = next(number for number, world in enumerate(list_worlds("writes")) if "lose_call" in str(world))
+    found = try_each_call("writes", number, FAULTS[-1])
+    assert found.failure is None
+    assert found.counts["accidents"] == found.counts["stories"] + found.counts["calls with a fault"]

@@ -13,11 +13,15 @@ from tests.simulation.story import Step
 
 def try_each_call(subject: str, number: int, fault: Step) -> Search:
     """Play one world with the fault at its first call, then at its second, and so on until no call is left."""
-    found = Search()
+    found, world, origin = Search(), list_worlds(subject)[number], f"world {number} of {subject}"
+    found.play(world, origin)
+    own_accidents = found.counts["accidents"]  # some worlds lose a call themselves
     for call in count():
-        found.play(add_fault(list_worlds(subject)[number], fault, call), f"world {number} of {subject}")
-        if found.failure or found.counts["accidents"] <= call:
+        before = found.counts["accidents"]
+        found.play(add_fault(world, fault, call), origin)
+        if found.failure or found.counts["accidents"] - before <= own_accidents:
             break
+        found.counts["calls with a fault"] += 1
     return found
 
 
