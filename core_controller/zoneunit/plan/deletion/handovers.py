@@ -40,18 +40,20 @@ def offer_due_records(name: NameState) -> None:
         return
     free = {item.key: (place, item) for place, item in name.delayed_items() if not own_successors(name, item)}
     asking = {claim: new for key in free for claim, new in kept_out[key].items()}
-    able = [new for new in asking.values() if _can_enter(name, new, free.keys() | _ending(name))]
+    free_soon = free.keys() | _ending(name)
+    able = [new for new in asking.values() if _can_enter(name, new, free_soon)]
+    given_up = {key for key, pair in free.items() if _is_given_up(name, *pair)}
     promised: dict[ObjectKey, str] = {}
     for new in sorted(able, key=lambda new: (live_place(new) is None, age(new))):
         namespace = new.claim.key.namespace
         way = {key: pair for key, pair in free.items() if new.claim.key in kept_out[key]}
         if any(promised.get(key, namespace) != namespace for key in way):
             continue
-        is_free = all(_is_given_up(name, *pair) for pair in way.values()) and _can_enter(name, new, free)
+        is_free = way.keys() <= given_up and _can_enter(name, new, free)
         for key in way.keys() - promised.keys() if is_free or live_place(new) else ():
             name.offer(key, namespace)
         promised |= dict.fromkeys(way, namespace)
-        patient = _patient(name, way.values(), is_free=is_free)
+        patient = [item for item in _patient(name, way.values(), is_free=is_free) if item.key not in name.awaited]
         # An address of another type is not replaced. It stays only if the name would otherwise have none.
         name.awaited |= {item.key for item in patient if len(way) == 1 or foreign_successors(name, item)}
 
