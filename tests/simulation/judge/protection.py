@@ -127,9 +127,9 @@ def overdue(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
         is_immediate = old.immediate == {True} and old.blocked_until == -inf
         due = max(old.released_at, old.blocked_until) + (0 if is_immediate else delay)
         if not is_immediate and delay:
-            due = max(
-                due, outages.excused_until(objects, delay), _find_last_in_the_way(old, objects, ownership) + delay
-            )
+            due = max(due, outages.excused_until(objects, delay))
+            if objects.now > due + PROMPTLY:  # the search is expensive in a large group
+                due = max(due, _find_last_in_the_way(old, objects, ownership) + delay)
         since = max(due, old.stopped_until, _may_lag_until(old, ownership)) + PROMPTLY
         if objects.now > since and objects.network.worked(objects.now - COMPARISON - delay, objects.now):
             yield "It ends", f"the record of {old} has been due since {due:.0f} s, and still waits"

@@ -53,9 +53,11 @@ def offer_due_records(name: NameState) -> None:
         for key in way.keys() - promised.keys() if is_free or live_place(new) else ():
             name.offer(key, namespace)
         promised |= dict.fromkeys(way, namespace)
-        patient = [item for item in _patient(name, way.values(), is_free=is_free) if item.key not in name.awaited]
-        # An address of another type is not replaced. It stays only if the name would otherwise have none.
-        name.awaited |= {item.key for item in patient if len(way) == 1 or foreign_successors(name, item)}
+        for item in _patient(name, way.values(), is_free=is_free):
+            # An address of another type is not replaced. It stays only if the name would otherwise have none.
+            is_needed = item.key in name.awaited or item.type is new.claim.spec.type or len(way) == 1
+            if is_needed or foreign_successors(name, item):
+                name.awaited.add(item.key)
 
 
 def _ending(name: NameState) -> set[ObjectKey]:
