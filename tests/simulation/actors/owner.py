@@ -26,6 +26,7 @@ class Owner:
     def __init__(self, world: World) -> None:
         self._world, self._key = world, world.key
         self._protection: JsonValue = None
+        self._takeovers: list[str] = []
 
     def create_zone(self, **more: JsonValue) -> None:
         """Create the Zone. It adopts the provider's zone if there is one. A second cluster first sets the tag."""
@@ -143,6 +144,20 @@ class Owner:
             uids = [each["uid"] for each in found if "deletionTimestamp" in each]
             uids += filter(None, [zone.get("status", {}).get("waitingDeletions", {}).get("newestSince")])
             self._world.annotate(ZONES, self._key, "keep-records", ",".join([*filter(None, [listed]), *uids]))
+
+    def clear_keep(self) -> None:
+        self._world.annotate(ZONES, self._key, "keep-records", None)
+
+    def list_takeovers(self) -> None:
+        """Look at what can be taken over, as `kubectl dns restore` does before it asks."""
+        world, self._takeovers = self._world, []
+        for kind in (ZONE_UNITS, ZONE_UNIT_SLICES):
+            for key in world.keys(kind):
+                entries = world.api.read(kind, key).get("status", {}).get("recordSets", ())
+                self._takeovers += (entry["adoptable"]["token"] for entry in entries if "adoptable" in entry)
+
+    def confirm_takeovers(self) -> None:
+        self._world.annotate(ZONES, self._key, "confirm-adoptions", ",".join(self._takeovers) or None)
 
     def ask_for_comparison(self) -> None:
         self._world.annotate(ZONES, self._key, "reconcile-request", str(self._world.clock.monotonic()))

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import combinations, product
 
-from tests.simulation.enumerations.contests import ENDING, TYPES
+from tests.simulation.enumerations.contests import CLAIMS, ENDING, TYPES
 from tests.simulation.story import Story, step
 
 ENDS = (
@@ -27,3 +27,15 @@ def stories() -> Iterator[Story]:
         ]
         steps += [step(f"tenants.{ends[1]}", f"team-a/www-{second.lower()}"), *ENDING]
         yield Story("route53", {"protected": True, "most_deletions": 100}, steps)
+    yield from _list_long_waits()
+
+
+def _list_long_waits() -> Iterator[Story]:
+    """A record waits longer than any other deadline, or is reserved. Others want its name, and some give up."""
+    for is_kept, (namespace, type_), gives_up in product((False, True), CLAIMS, (False, True)):
+        steps = [step("owner.protect", "12m"), step("tenants.create", "team-a", "www", "A"), step("time.wait", 30)]
+        steps += [step("tenants.delete", "team-a/www-a"), step("time.wait", 15)]
+        steps += [step("owner.keep" if is_kept else "owner.confirm"), step("time.wait", 15), step("owner.clear_keep")]
+        steps += [step("provider.refuse", "www", 30), step("tenants.create", namespace, "www", type_, series=2)]
+        steps += [step("time.wait", 15), *[step("tenants.delete", f"{namespace}/www-{type_.lower()}")] * gives_up]
+        yield Story("route53", {"protected": True, "most_deletions": 100}, [*steps, *ENDING, *ENDING])

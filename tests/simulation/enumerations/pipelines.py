@@ -6,6 +6,7 @@ from itertools import product
 from tests.simulation.story import Story, step
 
 APP = "Ingress/team-a/www"
+POLICIES = ("sync", "upsert-only", "create-only")
 MOVES = (
     step("teams.apply", APP),
     step("teams.delete", APP),
@@ -25,7 +26,17 @@ EVENTS = (
 
 
 def stories() -> Iterator[Story]:
-    for policy, protected, event, move in product(("sync", "upsert-only", "create-only"), (False, True), EVENTS, MOVES):
+    for policy, protected, event, move in product(POLICIES, (False, True), EVENTS, MOVES):
         steps = [step("teams.apply", APP, hosts="www", balancer="dual"), step("time.wait", 60)]
         steps += [move, step("time.wait", 15), *event, step("time.wait", 400)]
         yield Story("route53", {"pipeline": "cluster", "policy": policy, "protected": protected}, steps)
+    yield from _list_late_moves()
+
+
+def _list_late_moves() -> Iterator[Story]:
+    """The host goes to a Service, of which the sources learn late."""
+    for policy, namespace, balancer in product(POLICIES, ("team-a", "team-b"), ("dual", "two", "host", "none")):
+        steps = [step("teams.apply", APP, hosts="www", balancer="dual"), step("time.wait", 60)]
+        steps += [step("machine.delay_watch", "sources", "Service", 120)]
+        steps += [step("teams.move", APP, f"Service/{namespace}/www", balancer=balancer), step("time.wait", 400)]
+        yield Story("route53", {"pipeline": "cluster", "policy": policy}, steps)

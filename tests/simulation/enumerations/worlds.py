@@ -12,10 +12,13 @@ from tests.simulation.enumerations import (
     deadlines,
     followers,
     groups,
+    holds,
     origins,
     pipelines,
     returns,
+    shifts,
     signing,
+    takeovers,
     writes,
     zones,
 )
@@ -30,8 +33,10 @@ AT_ONE_NAME = {
     "origins": origins,
     "zones": zones,
     "pipelines": pipelines,
+    "shifts": shifts,
+    "takeovers": takeovers,
 }
-SUBJECTS = {**AT_ONE_NAME, "signing": signing, "copies": followers}
+SUBJECTS = {**AT_ONE_NAME, "holds": holds, "signing": signing, "copies": followers}
 FAULTS = (
     *(step("machine.kill_at", route, after=True) for route in ("core", "engine", "write")),
     *(step("machine.fail_write", process, applied=False) for process in ("core", "engine")),

@@ -1,4 +1,4 @@
-"""A change that is held up, at three kinds of provider. Meanwhile a stranger acts, and the team changes its mind."""
+"""A change that is held up, at four kinds of provider. Meanwhile a stranger acts, and the team changes its mind."""
 
 from collections.abc import Iterator
 from itertools import product
@@ -7,8 +7,8 @@ from tests.simulation.enumerations.contests import ENDING
 from tests.simulation.enumerations.returns import DELETION, RETURN, SUCCESSOR, WWW
 from tests.simulation.story import Step, Story, step
 
-PROVIDERS = ("route53", "cloudflare", "azure")
-"""One compares contents, one has record ids, and one has no atomic batches."""
+PROVIDERS = ("route53", "cloudflare", "azure", "no-promises")
+"""One compares contents, one has record ids, one has no atomic batches, and one may ignore a write."""
 CREATION, CORRECTION = step("tenants.create", "team-a", "www", "A", size=2), step("tenants.edit", WWW, series=3)
 RETENTION = step("tenants.abandon", WWW)
 CHANGES = (

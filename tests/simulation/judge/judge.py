@@ -266,6 +266,8 @@ class Judge:
 
     def _entry_changed(self, claim: Claim, item: Document, entry: Document, ledger: Document) -> None:
         """An entry is about a returned claim only once the provider's controller has seen the return."""
+        if offer := entry.get("adoptable"):
+            claim.offers.setdefault(offer["token"], offer)
         if item.get("returned") and claim.placed_at == inf:
             self._with_old_entry.add(claim)
         if ledger.get("status", {}).get("observedGeneration") == ledger["metadata"]["generation"]:

@@ -23,7 +23,7 @@ class NameJudge:
 
     def claim_changed(self, claim: Claim, now: float) -> None:
         history, service = self._wishes.setdefault(claim, []), service_of(claim.wanted.routing)
-        if not history or history[-1][1] != service:
+        if not history or (history[-1][1] != service and not claim.has_two_policies):  # shifts.py judges that edit
             history.append((now, service))
 
     def findings(self, parts: Sequence[KeyWrite]) -> Iterator[Finding]:

@@ -81,6 +81,8 @@ class Claim:
     was_held: bool = False
     tokens: set[str] = field(default_factory=set)
     """The tokens for held deletions that were first shown after its deletion."""
+    offers: dict[str, Document] = field(default_factory=dict)
+    """By token: the takeover that its entry described when it first showed that token."""
     held_since: float = inf
     immediate: set[bool] = field(default_factory=set)
     """For each version since its deletion: whether the deletion policy was Immediate."""
@@ -161,6 +163,11 @@ class Claim:
     @property
     def lacks_health_check(self) -> bool:
         return ("healthCheckID", MISSING_CHECK) in self.wanted.routing
+
+    @property
+    def has_two_policies(self) -> bool:
+        """Core refuses such a member."""
+        return sum(option != "healthCheckID" for option, _ in self.wanted.routing) > 1
 
     def condition(self, type_: str) -> Document:
         return condition(self.document.get("status", {}), type_)
@@ -319,6 +326,18 @@ class Objects:
         until = max(times, default=-inf)
         claims = self.claims.values()
         return [each for each in claims if each.document["metadata"]["uid"] in entries or each.listed_since <= until]
+
+    def confirms_takeover(self, claim: Claim, found: Content, wanted: Content) -> bool:
+        """Return True if the Zone's owner has confirmed a description with the values of both sides."""
+
+        def shows(text: str, content: Content) -> bool:
+            return all(value in text for _, value in content)
+
+        tokens = _annotation(self.zone, "confirm-adoptions").split(",") if self.zone and claim.offers else ()
+        offers = (offer for token, offer in claim.offers.items() if token in tokens)
+        return any(
+            shows(offer["found"], found) and shows(offer.get("wanted", offer["found"]), wanted) for offer in offers
+        )
 
     def is_moved_to(self, new: Claim, owners: set[Claim]) -> bool:
         """Return True if a retained RecordSet has offered its own record to this claim's namespace."""

@@ -159,11 +159,12 @@ class Ownership:
         seen = at(self.shown_at(write.sent_at), key)
         kept = content(set(seen) - (set(write.before.values()) - set(write.after.values())))
         for claim in self._objects.at(key.name):
-            if claim.key != key or not claim.overwrites or claim.was_programmed:
+            if claim.key != key or claim.was_programmed:
                 continue
             is_free = claim in self.owners[key] or not self.ours_at(key)
             writes = key in write.creates or any(kept == each.content for each in claim.versions.values())
-            if is_free and writes and self._may_adopt(claim, write.sent_at):
+            is_confirmed = self._objects.confirms_takeover(claim, content(seen), content(at(write.after, key)))
+            if writes and (is_confirmed or (is_free and claim.overwrites and self._may_adopt(claim, write.sent_at))):
                 self._grant(claim, seen)
 
     def claim_changed(self, claim: Claim) -> None:
@@ -183,6 +184,8 @@ class Ownership:
         """Grant a claim what it may take after a read."""
         seen = at(self.shown, claim.key)
         self._offer_equal(claim)
+        if claim.offers and self._objects.confirms_takeover(claim, content(seen), content(seen)):
+            self._grant(claim, seen)
         if not in_doubt:
             return
         contents = self.unanswered[claim.key]

@@ -431,3 +431,26 @@
   new: 'False'
   provider: returns
   story: test_a_record_stays_if_it_is_kept_just_as_its_record_set_is_released_for_a_refused_successor
+- rule: A new member that core refuses stops a shift
+  function: core.plan.ownership.members:_is_changed_member
+  old: all(place.generation != claim
+  new: any(place.generation != claim
+  provider: shifts
+  seed: 2
+- rule: A refused member revokes a requested deletion
+  function: core.plan.deletion.deleted_claims:_successor_is_refused
+  old: revoke(name, facts)
+  new: pass
+  provider: shifts
+- rule: A record stays reserved without the annotation
+  function: core.plan.deletion.reservations:is_to_keep
+  old: (is_listed or bool(item.reserved))
+  new: is_listed
+  provider: deadlines
+  seed: 3
+- rule: The oldest of two waiting namespaces gets the name
+  function: core.plan.deletion.handovers:offer_due_records
+  old: (live_place(new) is None, age(new))
+  new: (live_place(new) is None, new.claim.key)
+  provider: contests
+  seed: 37

@@ -902,3 +902,13 @@
   old: 'self._unanswered or '
   new: ''
   provider: bridge
+- rule: A standby does not begin without its refused main member
+  function: engine.plan.names.shifts:_is_shift
+  old: ' or _leaves_standbys(members[0], draft)'
+  new: ''
+  provider: shifts
+- rule: A confirmed takeover covers only the content that was shown
+  function: engine.plan.names.confirmations:offered
+  old: item.digest, dialect.digest(observed), owners
+  new: item.digest, owners
+  provider: takeovers
