@@ -274,7 +274,7 @@ class KeyWrite:
         if is_protected(old, self.objects):
             came_in_time = came_in_time or came_back_in_time(old, new, self.objects, sent_at)
         if new.namespace != old.namespace:
-            is_admitted = (
-                is_admitted and new.condition("Accepted")["reason"] != "InvalidProvider" and not old.is_challenge
-            )
+            reason = new.condition("Accepted")["reason"]
+            is_too_late = reason == "ZoneNotAccepted" and self.objects.zone_deleted_at < inf and new.placed_at == inf
+            is_admitted = is_admitted and reason != "InvalidProvider" and not (is_too_late or old.is_challenge)
         return came_in_time and is_admitted
