@@ -18,6 +18,8 @@ export PATH := $(PATH):$(COMMANDS)
 PYTEST = $(PY) -m pytest -q $(if $(MARKS),-m '$(MARKS)')
 # Tests that only compute use all cores. Those of one file stay in one process, where they share its fixtures.
 ALL_CORES := --numprocesses=auto --dist=loadfile
+# They are faster with mimalloc and huge pages. A Python before 3.13 does not start with that allocator.
+MIMALLOC = env $$(PYTHONMALLOC=mimalloc $(PY) -c 'print("PYTHONMALLOC=mimalloc MIMALLOC_ALLOW_LARGE_OS_PAGES=1")' 2>/dev/null)
 
 env: $(VENV) ## the Python environment in .venv, as uv.lock says
 

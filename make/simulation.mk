@@ -8,7 +8,7 @@ SEEDS := no_story_breaks_a_promise and not route53
 simulation simulation-seeds simulation-others simulate enumerations mutations: export PYTHONHASHSEED := 0
 simulation: $(VENV) ## the simulation with fixed seeds, and the stories that once broke a promise
 	$(call say,simulation)
-	@$(PYTEST) --numprocesses=auto --dist=worksteal tests/simulation
+	@$(MIMALLOC) $(PYTEST) --numprocesses=auto --dist=worksteal tests/simulation
 
 simulation-seeds: $(VENV)
 	$(call say,simulation: fixed seeds without Route 53)

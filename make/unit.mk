@@ -28,17 +28,17 @@ OLDEST_TESTS := tests/package/test_modules.py tests/libdnsapi/test_names.py test
 unit unit-fast unit-slow $(UNIT) long unit-quick: export PYTHONHASHSEED ?= 0
 unit: $(VENV) ## tests that need no API server
 	$(call say,unit tests)
-	@$(PYTEST) $(ALL_CORES) $(addprefix --ignore=,$(LONG_TESTS)) $(UNIT_TESTS)
+	@$(MIMALLOC) $(PYTEST) $(ALL_CORES) $(addprefix --ignore=,$(LONG_TESTS)) $(UNIT_TESTS)
 
 unit-fast: MARKS = not slow and not needs and not repetition
 unit-fast: $(VENV)
 	$(call say,unit tests: the fast ones)
-	@$(PYTEST) $(ALL_CORES) -p tests.bare_machine $(UNIT_TESTS)
+	@$(MIMALLOC) $(PYTEST) $(ALL_CORES) -p tests.bare_machine $(UNIT_TESTS)
 
 unit-slow: MARKS = (slow or needs) and not repetition
 unit-slow: $(VENV)
 	$(call say,unit tests: the slow ones$(COMMA) and those that need other tools)
-	@$(PYTEST) $(ALL_CORES) $(UNIT_TESTS)
+	@$(MIMALLOC) $(PYTEST) $(ALL_CORES) $(UNIT_TESTS)
 
 unit-route53: $(VENV)
 	$(call say,unit tests: the engine and the Route 53 controller)
@@ -62,7 +62,7 @@ unit-others: $(VENV)
 
 unit-quick: $(VENV)
 	$(call say,unit tests: the quick ones)
-	@$(PYTEST) $(ALL_CORES) $(QUICK_TESTS) $(addprefix --ignore=,$(LONG_TESTS) $(OTHER_TESTS) $(PLUGIN_TESTS) $(NOT_QUICK)) tests
+	@$(MIMALLOC) $(PYTEST) $(ALL_CORES) $(QUICK_TESTS) $(addprefix --ignore=,$(LONG_TESTS) $(OTHER_TESTS) $(PLUGIN_TESTS) $(NOT_QUICK)) tests
 
 oldest-python: | $(UV) ## a short part of the unit tests on the oldest supported Python, in an environment of its own
 	$(call say,the oldest Python)

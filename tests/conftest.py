@@ -4,6 +4,7 @@
 """
 
 import gc
+import os
 import random
 
 from hypothesis import HealthCheck, settings
@@ -25,6 +26,8 @@ settings.load_profile("same")
 
 def pytest_collection_finish() -> None:
     gc.freeze()  # modules and tests live until the end
+    for name in ("PYTHONMALLOC", "MIMALLOC_ALLOW_LARGE_OS_PAGES"):
+        os.environ.pop(name, None)  # programs that tests start keep their own allocator
 
 
 def pytest_runtest_setup() -> None:
