@@ -1,17 +1,16 @@
 """The API server takes everything that the chart renders (server-side dry run) and refuses nothing of its CEL."""
 
-import json
-import subprocess
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from e2e.kube import Document, Kube, load_documents
+from e2e.kube import Document, Kube
 from e2e.polling import eventually
 from e2e.stack import installation
 from e2e.toolchain.helm import find_helm
 from tests.apiserver.definitions import install
+from tests.charts.conftest import rendered
 from tests.charts.values import VALUES
 
 CHART = Path(__file__).parents[2] / "charts" / "dnsapi"
@@ -25,11 +24,7 @@ def installed(kube: Kube) -> None:
 
 
 def render(values: dict[str, Any], folder: Path) -> list[Document]:
-    file = folder / "values.json"
-    file.write_text(json.dumps(values))
-    command = [str(find_helm()), "template", "dnsapi", str(CHART), "--namespace", "dns-system", "--values", str(file)]
-    answer = subprocess.run(command, capture_output=True, text=True, check=True)  # noqa: S603 — our own command
-    return [one for one in load_documents(answer.stdout) if one["kind"] not in FOREIGN]
+    return [one for one in rendered(find_helm(), folder, values) if one["kind"] not in FOREIGN]
 
 
 @pytest.mark.parametrize("values", VALUES.values(), ids=VALUES.keys())
