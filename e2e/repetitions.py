@@ -5,7 +5,7 @@ from collections.abc import Iterable
 import pytest
 
 
-def repeated(values: Iterable[str], *, first: Iterable[str]) -> list[object]:
+def repeated(values: Iterable[object], *, first: Iterable[object]) -> list[object]:
     """Return the values as parameters. `.ci/run` takes only the `first` ones, and `make test-all` takes all."""
     every, chosen = list(values), set(first)
     assert chosen <= set(every), f"these are no parameters: {chosen - set(every)}"

@@ -6,6 +6,7 @@ from datetime import UTC, datetime, timedelta
 import orjson
 import pytest
 
+from e2e.repetitions import repeated
 from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, ZONE_GRANTS
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -205,7 +206,7 @@ async def test_one_deletion_among_1000_admitted_namespaces_writes_one_grant(worl
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("seed", repeated(range(20), first=range(5)))
 async def test_a_grant_has_exactly_the_waiting_records_of_its_own_namespace(world: World, seed: int) -> None:
     """Each value names the namespace that wrote it by its uid. Namespaces end and begin again, and delays restart."""
     chance, uids, items, entries = random.Random(seed), {"a": "a", "b": "b"}, {}, {}  # noqa: S311

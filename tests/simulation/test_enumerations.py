@@ -10,7 +10,7 @@ from tests.simulation.enumerations.worlds import AT_ONE_NAME, FAULTS, SUBJECTS, 
 from tests.simulation.story import Step, Story
 from tests.simulation.test_seeds import play
 
-FIRST = 11
+FIRST = 3
 
 
 @pytest.mark.parametrize("subject", SUBJECTS)

@@ -21,6 +21,7 @@ from hypothesis.stateful import (
 )
 
 from core_controller.zoneunit.snapshot import LedgerLimits
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -314,7 +315,7 @@ def test_the_invariants_hold_in_every_history() -> None:
 
 @pytest.mark.slow
 @pytest.mark.spec("CORE-ZU-015", "CORE-RT-025")
-@pytest.mark.parametrize("seed", range(300 if DEEP else 12))
+@pytest.mark.parametrize("seed", repeated(range(300 if DEEP else 12), first=range(4)))
 async def test_the_settled_state_does_not_depend_on_the_order(seed: int) -> None:
     """Claims, classes, Zones and namespaces in two orders, seen piecemeal: the same owners, the same verdicts."""
     chance = random.Random(seed)  # noqa: S311 - a test

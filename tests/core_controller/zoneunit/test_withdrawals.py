@@ -6,6 +6,7 @@ import orjson
 import pytest
 
 from core_controller.zoneunit.snapshot import LedgerLimits
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
@@ -122,7 +123,7 @@ async def test_a_deleted_child_gets_no_new_delegation() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(40))
+@pytest.mark.parametrize("seed", repeated(range(40), first=[*range(10), 24, 31]))
 async def test_no_delegation_outlives_its_hosted_zone_with_crashes_and_old_caches(seed: int) -> None:
     dice = random.Random(seed)  # noqa: S311 — a seeded test
     world = prepared(World(LedgerLimits(inline=seed % 2)))

@@ -6,6 +6,7 @@ from datetime import timedelta
 import orjson
 import pytest
 
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -159,7 +160,7 @@ class Lives:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", repeated(range(12), first=[*range(4), 5, 9]))
 async def test_no_age_of_slices_costs_a_record_set_that_lives(seed: int) -> None:
     lives = Lives(seed)
     await lives.run()

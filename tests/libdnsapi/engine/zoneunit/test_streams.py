@@ -5,6 +5,7 @@ from random import Random
 
 import pytest
 
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._zone.model.state import UnitState
@@ -87,7 +88,7 @@ async def test_an_edit_that_always_just_misses_the_budget_does_not_hold_up_statu
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(25))
+@pytest.mark.parametrize("seed", repeated(range(25), first=range(8)))
 async def test_a_stream_with_restarts_and_failures_ends_with_the_last_values(seed: int) -> None:
     random, wanted = Random(seed), {"n0": "192.0.2.1"}  # noqa: S311 — seeded
     world = await with_slice(a("n0"))
