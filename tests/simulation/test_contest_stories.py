@@ -277,3 +277,41 @@ def test_a_record_stays_for_a_refused_successor_that_goes_with_its_crd(refuser: 
         s.tenants.delete("team-a/www-cname")
         s.time.wait(400)
         assert "192.0.1.1" not in [record.value for record in s.world.zone.records.values()]
+
+
+@pytest.mark.parametrize("deletion", ["delete", "delete_at_once"])
+def test_a_deletion_whose_call_was_lost_is_not_repeated_if_another_namespace_has_come(deletion: str) -> None:
+    with Simulation("cloudflare", protected=True) as s:
+        publish(s, "www")
+        s.provider.lose_call("write")
+        getattr(s.tenants, deletion)(WWW)
+        s.time.wait(2)
+        s.owner.end_wait()
+        s.time.wait(5)
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.time.wait(120)
+        assert answers(s) == NEW
+        assert all(content for _, content in s.world.judge.ownership.history[key("www", "A")])
+
+
+def test_a_record_that_had_to_go_is_not_put_back_for_the_refused_successor() -> None:
+    with Simulation("ids-only", protected=True) as s:
+        publish(s, "www")
+        s.provider.refuse("www", 100)
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.tenants.delete_at_once(WWW)
+        s.time.wait(250)
+        assert answers(s) != OLD
+
+
+def test_a_cname_stays_for_an_address_whose_object_name_is_still_in_use() -> None:
+    with Simulation("google", protected=True) as s:
+        s.tenants.create("team-a", "www", "CNAME")
+        publish(s, "api")
+        s.provider.lose_call("write")
+        s.tenants.edit("team-a/api-a", series=2)
+        s.time.wait(1)
+        s.tenants.recreate("team-a/api-a", "www")
+        s.tenants.replace("team-a/www-cname", "AAAA")
+        s.time.wait(700)  # the lost edit is not repeated, so it may arrive for ten minutes
+        assert answers(s) == NEW

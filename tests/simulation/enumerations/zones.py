@@ -36,7 +36,10 @@ LIVES = (
 )
 EVENTS = (
     # its beginning and its end
-    ([step("owner.pause")], [step("owner.resume")]),
+    (
+        [step("owner.pause"), step("time.wait", 15), step("owner.edit_class", tags={"cost": "a"})],
+        [step("owner.resume")],
+    ),
     ([step("machine.lose_webhook", 400)], []),
     ([step("machine.kill", "core", down_for=400)], []),
     ([step("machine.kill", "engine", down_for=400)], []),

@@ -187,9 +187,16 @@ def _may_wait(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         return False
     if claim.is_held:
         return not claim.is_preview and "heldDeletions" in objects.zone["status"]
-    others = (new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and new is not claim)
+    others = (new for new in objects.at(claim.key.name) if new is not claim and _may_be_awaited(claim, new, objects))
     successors = (new for new in others if new.key.group == claim.key.group or ownership.excludes(new.key, claim.key))
     return objects.zone_deleted_at == inf and any(not new.deleting for new in successors)
+
+
+def _may_be_awaited(old: Claim, new: Claim, objects: Objects) -> bool:
+    """A moved address waits for another namespace until the other addresses of its name move too."""
+    staying = (claim for claim in objects.at(old.key.name) if claim.placed_at < inf and not claim.deleting)
+    is_kept_out = any(claim.namespace == old.namespace and claim.shares_clients_with(new) for claim in staying)
+    return new.namespace == old.namespace or (is_kept_out and _annotation(old.document, "move-to") == new.namespace)
 
 
 def _follows_a_deletion(claim: Claim, objects: Objects) -> bool:

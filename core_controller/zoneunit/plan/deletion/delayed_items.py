@@ -120,7 +120,8 @@ def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem) 
     if item.replaced_by:
         return delayed(snapshot, _waiting(name, place, item))
     if item.is_leaving:
-        goes = not is_paused(snapshot) and not (is_awaited and place.cause == WaitCause.CONFIRMATION)
+        can_stop = place.cause in {WaitCause.CONFIRMATION, WaitCause.LOST_ANSWER}
+        goes = not is_paused(snapshot) and not (is_awaited and can_stop)
     else:
         goes = is_due(snapshot, item) and not is_awaited
     if goes and not _has_refused_sibling(name, item):

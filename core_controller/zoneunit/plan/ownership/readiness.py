@@ -59,7 +59,7 @@ def ready_successor(name: NameState, place: PlacedItem, successors: Sequence[Cla
             ready[key] = stored
         elif is_served(name.placement.planned(place.ref, key)):
             ready[key] = place
-        elif _is_needed_member(name.decisions[key]):
+        elif _is_needed_member(name.decisions[key]) or _is_on_its_way(name.decisions[key], place):
             return None
     far = [key for key, each in ready.items() if each.ref != place.ref]
     return None if may_be_missed(ready.values(), place) else min(far or ready, default=None)
@@ -85,6 +85,12 @@ def core_refuses(name: NameState, new: ClaimFacts) -> bool:
 def _is_needed_member(decision: ClaimDecision) -> bool:
     """Return True for a member that has not lost its place to another. Without it, the others would get its traffic."""
     return bool(decision.facts.claim.spec.set_identifier) and decision.owner is None
+
+
+def _is_on_its_way(decision: ClaimDecision, old: PlacedItem) -> bool:
+    """Return True if a successor lacks only its key or its finalizer, and the old record can still wait for that."""
+    lacks_key = bool(decision.facts.placed) and not decision.facts.own_places
+    return (lacks_key or decision.awaits_finalizer) and not (old.item and old.item.is_leaving)
 
 
 def _is_recreated(facts: ClaimFacts) -> bool:

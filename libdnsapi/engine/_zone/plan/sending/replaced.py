@@ -31,8 +31,19 @@ def with_old_contents(batch: Sequence[ChangeGroup], state: UnitState, snapshot: 
 
 def store_replaced(state: UnitState, batch: Iterable[ChangeGroup]) -> UnitState:
     """Return the state with the record sets that a batch replaces, for a rollback. An item has one at most."""
-    records = (*state.replaced_records, *(each for group in batch for each in group.replaced))
-    return state.model_copy(update={"replaced_records": tuple({each.key: each for each in records}.values())})
+    records = {old.key: old for old in state.replaced_records}
+    for group in batch:
+        for old in state.replaced_records:
+            if _deletes(group, old):
+                records.pop(old.key, None)
+        records.update((old.key, old) for old in group.replaced)
+    return state.model_copy(update={"replaced_records": tuple(records.values())})
+
+
+def _deletes(group: ChangeGroup, old: ReplacedRecord) -> bool:
+    """Return True if a change deletes a saved record set. Its empty place then says nothing about an earlier call."""
+    changes = set_changes(group) if group.name == old.name else ()
+    return any(change.key.type == old.type and change.new is None and change.leaver for change in changes)
 
 
 def usable_replaced(snapshot: ZoneSnapshot) -> Mapping[ObjectKey, ReplacedRecord]:
@@ -92,7 +103,7 @@ def _can_come_back(old: RecordSet, new: RecordSet | None) -> bool:
 
 def _tried(group: ChangeGroup, state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ReplacedRecord]:
     """Yield the stored old contents at the group's name, updated with this attempt to restore or replace them."""
-    for old in (each for each in state.replaced_records if each.name == group.name):
+    for old in (each for each in state.replaced_records if each.name == group.name and not _deletes(group, each)):
         if group.puts_back:
             yield old.model_copy(update={"put_backs": old.put_backs + 1, "put_back_at": snapshot.now})
         else:
