@@ -76,7 +76,7 @@ class Excuse(Enum):
     MEMBERS_CONFLICT_IN_PAUSE = "A member conflicts with what a pause holds back."
     OWN_SUCCESSOR_FIRST = "A successor in the record's own namespace replaces it, whoever else waits for the name."
     NAME_STILL_TAKEN = "No record stays for another namespace's RecordSet that a third one keeps out."
-    ORDER_BEFORE_GAP = "A record that must go at once does not wait for another namespace's RecordSet that is blocked."
+    ORDER_BEFORE_GAP = "A record that must go at once does not wait for a blocked hand-over between namespaces."
     KEPT_GOES_WITH_ZONE = "A confirmed deletion of the Zone also takes its kept records."
     GAP_BEFORE_FREEZE = "A frozen follower still gets the copy that keeps a name answering."
 

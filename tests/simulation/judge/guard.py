@@ -20,6 +20,7 @@ class GuardJudge:
         self._deleted_at = dict[Key, float]()
         """A record set counts once, also if its deletion takes several calls, or if it came back and went again."""
         self._tokens = set[str]()
+        self._status: Document = {}
 
     def written(self, parts: Iterable[KeyWrite]) -> None:
         new = {part.key: part.write.sent_at for part in parts if part.is_unconfirmed_deletion}
@@ -33,6 +34,7 @@ class GuardJudge:
         if gone:
             self._deleted_at.clear()
         status = unit.get("status", {})
+        is_new, self._status = status != self._status, status
         hold = status.get("zone", {}).get("heldDeletions")
         held = status.get("provider", {}).get("state", {}).get("deletionGuard", {}).get("held", ())
         # The owner may have read a token at once, so it cannot stand for a later deletion.
@@ -44,4 +46,4 @@ class GuardJudge:
             keys = (f"{claim.namespace}/{name}" for name in claim.item_names or [claim.name])
             claim.is_held = claim.leaves and any(sha256(key.encode()).hexdigest()[:8] in held for key in keys)
             claim.held_since = min(claim.held_since, self._objects.now) if claim.is_held else inf
-            claim.was_held |= claim.is_held
+            claim.was_held |= claim.is_held and is_new  # an old status may be about an earlier RecordSet

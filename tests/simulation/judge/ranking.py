@@ -32,6 +32,14 @@ def is_outranked(part: KeyWrite, old: Claim, new: Claim) -> bool:
     )
 
 
+def has_lost_name(part: KeyWrite, old: Claim, new: Claim) -> bool:
+    """Return True if a record must go at once, and another namespace had its name before its own asked again."""
+    owners = (claim for claim in part.objects.at(new.key.name) if claim.placed_at < new.real_since)
+    rivals = (claim for claim in owners if claim.namespace != new.namespace and not claim.deleting)
+    is_kept_out = new.placed_at == inf and any(_excludes(part, rival, new) for rival in rivals)
+    return Excuse.ORDER_BEFORE_GAP.covers(is_kept_out and _must_go(part, old))
+
+
 def _has_older_rival(part: KeyWrite, old: Claim, new: Claim) -> bool:
     """Return True if the name is promised to an older claim that excludes this one, and still waits for a delay."""
     claims = part.objects.at(old.key.name)

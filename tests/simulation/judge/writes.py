@@ -9,7 +9,7 @@ from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names, markers_at
 from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects, Version, is_copy
 from tests.simulation.judge.ownership import Ownership, content
-from tests.simulation.judge.ranking import is_outranked
+from tests.simulation.judge.ranking import has_lost_name, is_outranked
 from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.records import Key, at, beside, misfits
 from tests.simulation.world.zone import Write
@@ -256,6 +256,7 @@ class KeyWrite:
         return (
             Excuse.GAP_AT_THE_END.covers(is_open and is_ending)
             or any(is_outranked(self, old, new) for old in foreign)
+            or any(has_lost_name(self, old, new) for old in olds if old not in foreign)
             or Excuse.GAP_BETWEEN_NAMESPACES.covers(is_passed_over)
             or Excuse.MEMBERS_DELETED_UNSEEN.covers(self.key.member and self._had_other_members())
         )
