@@ -22,6 +22,7 @@ from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.pacing.edits import EditCollector
 from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES
 from core_controller.zoneunit.reconciler import DirtyNames
+from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._adoption import is_preview
@@ -258,7 +259,12 @@ def _same_metadata(old: RecordSet, new: RecordSet) -> bool:
 
 
 def _record_sets_see_the_same(old: Zone, new: Zone) -> bool:
-    annotations = (ALLOW_RETAIN_ANNOTATION, KEEP_RECORDS_ANNOTATION, ALLOW_ADOPTION_ANNOTATION)
+    annotations = (
+        ALLOW_RETAIN_ANNOTATION,
+        KEEP_RECORDS_ANNOTATION,
+        ALLOW_ADOPTION_ANNOTATION,
+        CHOSEN_DELETIONS_ANNOTATION,
+    )
     return (
         old.metadata.generation == new.metadata.generation
         and old.metadata.uid == new.metadata.uid

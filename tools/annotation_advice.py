@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
+from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, ORPHANED_LABEL, PIPELINE_LABEL
@@ -35,6 +36,12 @@ ANNOTATIONS: dict[str, Marking] = {
         "the token in `status.heldDeletions`",
         "Confirms exactly the deletions that were held when the token was issued. `kubectl dns confirm` sets it.",
     ),
+    CHOSEN_DELETIONS_ANNOTATION: Marking(
+        "Zone",
+        "times, each with the ids of confirmed and of released deletions",
+        "Confirms some deletions, and lets others leave a hold with a new delay. It has no effect on later deletions. "
+        "`kubectl dns confirm` sets it for `--only` and `--release-rest`.",
+    ),
     names.END_DELAY_ANNOTATION: Marking(
         "Zone",
         "`status.waitingDeletions.newestSince`, or `NAME=TIME`, separated by commas",
@@ -42,7 +49,7 @@ ANNOTATIONS: dict[str, Marking] = {
     ),
     names.KEEP_RECORDS_ANNOTATION: Marking(
         "Zone",
-        "uids of deleted RecordSets and a time, separated by commas",
+        "uids of deleted RecordSets, and a time or ids of deletions, separated by commas",
         "These RecordSets go, and their records stay at the provider, unmanaged. It needs no `allow-retain`. "
         "The time keeps the records that began to wait until then. A protected Zone reserves each for its namespace. "
         "`kubectl dns keep` sets it and removes it when they are gone.",

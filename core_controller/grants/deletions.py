@@ -1,7 +1,7 @@
 """Picks the deleted records that a ZoneGrant shows from the ledger. Pure."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from datetime import datetime
 from typing import NamedTuple
 
@@ -43,7 +43,12 @@ def deletions_in(ledger: ZoneUnit | ZoneUnitSlice) -> dict[str, tuple[Deletion, 
 
 
 def shown(
-    deletions: Iterable[Deletion], provider: ProviderRef, namespace_created: datetime | None, *, held: bool
+    deletions: Iterable[Deletion],
+    provider: ProviderRef,
+    namespace_created: datetime | None,
+    chosen_at: Container[datetime] = (),
+    *,
+    held: bool,
 ) -> GrantDeletions | None:
     """Return what a namespace may see of the deletions under its name, or None if that is nothing.
 
@@ -57,7 +62,7 @@ def shown(
     for one in sorted(own.values(), reverse=True)[:MAX_DELETIONS]:
         if len(one.document) <= room:
             room -= len(one.document)
-            records.append(_record(one, held=held))
+            records.append(_record(one, held=held and one.deleted_at not in chosen_at))
     return GrantDeletions(provider=provider, records=tuple(records), omitted=len(own) - len(records)) if own else None
 
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable
 from core_controller.zoneunit.caches import BY_CLAIM, CoreCaches
 from core_controller.zoneunit.neighbours import Mark
 from core_controller.zoneunit.snapshot import ObjectUsage
+from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.recordset import RecordSet
@@ -84,7 +85,8 @@ def _decides_due(found: Zone | ZoneUnit | None) -> tuple[object, ...]:
     if found is None:
         return ()
     target = found.status.zone if isinstance(found, ZoneUnit) else None
-    notes = map(found.metadata.annotations.get, (END_DELAY_ANNOTATION, PAUSED_ANNOTATION, RESTORE_ANNOTATION))
+    names = (CHOSEN_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION, PAUSED_ANNOTATION, RESTORE_ANNOTATION)
+    notes = map(found.metadata.annotations.get, names)
     return (*notes, target is not None and target.held_deletions is not None)
 
 

@@ -5,12 +5,14 @@ import sys
 import click
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.confirmation.deletions import read_only
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
 from kubectl_dns.keeping import manifests, selection, waiting
 from kubectl_dns.keeping.release import release
 from kubectl_dns.keeping.selection import Hold
 from kubectl_dns.objects import claims, ledgers, rivals, sharing, unclaimed, zone_facts
+from kubectl_dns.objects.choices import ONLY_HELP
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
@@ -27,13 +29,21 @@ PAUSED = (
 
 @click.command
 @click.argument("zone", metavar="[NAMESPACE/]ZONE", type=ZONE)
+@click.option("--only", multiple=True, metavar="NAMESPACE|NAME", help=ONLY_HELP)
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @click.option("--dry-run", is_flag=True, help="Only print the manifests.")
 @click.option("--all", "everything", is_flag=True, help="List all record sets.")
 @click.option("--timeout", default="3m", show_default=True, help="How long to wait for each step, such as 90s.")
 @connected
-def command(
-    connection: ConnectionOptions, *, zone: str, yes: bool, dry_run: bool, everything: bool, timeout: str
+def command(  # noqa: PLR0913 — one argument an option
+    connection: ConnectionOptions,
+    *,
+    zone: str,
+    only: tuple[str, ...],
+    yes: bool,
+    dry_run: bool,
+    everything: bool,
+    timeout: str,
 ) -> int:
     """Keep the records of a Zone's held deletions at the provider. Their RecordSets are removed.
 
@@ -54,11 +64,13 @@ def command(
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
         hold = selection.find(cluster, key, patience)
+        if only:
+            hold = selection.narrow_hold(cluster, hold, read_only(only, hold.zone))
         for remark in manifests.blocked_remarks(hold):
             output.say(remark)
         number = len(hold.record_sets) + hold.gone.count
         if not number and not hold.others:
-            _say_nothing_is_held(hold)
+            _say_nothing_is_held(hold, only)
             return ExitCode.DONE
         _check_zone(cluster, hold)
         _check_names(cluster, hold)
@@ -98,7 +110,7 @@ def _check_names(cluster: Cluster, hold: Hold) -> None:
 def _keep(cluster: Cluster, hold: Hold, patience: float) -> int:
     """Keep the held records, and return the exit code. Waiting records come first, because they may become due."""
     key, uids = claims.key_of(hold.zone), {one["metadata"]["uid"] for one in hold.record_sets}
-    entries = uids | {hold.gone.since} if hold.gone.count else uids
+    entries = uids | hold.gone.entries
     # Afterwards, only a reservation in the ledger tells a kept record from a deleted one.
     ended = 0 if hold.reserves and not hold.gone.unseen else waiting.ended(cluster, key, hold.gone)
     if left := waiting.keep(cluster, key, hold.gone, patience) or release(cluster, key, entries, patience):
@@ -117,7 +129,10 @@ def _keep(cluster: Cluster, hold: Hold, patience: float) -> int:
     return ExitCode.NO if lost or ended else ExitCode.DONE
 
 
-def _say_nothing_is_held(hold: Hold) -> None:
+def _say_nothing_is_held(hold: Hold, only: tuple[str, ...]) -> None:
+    if only:
+        output.say(f"No deletions of {', '.join(only)} are held or waiting, so nothing was kept.")
+        return
     zone = "/".join(claims.key_of(hold.zone))
     output.say(f"No deletions are held for a confirmation in Zone {zone}, so nothing was kept.")
     if (hold.zone.get("status") or {}).get("waitingDeletions"):

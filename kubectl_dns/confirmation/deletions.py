@@ -9,6 +9,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.keeping import selection
 from kubectl_dns.objects import claims, ledgers, unclaimed, waiting, zone_facts
+from kubectl_dns.objects.choices import Only
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -41,7 +42,7 @@ def read(cluster: Cluster, zone: Document, name: str) -> Deletions:
     needs_ledger = is_restored or zone_facts.delays_deletions(zone)
     ledger = ledgers.readable(cluster, key) if needs_ledger else None
     if name and zone_facts.held_deletions(zone):
-        hint = "Apply the RecordSets that you want to keep, then run this command without NAME."
+        hint = f"To confirm only this name, run: kubectl dns confirm {'/'.join(key)} --only {name}"
         raise CommandError("this Zone holds its deletions, and they are confirmed together", hint, code=ExitCode.NO)
     found = _delayed(zone, ledger, _relative(name, zone) if name else "")
     if is_restored:
@@ -81,6 +82,13 @@ def _requested(ledger: Ledger) -> Iterator[Document]:
     """Yield the deletions that a ledger asks for. After a restore, they can lack a deleted RecordSet."""
     deleting = (item for item, _ in ledger.pairs() if state_of(item) is ItemState.DELETING)
     return (ledger.as_claim(item) for item in deleting if not delay_in(item))
+
+
+def read_only(texts: Sequence[str], zone: Document) -> Only:
+    """Read the values of `--only`. A namespace has no dot."""
+    if "" in texts:
+        raise CommandError("--only is empty", "Write a namespace or a full name.")
+    return Only([one for one in texts if "." not in one], [_relative(one, zone) for one in texts if "." in one])
 
 
 def _relative(text: str, zone: Document) -> str:

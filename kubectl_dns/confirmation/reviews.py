@@ -6,10 +6,13 @@ from dataclasses import dataclass
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.confirmation import deletions
 from kubectl_dns.confirmation.deletions import Deletions
+from kubectl_dns.confirmation.parts import Part
 from kubectl_dns.keeping import selection, unsaved
 from kubectl_dns.objects import claims, followers, ledgers, waiting, zone_facts
-from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.choices import count_namespaces, list_namespaces
+from kubectl_dns.objects.claimed_record import DUE_AT, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.output import count
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import WarningReason
 
@@ -46,6 +49,22 @@ def confirmation(cluster: Cluster, key: ZoneKey, name: str) -> Confirmation:
     return Confirmation(going, claims.records(going.record_sets, claims.domains([zone])), notes)
 
 
+def review_part(zone: Document, part: Part) -> Confirmation:
+    """Describe what confirming a part of a Zone's deletions does."""
+    going = Deletions(len(part.confirmed), part.token, None, [*part.confirmed.values()])
+    notes = [*_notes(going, zone), *unsaved.warning([*going.record_sets, *part.released.values()], zone, "confirming")]
+    if part.released:
+        released = list_namespaces(part.released.values())
+        notes.append(f"Released, and deleted after the Zone's delay (at least five minutes from now): {released}.")
+    elif not part.confirmed:
+        notes.append("No deletion can be released.")
+    if part.still_held:
+        notes.append(f"Still held afterwards: {count(part.still_held, 'deletion')}.")
+    if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
+        notes.append("Deletions from a backup cannot be chosen or released. See `kubectl dns restore`.")
+    return Confirmation(going, claims.records(going.record_sets, claims.domains([zone])), notes)
+
+
 def resumption(cluster: Cluster, key: ZoneKey) -> Resumption:
     """Read what waits in a paused Zone. The right to read the Zone is not needed."""
     zone, effect = claims.readable_zone(cluster, key), "Waiting changes are sent to the provider."
@@ -72,7 +91,21 @@ def _next_steps(cluster: Cluster, leader: ZoneKey) -> Iterator[str]:
             )
 
 
+def _name_namespaces(going: Deletions, zone: Document) -> Iterator[str]:
+    if going.record_sets:
+        yield f"Deletions by namespace: {list_namespaces(going.record_sets)}."
+    if delayed := list_namespaces(one for one in going.record_sets if one.get(DUE_AT)):
+        yield f"Confirming ends the deletion delay of: {delayed}."
+    if going.since:
+        held = zone["status"]["heldDeletions"]
+        if len(going.record_sets) < going.count and (summary := zone_facts.sum_up_hold(zone)):
+            yield f"The list is incomplete. The Zone holds deletions of {summary}."
+        if max(held.get("namespaceCount", 0), len(count_namespaces(going.record_sets))) > 1:
+            yield f"To confirm only some, run: kubectl dns confirm {'/'.join(claims.key_of(zone))} --only NAMESPACE"
+
+
 def _notes(going: Deletions, zone: Document) -> Iterator[str]:
+    yield from _name_namespaces(going, zone)
     yield from going.notes
     if len(going.record_sets) > going.count:
         yield (

@@ -4,6 +4,7 @@ from typing import Any
 
 from kubectl_dns.exports.selection import unpublished
 from kubectl_dns.objects.claims import Document
+from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import (
     CLOUDFLARE_PROVIDER,
@@ -25,6 +26,7 @@ KEPT = ("labels", "annotations")
 """The metadata fields that a manifest keeps, besides name and namespace."""
 PASSING = {
     "kubectl.kubernetes.io/last-applied-configuration",
+    CHOSEN_DELETIONS_ANNOTATION,
     DS_REMOVED_ANNOTATION,
     END_DELAY_ANNOTATION,
     CONFIRM_ADOPTIONS_ANNOTATION,

@@ -405,6 +405,8 @@ check|-h||Show this message and exit.
 check|--help||Show this message and exit.
 confirm|0|zone|
 confirm|1|name|
+confirm|--only|text|Only the deletions of this namespace, of namespaces such as 'pr-*', or at this full name. Can be repeated.
+confirm|--release-rest||Release the other held deletions. They go after a new delay.
 confirm|--yes||Do not ask for confirmation; requires --held or NAME.
 confirm|--held|text|The token that --dry-run has shown.
 confirm|--dry-run||Only list the deletions.
@@ -425,6 +427,7 @@ confirm|--request-timeout|text|How long to wait for one request, such as 30s.
 confirm|-h||Show this message and exit.
 confirm|--help||Show this message and exit.
 keep|0|zone|
+keep|--only|text|Only the deletions of this namespace, of namespaces such as 'pr-*', or at this full name. Can be repeated.
 keep|--yes||Do not ask for confirmation.
 keep|--dry-run||Only print the manifests.
 keep|--all||List all record sets.

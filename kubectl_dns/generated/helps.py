@@ -846,6 +846,10 @@ Usage: kubectl dns confirm [OPTIONS] [NAMESPACE/]ZONE [NAME]
   name such as www.example.com, it ends only the delay of that name, and no
   hold.
 
+  With --only, the other deletions stay held. With --release-rest, they wait
+  the Zone's delay again, at least five minutes, and then go. The token of
+  these forms stays valid while others delete, and later deletions stay held.
+
   The list shows the values of the RecordSets. Unless the Zone is protected, a
   record that somebody has edited at the provider is deleted too.
 
@@ -853,6 +857,11 @@ Usage: kubectl dns confirm [OPTIONS] [NAMESPACE/]ZONE [NAME]
   deletions that --dry-run has shown.
 
 Options:
+  --only NAMESPACE|NAME          Only the deletions of this namespace, of
+                                 namespaces such as 'pr-*', or at this full
+                                 name. Can be repeated.
+  --release-rest                 Release the other held deletions. They go
+                                 after a new delay.
   --yes                          Do not ask for confirmation; requires --held
                                  or NAME.
   --held TOKEN                   The token that --dry-run has shown.
@@ -897,6 +906,9 @@ Usage: kubectl dns keep [OPTIONS] [NAMESPACE/]ZONE
   record became due first; 4 timed out.
 
 Options:
+  --only NAMESPACE|NAME        Only the deletions of this namespace, of
+                               namespaces such as 'pr-*', or at this full
+                               name. Can be repeated.
   --yes                        Do not ask for confirmation.
   --dry-run                    Only print the manifests.
   --all                        List all record sets.

@@ -41,10 +41,10 @@ def release(cluster: Cluster, key: ZoneKey, uids: Collection[str], patience: flo
         time.sleep(max(PAUSE_SECONDS, time.monotonic() - began))  # long lists are expensive for the API server
 
 
-def add_to_request(cluster: Cluster, zone: Document, entry: str) -> None:
-    """Add a missing entry to the `keep-records` annotation, unless the Zone has changed. `release` removes it."""
-    if entry not in _listed(zone):
-        _annotate(cluster, zone, _listed(zone) | {entry})
+def add_to_request(cluster: Cluster, zone: Document, entries: frozenset[str]) -> None:
+    """Add missing entries to the `keep-records` annotation, unless the Zone has changed. `release` removes them."""
+    if not entries <= _listed(zone):
+        _annotate(cluster, zone, _listed(zone) | entries)
 
 
 def _listed(zone: Document) -> frozenset[str]:
@@ -52,8 +52,12 @@ def _listed(zone: Document) -> frozenset[str]:
 
 
 def _annotate(cluster: Cluster, zone: Document, uids: Collection[str]) -> bool:
-    """Set the `keep-records` annotation. Return False if the Zone has changed: another run may have added uids."""
-    annotations = {KEEP_RECORDS_ANNOTATION: ",".join(sorted(uids)) or None}
+    return annotate_unchanged(cluster, zone, KEEP_RECORDS_ANNOTATION, ",".join(sorted(uids)))
+
+
+def annotate_unchanged(cluster: Cluster, zone: Document, name: str, value: str) -> bool:
+    """Set or remove an annotation. Return False if the Zone has changed: another run may have added entries."""
+    annotations = {name: value or None}
     metadata = {"resourceVersion": zone["metadata"].get("resourceVersion"), "annotations": annotations}
     try:
         patch(cluster, "zones", claims.key_of(zone), {"metadata": metadata})

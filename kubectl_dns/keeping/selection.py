@@ -8,6 +8,7 @@ from kubectl_dns.client.cluster import Cluster, conditions
 from kubectl_dns.keeping.waiting import Waiting
 from kubectl_dns.keeping.waiting import find as find_waiting
 from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.choices import Only
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.waiting import beside
 from kubectl_dns.terminal import output
@@ -80,9 +81,15 @@ def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
         time.sleep(PAUSE_SECONDS)
 
 
-def _gone(cluster: Cluster, zone: Document, listed: Sequence[Document]) -> Waiting:
+def narrow_hold(cluster: Cluster, hold: Hold, only: Only) -> Hold:
+    """Return the chosen part of a hold."""
+    record_sets, blocked = (list(filter(only.covers, each)) for each in (hold.record_sets, hold.blocked))
+    return Hold(hold.zone, record_sets, 0, blocked, _gone(cluster, hold.zone, hold.record_sets, only))
+
+
+def _gone(cluster: Cluster, zone: Document, listed: Sequence[Document], only: Only | None = None) -> Waiting:
     """Return the waiting records. Without protection, none has a delay, and some still have their RecordSet."""
-    found = find_waiting(cluster, zone)
+    found = find_waiting(cluster, zone, only)
     if zone_facts.is_protected(zone):
         return found
     return replace(found, record_sets=beside(listed, found.record_sets), immediate=())

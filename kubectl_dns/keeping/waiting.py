@@ -8,7 +8,10 @@ from datetime import datetime
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.keeping.release import PAUSE_SECONDS, add_to_request
 from kubectl_dns.objects import claims, ledgers, zone_facts
+from kubectl_dns.objects.choices import NEEDS_LEDGER, Only
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api._chosen_deletions import identify_deletion
 from libdnsapi.api._deletion_delay import IMMEDIATE, MOVED_SEPARATOR, WITHDRAWAL
 from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of, successor_of
 from libdnsapi.api.names import API_VERSION
@@ -25,6 +28,13 @@ class Waiting:
     """When the newest record began to wait. A request to keep records with this time covers no later deletion."""
     immediate: Sequence[ZoneKey] = ()
     """The RecordSets whose authors wanted no delay."""
+    ids: frozenset[str] = frozenset()
+    """The ids of the deletions, if only these are to be kept."""
+
+    @property
+    def entries(self) -> frozenset[str]:
+        """The entries of `keep-records` that keep these records."""
+        return self.ids or frozenset([self.since] if self.count else [])
 
     @property
     def count(self) -> int:
@@ -32,27 +42,30 @@ class Waiting:
         return len(self.record_sets) + self.unseen
 
 
-def find(cluster: Cluster, zone: Document) -> Waiting:
+def find(cluster: Cluster, zone: Document, only: Only | None = None) -> Waiting:
     """Return the records that wait for their deletion, held or not."""
     if not zone_facts.is_protected(zone) and not _status(zone):
         return Waiting()
     if (ledger := _ledger(cluster, claims.key_of(zone))) is None:
+        if only:
+            raise CommandError(NEEDS_LEDGER)
         said = _status(zone)
         return Waiting(unseen=said.get("count", 0), since=said.get("newestSince", ""))
-    items = _waiting(ledger)
+    items = [item for item in _waiting(ledger) if only is None or only.covers(ledger.as_claim(item))]
+    ids = frozenset(map(_identify, items if only else ()))
     since = max((item["waitingSince"] for item in items), key=datetime.fromisoformat, default="")
     immediate = [
         claims.key_of(_as_record_set(ledger, item)) for item in items if fields_of(item).skips_delay == IMMEDIATE
     ]
-    return Waiting([_as_record_set(ledger, item) for item in items], since=since, immediate=immediate)
+    return Waiting([_as_record_set(ledger, item) for item in items], since=since, immediate=immediate, ids=ids)
 
 
 def keep(cluster: Cluster, key: ZoneKey, waiting: Waiting, patience: float) -> int:
     """Ask core to keep these records. Return how many still wait after `patience` seconds."""
     until = time.monotonic() + patience
     while waiting.count and (zone := cluster.find("zones", key)) is not None:
-        add_to_request(cluster, zone, waiting.since)
-        if not (left := _left(cluster, zone, waiting.since)) or time.monotonic() > until:
+        add_to_request(cluster, zone, waiting.entries)
+        if not (left := _left(cluster, zone, waiting)) or time.monotonic() > until:
             return left
         time.sleep(PAUSE_SECONDS)
     return 0
@@ -73,14 +86,20 @@ def lost(cluster: Cluster, zone: Document, waiting: Waiting) -> list[Document]:
 def ended(cluster: Cluster, key: ZoneKey, waiting: Waiting) -> int:
     """Return how many records have stopped waiting since they were listed, for example during the prompt."""
     zone = cluster.find("zones", key) if waiting.count else None
-    return max(waiting.count - (_left(cluster, zone, waiting.since) if zone else 0), 0)
+    return max(waiting.count - (_left(cluster, zone, waiting) if zone else 0), 0)
 
 
-def _left(cluster: Cluster, zone: Document, since: str) -> int:
+def _left(cluster: Cluster, zone: Document, waiting: Waiting) -> int:
     if (ledger := _ledger(cluster, claims.key_of(zone))) is None:
         return int(_status(zone).get("count", 0))
-    asked = datetime.fromisoformat(since)
+    if waiting.ids:
+        return len(waiting.ids.intersection(map(_identify, _waiting(ledger))))
+    asked = datetime.fromisoformat(waiting.since)
     return sum(delay.since <= asked for delay in map(delay_in, _waiting(ledger)) if delay)
+
+
+def _identify(item: Document) -> str:
+    return identify_deletion(ledgers.owner(item), fields_of(item).waiting_since or "")
 
 
 def _status(zone: Document) -> Document:

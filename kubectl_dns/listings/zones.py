@@ -64,6 +64,7 @@ class ListedZone:
     """Why the provider cannot be read, or ""."""
     paused: bool
     held: int
+    held_namespaces: str
     waiting: int
     dnssec: zone_facts.ZoneSigning | None
     """None if its signing is not watched."""
@@ -150,6 +151,7 @@ def _listed(zone: Document, counts: Counter[State], delegated: bool | None) -> L
         unread=zone_facts.why_unread(zone),
         paused=zone_facts.is_paused(zone),
         held=zone_facts.held_deletions(zone),
+        held_namespaces=zone_facts.sum_up_hold(zone),
         waiting=zone_facts.waiting_deletions(zone),
         dnssec=zone_facts.signing(zone),
         following=followers.progress(zone),

@@ -112,7 +112,7 @@ def _of(ledger: ledgers.Ledger) -> Iterator[Document]:
 
 def _left_over(ledger: ledgers.Ledger) -> Iterator[Document]:
     deleted_at = ledger.unit["metadata"].get("deletionTimestamp")
-    held = _held(ledger) if deleted_at else set()
+    held = find_held(ledger) if deleted_at else set()
     for item, stored in ledger.pairs():
         entry = stored | _HELD if ledgers.owner(item) in held else stored
         fields = fields_of(item)
@@ -131,12 +131,12 @@ def _left_over(ledger: ledgers.Ledger) -> Iterator[Document]:
             yield claim | {"status": status, UNCLAIMED: KEPT if fields.kept else ORPHANED}
 
 
-def _held(ledger: ledgers.Ledger) -> set[tuple[str, str]]:
+def find_held(ledger: ledgers.Ledger) -> set[tuple[str, str]]:
     """Return the keys of the items whose deletion is held, from the state of the deletion guard.
 
     The status entries of kept items do not show the hold while the Zone still has a RecordSet.
     """
-    from libdnsapi.api.meta import ObjectKey  # noqa: PLC0415 — slow imports that only a deleted ledger needs
+    from libdnsapi.api.meta import ObjectKey  # noqa: PLC0415 — slow imports that few commands need
     from libdnsapi.ledger._zone_size import short_hash  # noqa: PLC0415
 
     state = ledger.unit.get("status", {}).get("provider", {}).get("state") or {}

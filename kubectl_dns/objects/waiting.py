@@ -7,6 +7,7 @@ from kubectl_dns.objects import claims, ledgers, members
 from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, WAITING
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger
+from libdnsapi.api._chosen_deletions import read_choices
 from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of, successor_of
 from libdnsapi.api._waits import WAITS, WaitCause, delayed_for
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
@@ -26,7 +27,7 @@ _MESSAGES: dict[str, str] = {
 def of(ledger: Ledger) -> list[Document]:
     """Return a ledger's waiting records as deleted RecordSets. An item that moves to another key counts once."""
     found = {
-        (item["name"], item["type"], members.identifier(item)): _of_item(ledger, item, entry)
+        (item["name"], item["type"], members.identifier(item)): of_item(ledger, item, entry)
         for item, entry in ledger.pairs()
         if delay_in(item) and not entry.get("deletionCompleted")
     }
@@ -54,7 +55,8 @@ def since(claim: Document) -> datetime:
     return datetime.fromisoformat(claim["metadata"]["deletionTimestamp"])
 
 
-def _of_item(ledger: Ledger, item: Document, entry: Document) -> Document:
+def of_item(ledger: Ledger, item: Document, entry: Document) -> Document:
+    """Return an item with a delay as a deleted RecordSet."""
     claim, due = ledger.as_claim(item), ledgers.due_at(item)
     said, waits_for = ledgers.programmed(entry), entry.get("waitsFor")
     if cause := _cause(ledger, item):
@@ -99,9 +101,10 @@ def _programmed(cause: str, due: str, successor: str) -> Document:
 
 
 def _cause(ledger: Ledger, item: Document) -> WaitCause | None:
+    is_chosen = fields_of(item).waiting_since in read_choices(ledgers.annotations(ledger.unit))
     return delayed_for(
         unconfirmed=ledgers.is_unconfirmed(item),
         requested=state_of(item) is ItemState.DELETING,
         replaced=successor_of(item) is not None,
-        held=ledger.holds_deletions,
+        held=ledger.holds_deletions and not is_chosen,
     )

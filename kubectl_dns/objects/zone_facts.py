@@ -113,6 +113,14 @@ def is_paused(zone: Zone) -> bool:
     return bool((zone.get("status") or {}).get("paused")) or _annotation(zone, PAUSED_ANNOTATION) == "true"
 
 
+def sum_up_hold(zone: Zone) -> str:
+    """Return the namespaces of a hold as the status has them, such as `ci (30), shop (1)`, or ""."""
+    held = (zone.get("status") or {}).get("heldDeletions") or {}
+    named = [f"{one['name']} ({one['count']})" for one in held.get("namespaces", ())]
+    more = held.get("namespaceCount", 0) - len(named)
+    return ", ".join(named) + (f" and {more} more" if more > 0 else "")
+
+
 def held_deletions(zone: Zone) -> int:
     """Return how many deletions wait for a confirmation."""
     held = (zone.get("status") or {}).get("heldDeletions")

@@ -1,4 +1,10 @@
-"""A sentence that core and the provider controllers both say about held deletions."""
+"""Sentences that core and the provider controllers both say about held deletions."""
+
+
+def advise_choice(namespaces: int | None) -> str:
+    """Return the sentences to append if a hold has the deletions of several namespaces, or ""."""
+    advice = "To confirm only some, run `kubectl dns confirm ZONE --only NAMESPACE`."
+    return f" They belong to {namespaces} namespaces. {advice}" if (namespaces or 0) > 1 else ""
 
 
 def deleted_before(count: int | None) -> str:

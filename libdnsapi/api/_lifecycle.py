@@ -9,6 +9,8 @@ from datetime import datetime
 from enum import StrEnum
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
+from libdnsapi.api._deletion_delay import WITHDRAWAL
+
 if TYPE_CHECKING:
     from libdnsapi.api.dns.zoneunit import RecordSetItem
 
@@ -167,6 +169,13 @@ def successor_of(item: AnyItem) -> Successor | None:
     fields = _fields(item)
     namespace = fields.yields_to or fields.record_set_namespace
     return Successor(namespace, fields.replaced_by) if fields.replaced_by else None
+
+
+def can_be_chosen(item: AnyItem) -> bool:
+    """Return True if the Zone's owner may confirm or release an item's deletion apart from the others."""
+    fields = _fields(item)
+    is_handed_over = fields.replaced_by or fields.yields_to or fields.orphaned or fields.reserved
+    return not (fields.is_unconfirmed or is_handed_over or fields.skips_delay == WITHDRAWAL)
 
 
 def _fields(item: AnyItem) -> "RecordSetItem | ItemFields":

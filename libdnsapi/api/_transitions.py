@@ -130,6 +130,11 @@ def skip_delay(item: Item) -> Item:
     return _with(item, skips_delay=IMMEDIATE)
 
 
+def release_from_hold(item: Item, chosen_at: datetime) -> Item:
+    """Let a delay count from the owner's choice, by which the guard knows the item. Even an Immediate one now waits."""
+    return _with(item, waiting_since=chosen_at, skips_delay=None)
+
+
 def postpone(item: Item, due_at: datetime) -> Item:
     """Move the end of the delay."""
     return _with(item, deletion_due_at=due_at)

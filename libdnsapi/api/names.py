@@ -1,6 +1,6 @@
 """Group, annotations, labels, finalizers and tag keys of the API, exactly as they are written."""
 
-from libdnsapi.api import _certificates, _inventory
+from libdnsapi.api import _certificates, _chosen_deletions, _inventory
 
 GROUP = "dns.appthrust.io"
 VERSION = "v1alpha1"
@@ -72,6 +72,7 @@ COPIED_ANNOTATIONS = (
     REMOVE_MARKERS_ANNOTATION,
     _certificates.REMOVE_TOKENS_ANNOTATION,
     _inventory.LIST_UNMANAGED_ANNOTATION,
+    _chosen_deletions.CHOSEN_DELETIONS_ANNOTATION,
 )
 """The annotations that core copies from a Zone to its ZoneUnit. Core also copies their removal."""
 

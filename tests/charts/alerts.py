@@ -290,7 +290,8 @@ CASES: dict[str, Case] = {
         {f"route53_zone_held_deletions{{{_ZONE}}}": "0x10 1x90"},
         20,
         _IN_ZONE,
-        "Unusually many deletions in team/example wait for confirmation.",
+        "Unusually many deletions in team/example wait for confirmation. "
+        "If they belong to several namespaces, use `kubectl dns confirm --only`.",
         {f"route53_zone_held_deletions{{{_ZONE}}}": "0x16 1x3 0x90"},
     ),
     "DnsapiDnssecBroken": Case(

@@ -655,6 +655,30 @@ spec:
                         description: How many record sets were deleted without a confirmation in the ten minutes
                           before the hold. Absent if none.
                         format: int64
+                      namespaces:
+                        items:
+                          description: The held deletions of one namespace.
+                          properties:
+                            name:
+                              description: The namespace.
+                              type: string
+                            count:
+                              description: How many of its record sets are to be deleted.
+                              type: integer
+                              format: int64
+                          required:
+                          - name
+                          - count
+                          type: object
+                        maxItems: 20
+                        type: array
+                        description: The 20 namespaces with the most held deletions, the largest first. `kubectl
+                          dns confirm` lists all.
+                      namespaceCount:
+                        minimum: 1
+                        type: integer
+                        description: How many namespaces have held deletions.
+                        format: int64
                     required:
                     - count
                     - since

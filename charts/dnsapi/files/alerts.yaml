@@ -142,7 +142,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Unusually many deletions in {{ $labels.zone }} wait for confirmation."
+          summary: "Unusually many deletions in {{ $labels.zone }} wait for confirmation. If they belong to several namespaces, use `kubectl dns confirm --only`."
           runbook_url: RUNBOOKS/DnsapiDeletionsHeld.md
       - alert: DnsapiZonePaused
         # What a pod said last counts until its successor has looked at the zone: a rolling update does not begin anew.

@@ -10,6 +10,7 @@ from functools import lru_cache
 
 from libdnsapi.api import names
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
+from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION, drop_ids
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
@@ -61,6 +62,7 @@ KNOWN: Mapping[str, Known] = {
     names.RECONCILE_REQUEST_ANNOTATION: Known(_ZONE),
     names.PAUSED_ANNOTATION: Known(_ZONE, _BOOLEAN),
     names.CONFIRM_DELETIONS_ANNOTATION: Known(_ZONE),
+    CHOSEN_DELETIONS_ANNOTATION: Known(_ZONE),
     names.END_DELAY_ANNOTATION: Known(("Zone",)),
     names.KEEP_RECORDS_ANNOTATION: Known(("Zone",)),
     names.RECREATE_ZONE_ANNOTATION: Known(_ZONE),
@@ -117,6 +119,8 @@ def listed_uids(value: str) -> frozenset[str]:
 
 def canonical(name: str, value: str) -> str:
     """Return the spelling of a value that provider controllers compare with. Other values are returned unchanged."""
+    if name == CHOSEN_DELETIONS_ANNOTATION:
+        return drop_ids(value)
     return "true" if name in (names.PAUSED_ANNOTATION, names.PREVIEW_ANNOTATION) and is_true(value) else value
 
 

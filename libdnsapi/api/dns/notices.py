@@ -8,6 +8,7 @@ from enum import StrEnum
 
 from pydantic import Field
 
+from libdnsapi.api.dns._held_namespaces import MOST_HELD_NAMESPACES, HeldNamespace
 from libdnsapi.api.meta import WireModel
 
 MAX_WARNINGS = 16
@@ -51,3 +52,7 @@ class HeldDeletions(WireModel):
     """The value for the annotation dns.appthrust.io/confirm-deletions that confirms exactly these deletions."""
     already_deleted: int | None = Field(default=None, ge=1)
     """How many record sets were deleted without a confirmation in the ten minutes before the hold. Absent if none."""
+    namespaces: tuple[HeldNamespace, ...] | None = Field(default=None, max_length=MOST_HELD_NAMESPACES)
+    """The 20 namespaces with the most held deletions, the largest first. `kubectl dns confirm` lists all."""
+    namespace_count: int | None = Field(default=None, ge=1)
+    """How many namespaces have held deletions."""

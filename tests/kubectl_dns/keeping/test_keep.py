@@ -320,7 +320,7 @@ def test_confirm_warns_of_a_deletion_policy_that_does_not_save_a_held_record(
     ended = called("confirm", "dns/public", "--dry-run")
 
     assert ended.status == 0
-    assert ended.err.splitlines()[1:] == (["  team-a/a"] if warns else [])
+    assert ended.err.splitlines()[2:] == (["  team-a/a"] if warns else [])
     assert ("in spite of" in ended.err) == warns
 
 
@@ -335,7 +335,7 @@ def test_confirm_warns_of_a_deletion_policy_that_does_not_save_a_held_record(
 def test_confirm_warns_of_retain_in_the_wrong_place(monkeypatch: pytest.MonkeyPatch, mistake: Document) -> None:
     MemoryCluster(monkeypatch, holding(2), deleted("a", **mistake), deleted("b"))
 
-    assert called("confirm", "dns/public", "--dry-run").err.splitlines()[1:] == ["  team-a/a"]
+    assert called("confirm", "dns/public", "--dry-run").err.splitlines()[2:] == ["  team-a/a"]
 
 
 @pytest.mark.parametrize(

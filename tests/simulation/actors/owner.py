@@ -1,10 +1,14 @@
 """What the Zone's owner does."""
 
 import json
+from contextlib import suppress
 from datetime import datetime
 
 from pydantic import JsonValue
 
+from kubectl_dns.confirmation import parts
+from kubectl_dns.objects.choices import Only
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._deletion_delay import end_wait
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -13,7 +17,9 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, SHARED_TAG
 from tests.core_controller.zoneunit.objects import allow
+from tests.simulation.actors.commands import WorldCluster
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES, owner_name
+from tests.simulation.judge.choices import note_choice
 from tests.simulation.world.vpcs import listed
 from tests.simulation.world.world import World
 
@@ -27,6 +33,7 @@ class Owner:
         self._world, self._key = world, world.key
         self._protection: JsonValue = None
         self._takeovers: list[str] = []
+        self._part: parts.Part | None = None
 
     def create_zone(self, **more: JsonValue) -> None:
         """Create the Zone. It adopts the provider's zone if there is one. A second cluster first sets the tag."""
@@ -122,6 +129,26 @@ class Owner:
         """Confirm the deletions that the Zone's status names."""
         if held := (self._world.api.read(ZONES, self._key) or {}).get("status", {}).get("heldDeletions"):
             self._world.annotate(ZONES, self._key, "confirm-deletions", held["token"])
+
+    def list_part(self, *namespaces: str, releases: bool = False) -> None:
+        """Look at the deletions of these namespaces, as `kubectl dns confirm --only` does before it asks."""
+        self._part = None
+        if zone := self._world.api.read(ZONES, self._key):
+            with suppress(CommandError):
+                self._part = parts.read_part(
+                    WorldCluster(self._world), zone, Only(namespaces, ()), "", releases=releases
+                )
+
+    def confirm_part(self) -> None:
+        """Agree to the last list, however old it is. The command is interrupted before it removes the ids."""
+        if part := self._part:
+            note_choice(self._world.judge.objects, part.token, part.confirmed.values(), part.released.values())
+            with suppress(CommandError):
+                parts.advance_request(WorldCluster(self._world), (self._key.namespace, self._key.name), part)
+
+    def choose(self, *namespaces: str, releases: bool = False) -> None:
+        self.list_part(*namespaces, releases=releases)
+        self.confirm_part()
 
     def confirm_old(self, age: int = 1) -> None:
         """Confirm with an earlier token, such as one from an old Event. Age 1 is the last but one."""

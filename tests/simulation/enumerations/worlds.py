@@ -53,7 +53,7 @@ def list_worlds(subject: str) -> list[Story]:
     """Return the worlds in a fixed, mixed order, so that the first few are a fair sample."""
     worlds = [*SUBJECTS[subject].stories()]
     Random(0).shuffle(worlds)  # noqa: S311 — no secret
-    return worlds
+    return [*worlds, *getattr(SUBJECTS[subject], "later_stories", list)()]  # these change no other world's number
 
 
 @cache

@@ -1,9 +1,10 @@
 """The guard against mass deletion holds when it has to."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Sequence
 from hashlib import sha256
 from math import inf
 
+from tests.simulation.judge.choices import find_early_deletions
 from tests.simulation.judge.objects import LONGEST_CALL, Document, Objects
 from tests.simulation.judge.writes import KeyWrite
 from tests.simulation.world.records import Key
@@ -22,7 +23,9 @@ class GuardJudge:
         self._tokens = set[str]()
         self._status: Document = {}
 
-    def written(self, parts: Iterable[KeyWrite]) -> None:
+    def written(self, parts: Sequence[KeyWrite]) -> None:
+        for finding in (each for part in parts for each in find_early_deletions(part)):
+            self._broken(*finding)
         new = {part.key: part.write.sent_at for part in parts if part.is_unconfirmed_deletion}
         self._deleted_at |= new
         recent = sum(time > self._objects.now - WINDOW for time in self._deleted_at.values())

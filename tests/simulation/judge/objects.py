@@ -84,6 +84,10 @@ class Claim:
     offers: dict[str, Document] = field(default_factory=dict)
     """By token: the takeover that its entry described when it first showed that token."""
     held_since: float = inf
+    deletion_id: str | None = None
+    release_token: str = ""
+    waits_again_until: float = -inf
+    """The end of the delay that began when the owner released its deletion from a hold."""
     immediate: set[bool] = field(default_factory=set)
     """For each version since its deletion: whether the deletion policy was Immediate."""
     waits_since: float = inf
@@ -321,11 +325,12 @@ class Objects:
         self._note_confirmations(document)
 
     def _kept(self, entries: list[str]) -> list[Claim]:
-        """An entry is the uid of a RecordSet, or a time for all records that waited then."""
+        """An entry is the uid of a RecordSet, the id of a deletion, or a time for all records that waited then."""
         times = ((datetime.fromisoformat(each) - START).total_seconds() for each in entries if ":" in each)
         until = max(times, default=-inf)
         claims = self.claims.values()
-        return [each for each in claims if each.document["metadata"]["uid"] in entries or each.listed_since <= until]
+        named = {each for each in claims if each.document["metadata"]["uid"] in entries or each.deletion_id in entries}
+        return [each for each in claims if each in named or each.listed_since <= until]
 
     def confirms_takeover(self, claim: Claim, found: Content, wanted: Content) -> bool:
         """Return True if the Zone's owner has confirmed a description with the values of both sides."""

@@ -130,7 +130,7 @@ def overdue(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
             due = max(due, outages.excused_until(objects, delay))
             if objects.now > due + PROMPTLY:  # the search is expensive in a large group
                 due = max(due, _find_last_in_the_way(old, objects, ownership) + delay)
-        since = max(due, old.stopped_until, _may_lag_until(old, ownership)) + PROMPTLY
+        since = max(due, old.stopped_until, old.waits_again_until, _may_lag_until(old, ownership)) + PROMPTLY
         if objects.now > since and objects.network.worked(objects.now - COMPARISON - delay, objects.now):
             yield "It ends", f"the record of {old} has been due since {due:.0f} s, and still waits"
 

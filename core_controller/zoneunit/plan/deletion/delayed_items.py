@@ -8,6 +8,7 @@ zero at first, and `REVERT_TIME` when it starts again.
 from collections.abc import Sequence
 
 from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.plan.deletion.choices import apply_choice
 from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.plan.deletion.due import after_outage, is_due, is_paused
 from core_controller.zoneunit.plan.deletion.reservations import is_to_keep
@@ -46,6 +47,8 @@ def _next(name: NameState, place: PlacedItem, item: RecordSetItem) -> RecordSetI
         return item  # a new RecordSet needs its key, so it moves to another one first
     if item.skips_delay == WITHDRAWAL or any(delegates_to(item, one, name.snapshot.key) for one in name.group.ending):
         return withdrawn(name.snapshot, item)
+    if chosen := apply_choice(name.snapshot, item):
+        return chosen
     successors = _successors(name, item)
     if not successors and _awaits_manifests(name, item):
         return transitions.orphan(_waiting(name, place, item))

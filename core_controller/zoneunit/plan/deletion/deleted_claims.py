@@ -16,6 +16,7 @@ from core_controller.zoneunit.plan.acceptance.deletion_policy import (
     outlives_namespace,
 )
 from core_controller.zoneunit.plan.actions import EmitEvent
+from core_controller.zoneunit.plan.deletion.choices import apply_choice
 from core_controller.zoneunit.plan.deletion.delayed_items import for_successors
 from core_controller.zoneunit.plan.deletion.delays import delayed, delayed_for_claim, delayed_for_successor
 from core_controller.zoneunit.plan.deletion.due import is_paused
@@ -232,6 +233,14 @@ def _policy_is_not_delete(deletion: Deletion) -> ClaimDecision | None:
     return ClaimDecision(facts, outcome, place)
 
 
+def _owner_chooses_the_deletion(deletion: Deletion) -> ClaimDecision | None:
+    """Give a held deletion the delay with which it passes the guard."""
+    name, facts, place, item = deletion
+    if item.is_leaving and not place.is_clean and (new := apply_choice(name.snapshot, item, facts.claim.metadata.uid)):
+        return deletion.write(new)
+    return None
+
+
 STEPS: tuple[Callable[[Deletion], ClaimDecision | None], ...] = (
     _pipeline_names_a_successor,
     _owner_keeps_the_record,
@@ -244,6 +253,7 @@ STEPS: tuple[Callable[[Deletion], ClaimDecision | None], ...] = (
     _record_moves,
     _successor_is_refused,
     _policy_is_not_delete,
+    _owner_chooses_the_deletion,
 )
 
 

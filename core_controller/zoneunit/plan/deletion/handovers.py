@@ -9,6 +9,7 @@ from collections.abc import Collection, Container
 from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict
 from core_controller.zoneunit.plan.acceptance.record_sets import rules_verdict
+from core_controller.zoneunit.plan.deletion.choices import is_held
 from core_controller.zoneunit.plan.deletion.delays import delayed_for_claim, entry_deadline
 from core_controller.zoneunit.plan.deletion.due import is_due
 from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
@@ -82,7 +83,7 @@ def _patient(
 
 
 def _has_passed_guard(name: NameState, place: PlacedItem) -> bool:
-    return place.cause == WaitCause.DELETION_DELAY and not name.snapshot.holds_deletions()
+    return place.cause == WaitCause.DELETION_DELAY and not (place.item and is_held(name.snapshot, place.item))
 
 
 def _can_enter(name: NameState, new: ClaimFacts, free: Container[ObjectKey]) -> bool:

@@ -13,6 +13,7 @@ from core_controller.zoneunit.plan.ownership.returns import is_copy, moved_key
 from core_controller.zoneunit.plan.ownership.successors import own_successors
 from core_controller.zoneunit.snapshot import OwnerState, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
+from libdnsapi.api._chosen_deletions import identify_deletion
 from libdnsapi.api._deletion_delay import WITHDRAWAL, ended_until
 from libdnsapi.api.dns.annotations import listed_uids
 from libdnsapi.api.dns.recordset import RecordSet
@@ -64,10 +65,11 @@ def _request(snapshot: UnitSnapshot) -> str:
 
 
 def is_to_keep(name: NameState, item: RecordSetItem) -> bool:
-    """Return True if the Zone's owner has asked to keep the record of a delayed item, by its time or its uid."""
+    """Return True if the Zone's owner has asked to keep the record of a delayed item, by its time, id or uid."""
     request, since, uid = _request(name.snapshot), item.waiting_since, item.record_set_uid
     until = ended_until(request, item.name)
     is_listed = until is not None and since is not None and since <= until
+    is_listed |= bool(request and since and identify_deletion(item.key, since) in listed_uids(request))
     is_listed |= uid in listed_uids(request) and all(facts.claim.metadata.uid != uid for facts in name.group.claims)
     return item.skips_delay != WITHDRAWAL and (is_listed or bool(item.reserved))
 

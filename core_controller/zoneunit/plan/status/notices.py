@@ -19,7 +19,7 @@ from core_controller.zoneunit.plan.status.protection_advice import kept_advice, 
 from core_controller.zoneunit.plan.status.signing import signing_advice, wrong_ds
 from core_controller.zoneunit.plan.status.undelegated import delegation_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
-from libdnsapi.api._held_deletions import deleted_before
+from libdnsapi.api._held_deletions import advise_choice, deleted_before
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.annotations import annotation_problems, is_true
 from libdnsapi.api.dns.notices import MAX_WARNINGS, WARNING_MAX_LENGTH, Delegation, Pause, StatusWarning
@@ -221,7 +221,7 @@ def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
         other = " Its present value confirms other deletions." if given not in {None, deletions.token} else ""
         waits, them = ("deletion waits", "this one") if deletions.count == 1 else ("deletions wait", "these")
         message = f"{deletions.count} {waits} for a confirmation. To confirm exactly {them}, set the annotation "
-        gone = deleted_before(deletions.already_deleted)
+        gone = advise_choice(deletions.namespace_count) + deleted_before(deletions.already_deleted)
         yield Advice(
             WarningReason.DELETIONS_HELD, f"{message}{CONFIRM_DELETIONS_ANNOTATION}={deletions.token}.{other}{gone}"
         )

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field, replace
 
-from libdnsapi.api._held_deletions import deleted_before
+from libdnsapi.api._held_deletions import advise_choice, deleted_before
 from libdnsapi.api._waits import GIVE_UP_MESSAGE, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._adoptable import Adoptable
@@ -44,7 +44,7 @@ class RecordOutcome:
 
 def held_message(held: HeldDeletions, *, protected: bool = False) -> str:
     """Return the message that tells the Zone's owner about held deletions and how to confirm them."""
-    gone = deleted_before(held.already_deleted)
+    gone = advise_choice(held.namespace_count) + deleted_before(held.already_deleted)
     subject = "1 deletion is" if held.count == 1 else f"{held.count} deletions are"
     if protected:
         return (

@@ -1,11 +1,14 @@
 """Asks the deletion guard about the planned changes, and reports the deletions that it holds. Pure."""
 
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import reduce
 
 from libdnsapi.api import names as api_names
+from libdnsapi.api._chosen_deletions import read_choices
 from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.dns._held_namespaces import MOST_HELD_NAMESPACES, HeldNamespace
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Notice
@@ -33,6 +36,7 @@ def guarded(
     """
     removals = [removal for group in plan.groups if (removal := _removal(group, snapshot)) is not None]
     later = [removal for group in plan.later if (removal := _removal(group, snapshot)) is not None]
+    chosen = _confirm_chosen(snapshot, work)
     case, guard = _case(snapshot, work, exempt=exempt), work.state.deletion_guard
     if is_protected(snapshot):
         case = with_protection(case, _without_successors((*removals, *later), plan, snapshot), snapshot, records, work)
@@ -41,6 +45,7 @@ def guarded(
         guard = guard.model_copy(update={"young": (), "sizes": ()})
         tokens = frozenset(item.short_hash for item in items_of((*removals, *later), snapshot) if item.acme_tokens)
         case = replace(case, waiting=waiting_deletions(snapshot, work), uncounted=tokens - case.restored)
+    case = replace(case, uncounted=case.uncounted | chosen)
     removals = [part for removal in removals for part in _parts(removal, case)]
     verdict = deletions.judge((*removals, *later), guard, case, snapshot.settings)
     guard = verdict.guard
@@ -49,6 +54,7 @@ def guarded(
         since = guard.held_since.replace(microsecond=0)
         deleted = {"already_deleted": guard.deleted} if guard.deleted else {}
         work.held = HeldDeletions(count=len(guard.held), since=since, token=verdict.token, **deleted)
+        work.held = _add_namespaces(work.held, guard, snapshot)
         cause = WaitCause.CONFIRMATION if case.restored.isdisjoint(guard.held) else WaitCause.RESTORED_DELETION
         report_waiting(verdict.held, snapshot, work, cause)
         _tell_of_held(snapshot, guard, outcomes.held_message(work.held, protected=case.protected), work)
@@ -57,6 +63,31 @@ def guarded(
         held.setdefault(group.name, []).append(group)
     rests = (reduce(_without, held.get(group.name, ()), group) for group in plan.groups)
     return [group for group in rests if group.record_sets]
+
+
+def _confirm_chosen(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
+    """Confirm and return the items that have the delay which the owner chose. The guard keeps its counts and sizes."""
+    if not (times := read_choices(snapshot.unit.metadata.annotations)):
+        return frozenset()
+    asked = (snapshot.items[key] for key in undeleted(snapshot, work, _is_asked))
+    chosen = frozenset(item.short_hash for item in asked if item.waiting_since in times and not item.is_unconfirmed)
+    guard = work.state.deletion_guard
+    guard = guard.model_copy(update={"confirmed": tuple(sorted(chosen.union(guard.confirmed)))})
+    work.state = work.state.model_copy(update={"deletion_guard": guard})
+    return chosen
+
+
+def _add_namespaces(held: HeldDeletions, guard: DeletionGuard, snapshot: ZoneSnapshot) -> HeldDeletions:
+    """Sum a hold up by namespace. While its token stays the same, so does the stored summary."""
+    stored = snapshot.unit.status.zone.held_deletions if snapshot.unit.status.zone else None
+    if stored is not None and stored.token == held.token:
+        largest, count = stored.namespaces, stored.namespace_count
+    else:
+        hashes = frozenset(guard.held)
+        counts = Counter(sorted(key.namespace for key, item in snapshot.restless.items() if item.short_hash in hashes))
+        largest = tuple(HeldNamespace(name=name, count=n) for name, n in counts.most_common(MOST_HELD_NAMESPACES))
+        count = len(counts)
+    return held.model_copy(update={"namespaces": largest, "namespace_count": count}) if count else held
 
 
 def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.GuardCase:

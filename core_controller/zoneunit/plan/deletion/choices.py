@@ -1,0 +1,32 @@
+"""Applies the Zone's annotation `chosen-deletions`: a confirmed deletion is due now, and a released one waits again."""
+
+from core_controller.zoneunit.plan.deletion.delays import delayed
+from core_controller.zoneunit.snapshot import UnitSnapshot
+from libdnsapi.api import _transitions as transitions
+from libdnsapi.api._chosen_deletions import identify_deletion, read_choices
+from libdnsapi.api._deletion_delay import DEFAULT_DELAY
+from libdnsapi.api._lifecycle import Delay, can_be_chosen
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+
+
+def apply_choice(snapshot: UnitSnapshot, item: RecordSetItem, uid: str = "") -> RecordSetItem | None:
+    """Return an item with the delay that the owner chose, or None. An item without a delay needs its claim's uid."""
+    choices = read_choices(snapshot.zone.metadata.annotations) if snapshot.zone is not None else {}
+    if not choices or snapshot.zone_deleting or not can_be_chosen(item):
+        return None
+    deletion = identify_deletion(item.key, item.waiting_since or uid)
+    for at, choice in choices.items():
+        if at != item.waiting_since and deletion in choice.released:
+            delay = max(DEFAULT_DELAY, snapshot.protection.delay) if snapshot.protection else DEFAULT_DELAY
+            waiting = delayed(snapshot, transitions.revoke(item, snapshot.now), delay)
+            return transitions.release_from_hold(waiting, at)
+        if at != item.waiting_since and deletion in choice.confirmed:
+            return transitions.delay(transitions.skip_delay(item), Delay(at, snapshot.now.replace(microsecond=0)))
+    return None
+
+
+def is_held(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    """Return True if the Zone holds its deletions, and its owner has not confirmed or released this one."""
+    if snapshot.unit is None or not snapshot.holds_deletions():
+        return False
+    return item.is_unconfirmed or item.waiting_since not in read_choices(snapshot.unit.metadata.annotations)

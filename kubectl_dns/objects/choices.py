@@ -1,0 +1,34 @@
+"""The namespaces and names that `--only` chooses."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from fnmatch import fnmatchcase
+
+from kubectl_dns.objects.claims import Document
+
+ONLY_HELP = "Only the deletions of this namespace, of namespaces such as 'pr-*', or at this full name. Can be repeated."
+NEEDS_LEDGER = "to choose deletions, you must be able to read the Zone's ledger (ZoneUnits and ZoneUnitSlices)"
+
+
+@dataclass(frozen=True, slots=True)
+class Only:
+    """Patterns of namespaces, and relative names. An asterisk in a name is no pattern, because it is a DNS wildcard."""
+
+    namespaces: Sequence[str]
+    names: Sequence[str]
+
+    def covers(self, claim: Document) -> bool:
+        """Return True if a RecordSet is chosen."""
+        namespace = claim["metadata"]["namespace"]
+        return claim["spec"]["name"] in self.names or any(fnmatchcase(namespace, one) for one in self.namespaces)
+
+
+def count_namespaces(record_sets: Iterable[Document]) -> dict[str, int]:
+    """Return the number of RecordSets of each namespace, the largest first."""
+    return dict(Counter(sorted(one["metadata"]["namespace"] for one in record_sets)).most_common())
+
+
+def list_namespaces(record_sets: Iterable[Document]) -> str:
+    """Return a text such as `ci (30), shop (1)`. It leaves no namespace out."""
+    return ", ".join(f"{name} ({count})" for name, count in count_namespaces(record_sets).items())

@@ -1,0 +1,36 @@
+"""A partial confirmation covers only what the owner was shown, and a released record waits again."""
+
+from collections.abc import Iterable, Iterator
+
+from tests.simulation.judge.delays import ROUNDING
+from tests.simulation.judge.objects import Claim, Document, Objects
+from tests.simulation.judge.writes import Finding, KeyWrite
+from tests.simulation.world.records import Key, full_name
+
+SHORTEST = 300
+
+
+def note_choice(objects: Objects, token: str, confirmed: Iterable[Document], released: Iterable[Document]) -> None:
+    """Note the owner's two lists. Unlike a whole confirmation, they do not reset the Zone's size."""
+    objects.confirmed.add(token)
+    for claim in _find_claims(objects, confirmed):
+        claim.tokens.add(token)
+        claim.wait_ended_at = min(claim.wait_ended_at, objects.now)
+    delay = max(SHORTEST, min(each or 0 for each in objects.believable(objects.delays, objects.now)))
+    for claim in _find_claims(objects, released):
+        claim.release_token, claim.waits_again_until = token, objects.now + delay
+        claim.tokens.add(token)
+
+
+def find_early_deletions(part: KeyWrite) -> Iterator[Finding]:
+    """A held record that only a release lets go stays for the whole new delay."""
+    for claim in part.owners if part.deletes and not part.is_replaced else ():
+        is_released = claim.was_held and claim.tokens & part.objects.confirmed == {claim.release_token}
+        if is_released and part.write.sent_at < min(claim.wait_ended_at, claim.waits_again_until - ROUNDING):
+            yield "A deletion can be taken back", f"{claim} was released, and went before its new delay was over"
+
+
+def _find_claims(objects: Objects, listed: Iterable[Document]) -> list[Claim]:
+    specs = ((one["metadata"]["namespace"], one["spec"]) for one in listed)
+    keys = {(team, Key(full_name(one["name"]), one["type"], one.get("setIdentifier", ""))) for team, one in specs}
+    return [claim for claim in objects.claims.values() if claim.deleting and (claim.namespace, claim.key) in keys]
