@@ -40,6 +40,7 @@ nav:
           - kubectl dns: how-to/kubectl-dns.md
   - For a zone's owner:
       - Zones: how-to/zones.md
+      - Many teams in one Zone: how-to/many-teams.md
       - Routes, Services and Ingresses: how-to/sources.md
       - Certificates: how-to/certificates.md
       - Child zones and reverse zones: how-to/child-zones.md

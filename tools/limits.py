@@ -84,6 +84,8 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         Limit("characters in all `rdata.values` of a RecordSet", f"{_generic.MAX_CHARACTERS:,}", "refused"),
         Limit("names in an Order for an ACME account with dnsapi's solver", f"{orders.MAX_NAMES:,}", "refused"),
         Limit("entries of `records` in all rules of a Zone's `allowedRecordSets`", f"{zones.MAX_ENTRIES:,}", "refused"),
+        Limit("rules in a Zone's `allowedRecordSets`", f"{zones.MAX_ENTRIES:,}", "refused; use a placeholder"),
+        Limit("compiled RE2 patterns in the cache", f"{patterns.CACHED_PATTERNS:,}", "others are compiled again"),
         Limit("one RE2 pattern, compiled", _mebibytes(patterns.MAX_MEMORY), "refused: not a valid expression"),
         Limit(
             "RecordSets that the warning of an edited Zone counts",

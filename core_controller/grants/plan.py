@@ -34,7 +34,8 @@ class Offer:
 
     def to(self, namespace: ObjectMeta) -> list[AllowedRecords]:
         """Return the entries that apply to a namespace. The Zone's own namespace reads the Zone itself."""
-        return [] if namespace.name == self.zone.key.namespace else allowed_records(self.rules, namespace.labels)
+        is_own = namespace.name == self.zone.key.namespace
+        return [] if is_own else allowed_records(self.rules, namespace.labels, namespace.name)
 
 
 @dataclass(frozen=True, slots=True)

@@ -51,6 +51,11 @@ def _provider_options(function: F) -> F:
     help="Let a team publish these names, such as 'team-a=*.apps,www'. Without NAMES, it gets NAMESPACE.DOMAIN and the "
     "names below that. Can be given several times.",
 )
+@click.option(
+    "--subdomains",
+    metavar="NAME",
+    help="Give each namespace with the label DOMAIN/dns=true its own subdomain, NAMESPACE.NAME.DOMAIN.",
+)
 @click.option("--pipeline", is_flag=True, help="Add a pipeline that publishes Ingresses, routes and DNSEndpoints.")
 @click.option(
     "--dnssec", is_flag=True, help="Have the provider sign the zone. At a DNS server, only watch its signing."

@@ -50,6 +50,9 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
             output.line("/".join(key))
     else:
         _tables(listed, granted)
+        for grant in granted:
+            for text in grants.describe_missing_labels(grant.spec):
+                output.say(f"{'/'.join(grant.key)}: {text}.")
         _say_followers(listed, granted)
         _say_problems(found, listed, namespace)
     if granted and not listed:

@@ -472,6 +472,9 @@ Options:
                                   'team-a=*.apps,www'. Without NAMES, it gets
                                   NAMESPACE.DOMAIN and the names below that.
                                   Can be given several times.
+  --subdomains NAME               Give each namespace with the label
+                                  DOMAIN/dns=true its own subdomain,
+                                  NAMESPACE.NAME.DOMAIN.
   --pipeline                      Add a pipeline that publishes Ingresses,
                                   routes and DNSEndpoints.
   --dnssec                        Have the provider sign the zone. At a DNS

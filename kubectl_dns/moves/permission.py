@@ -114,5 +114,5 @@ def _check_zone(cluster: Cluster, zone: Document, before: Document, target: str)
         return
     labels = cluster.get("namespaces", target, group="v1")["metadata"].get("labels") or {}
     rules = ZoneSpec.model_validate(zone["spec"]).allowed_record_sets or ()
-    if refused := policy_refusal(rules, labels, before["spec"]["name"], RecordType(before["spec"]["type"])):
+    if refused := policy_refusal(rules, labels, before["spec"]["name"], RecordType(before["spec"]["type"]), target):
         raise CommandError(f"{refused}: {target}", "The Zone's owner can add a rule to spec.allowedRecordSets.")

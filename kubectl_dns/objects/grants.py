@@ -1,5 +1,6 @@
 """Reads a namespace's ZoneGrants: its permissions in the Zones of other namespaces, and its waiting deletions."""
 
+import re
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
@@ -62,4 +63,14 @@ def refusal(grant: "Document", name: str, type_: str) -> str | None:
 
 def allowed(grant: "Document") -> str:
     """Return the patterns and types of a grant, for messages."""
-    return "; ".join(f"{entry['name']['pattern']} ({','.join(entry['types'])})" for entry in grant["records"])
+    entries = (f"{entry['name']['pattern']} ({','.join(entry['types'])})" for entry in grant["records"])
+    return "; ".join((*entries, *describe_missing_labels(grant)))
+
+
+def describe_missing_labels(grant: "Document") -> list[str]:
+    """Return a text for each placeholder that core found no value for."""
+    patterns = " ".join(entry["name"]["pattern"] for entry in grant["records"])
+    return [
+        f"{{label:{key}}} matches nothing until the namespace has that label, with a lower-case DNS label as its value"
+        for key in sorted(set(re.findall(r"\{label:([\w./-]+)\}", patterns)))
+    ]

@@ -75,7 +75,7 @@ def _admission(
     stored: Document = {} if before is None else {"spec": before}
     plain = {"metadata": {name: document["metadata"][name] for name in ("namespace", "name")}, "spec": document["spec"]}
     if kind == "Zone":
-        return zone_problems(Zone.model_validate(plain), document, declared)
+        return zone_problems(Zone.model_validate(plain), document, declared, old=stored)
     if kind == "ZoneClass":
         return zone_class_problems(ZoneClass.model_validate(plain), document, stored, declared)
     claim = RecordSet.model_validate(plain)

@@ -133,5 +133,5 @@ class Copier:
     def _namespace(self, team: str, spec: RecordSetSpec | None) -> str:
         """Return the original's namespace if the follower admits a RecordSet from there, else the follower's."""
         rules = self.follower.spec.allowed_record_sets or ()
-        is_admitted = spec and not policy_refusal(rules, self.around.labels(team).known, spec.name, spec.type)
+        is_admitted = spec and not policy_refusal(rules, self.around.labels(team).known, spec.name, spec.type, team)
         return team if is_admitted else self.follower.key.namespace

@@ -39,17 +39,18 @@ def problems(document: Document, before: Document | None = None) -> list[str]:
     return (
         list(forms.head_problems(kind, document, OTHER_KINDS[kind]))
         or forms.body_problems(spec_model, document)
-        or list(map(str, _admission(model, document)))
+        or list(map(str, _admission(model, document, before)))
         or list(schema_rules.problems(spec_model, document["spec"], before))
     )
 
 
-def _admission(model: Any, document: Document) -> Iterable[Problem]:  # noqa: ANN401 — the model of any kind
+def _admission(model: Any, document: Document, before: Document | None) -> Iterable[Problem]:  # noqa: ANN401 — the model of any kind
     if model is Provider:
         return provider_problems(document)
     found = model.model_validate({"metadata": {}, "spec": document["spec"]})
     if model in (DNSProvider, ClusterDNSProvider):
-        return pipeline_problems(found.spec, document["metadata"]["namespace"] if model is DNSProvider else "")
+        namespace = document["metadata"]["namespace"] if model is DNSProvider else ""
+        return pipeline_problems(found.spec, namespace, {"spec": before})
     return identity_problems(found)
 
 

@@ -20,10 +20,12 @@ from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.contract._provider_rules import payload_advice
 from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
+from libdnsapi.dns._placeholders import fill_entry
 from libdnsapi.dns.advice import content_advice, name_advice
 from libdnsapi.dns.names import fqdn_problem, is_subdomain, record_name_problem
 from libdnsapi.dns.policy import policy_refusal
 from libdnsapi.dns.problems import Problem
+from libdnsapi.dns.zone_advice import zone_advice
 
 UNSEEN = "The cluster cannot check it against its Zone, and you may not read the Zone or the namespace's labels."
 NO_ADOPTION = (
@@ -50,6 +52,8 @@ def judged(changes: Sequence[PlannedChange], around: Surroundings) -> list[Plann
 
 def _zone(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
     zone, namespace = ZoneSpec.model_validate(spec), change.key[1]
+    if not around.is_online and change.action is not PlannedAction.NONE:
+        change = change.noted(*zone_advice(zone))
     key = zone.zone_class_ref.key(namespace)
     found = references.find(("ZoneClass", *key), change)
     if found.spec is None:
@@ -151,18 +155,24 @@ def _in_zone(change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, arou
     if namespace == key.namespace:
         return change
     labels, rules = around.labels(namespace), zone.allowed_record_sets or ()
-    if refusal := policy_refusal(_at_best(rules, labels), labels.known, content.name, content.type):
+    if refusal := policy_refusal(_at_best(rules, labels), labels.known, content.name, content.type, namespace):
         meant = meant_name(content, zone.domain_name)
-        if meant is not None and not policy_refusal(_at_best(rules, labels), labels.known, meant, content.type):
+        if meant and not policy_refusal(_at_best(rules, labels), labels.known, meant, content.type, namespace):
             return change.refused(f"{refusal}.").noted(*name_advice(content, zone.domain_name))
         return change.refused(f"{refusal}. The owner of Zone {key} can add a rule for it to spec.allowedRecordSets.")
     certain = [rule for rule in rules if _is_decided(rule, labels)]
-    return _unseen(change, around) if policy_refusal(certain, labels.known, content.name, content.type) else change
+    doubt = policy_refusal(certain, labels.known, content.name, content.type, namespace)
+    return _unseen(change, around) if doubt else change
 
 
 def _at_best(rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels) -> Iterator[AllowedRecordSetsRule]:
-    """Yield a Zone's rules, assuming that each selector that depends on an unknown label matches the namespace."""
-    for rule in rules:
+    """Yield a Zone's rules, assuming that each unknown label has the value that a selector or a placeholder needs."""
+
+    def assume_value(key: str | None) -> str | None:
+        return "[a-z0-9-]+" if key and key not in labels.known and not labels.complete else None
+
+    for given in rules:
+        rule = given.model_copy(update={"records": tuple(fill_entry(one, assume_value) for one in given.records)})
         if _is_decided(rule, labels):
             yield rule
         else:

@@ -40,8 +40,14 @@ def _publishers(request: ZoneRequest) -> Iterator[str]:
     if request.follows:
         yield f"It gets a copy of each record that Zone {request.follows} has published. Teams change nothing."
         yield "To let a team replace its copies, such as those of aliases, give it the same --owner as in the leader."
-    elif not request.owners:
+    elif not request.owners and not request.subdomains:
         yield f"Only the namespace {request.namespace} may publish records. To admit a team, add --owner NAMESPACE."
+    if request.subdomains:
+        yield (
+            f"Each namespace with the label {request.domain}/dns=true may publish {', '.join(teams.TYPES)} at and "
+            f"below NAMESPACE.{request.subdomains}.{request.domain}. Whoever may create or label a namespace chooses "
+            "its names."
+        )
     for team in request.owners:
         names = ", ".join(fqdn(name, request.domain) for name in team.patterns)
         yield f"The namespace {team.namespace} may publish {', '.join(teams.TYPES)} at {names}."

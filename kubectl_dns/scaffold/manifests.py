@@ -80,6 +80,8 @@ def _zone(request: ZoneRequest, class_name: str) -> Document:
         spec["dnssec"] = SETUPS[request.provider].dnssec
     if request.owners:
         spec["allowedRecordSets"] = [*map(teams.rule, request.owners)]
+    if request.subdomains:
+        spec.setdefault("allowedRecordSets", []).append(teams.build_subdomain_rule(request.subdomains, request.domain))
     zone = _document(request, "Zone", request.name, spec)
     zone["metadata"]["annotations"] = {KEEP_WILDCARDS_ANNOTATION: "true", LIST_UNMANAGED_ANNOTATION: "true"}
     return zone

@@ -27,6 +27,7 @@ class ZoneRequest:
     """The name of the Secret with the credentials. Empty if there is none."""
     zone_id: str | None
     owners: Sequence[ImportOwner]
+    subdomains: str | None
     has_pipeline: bool
     creates_namespace: bool
     dnssec: bool

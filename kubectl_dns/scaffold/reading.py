@@ -36,6 +36,7 @@ class InitOptions:
     namespace: str
     create_namespace: bool
     owners: Sequence[str]
+    subdomains: str | None
     pipeline: bool
     dnssec: bool
     kms_key: str | None
@@ -46,7 +47,7 @@ class InitOptions:
 def read(options: InitOptions) -> ZoneRequest:
     """Turn the options of `init` into a ZoneRequest. Raises CommandError with a line for each mistake."""
     domain, owners, row = _domain(options.domain or ""), list[ImportOwner](), _provider(options.provider or "")
-    problems = [*_name_problems(options, domain)]
+    problems = [*_name_problems(options, domain), *teams.check_rules(len(options.owners), options.subdomains, domain)]
     for text in options.owners:
         try:
             owners.append(teams.owner(text, domain))
@@ -90,6 +91,7 @@ def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequen
         secret=secret if setup.secret_step else "",
         zone_id=options.zone_id,
         owners=owners,
+        subdomains=options.subdomains,
         dnssec=options.dnssec,
         kms_key=options.kms_key,
         follows=options.follows,

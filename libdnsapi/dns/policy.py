@@ -7,7 +7,9 @@ because users must not learn what a Zone allows to others.
 from collections.abc import Iterable, Mapping
 
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.references import is_namespace_name
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Zone
+from libdnsapi.dns._placeholders import fill_entry
 from libdnsapi.dns.names import UNDERSCORE_TYPES
 from libdnsapi.dns.patterns import matches_fully
 
@@ -21,27 +23,45 @@ UNDERSCORE_NOT_ALLOWED = (
 
 
 def policy_refusal(
-    rules: Iterable[AllowedRecordSetsRule], labels: Mapping[str, str] | None, name: str, type_: RecordType
+    rules: Iterable[AllowedRecordSetsRule],
+    labels: Mapping[str, str] | None,
+    name: str,
+    type_: RecordType,
+    namespace: str | None = None,
 ) -> str | None:
     """Return why the rules refuse a record set of another namespace (without a full stop), or None if one allows it.
 
     `labels` are the labels of that namespace. If they are None, they are unknown and match no selector. `name` is
-    relative to the zone. Do not call this for the Zone's own namespace, which needs no rule.
+    relative to the zone. Do not call this for the Zone's own namespace, which needs no rule. Without `namespace`,
+    placeholders match nothing.
     """
-    records = allowed_records(rules, labels)
+    records = allowed_records(rules, labels, namespace)
     if not records:
         return NAMESPACE_NOT_ALLOWED
-    named = [entry for entry in records if matches_fully(entry.name.pattern, name)]
-    if not named:
-        return NAME_NOT_ALLOWED
-    if not any(type_.value in entry.types for entry in named):
-        return TYPE_NOT_ALLOWED
-    return UNDERSCORE_NOT_ALLOWED if is_reserved(name, type_) else None
+    if any(type_.value in entry.types and matches_fully(entry.name.pattern, name) for entry in records):
+        return UNDERSCORE_NOT_ALLOWED if is_reserved(name, type_) else None
+    others = (entry for entry in records if type_.value not in entry.types)
+    return TYPE_NOT_ALLOWED if any(matches_fully(entry.name.pattern, name) for entry in others) else NAME_NOT_ALLOWED
 
 
-def allowed_records(rules: Iterable[AllowedRecordSetsRule], labels: Mapping[str, str] | None) -> list[AllowedRecords]:
-    """Return the entries of the rules that apply to a namespace with these labels."""
-    return [entry for rule in rules if _selects(rule, labels) for entry in rule.records]
+def allowed_records(
+    rules: Iterable[AllowedRecordSetsRule], labels: Mapping[str, str] | None, namespace: str | None = None
+) -> list[AllowedRecords]:
+    """Return the entries of the rules that apply to a namespace with these labels.
+
+    With `namespace`, placeholders get their values. Only a lower-case DNS label is a value, so none needs escaping.
+    """
+    present = (labels or {}).items()  # comparing sets is much faster than asking each of a thousand selectors
+    likely = (rule for rule in rules if rule.namespaces.selector.match_labels.items() <= present)
+    entries = [entry for rule in likely if _selects(rule, labels) for entry in rule.records]
+    if namespace is None or labels is None:
+        return entries
+
+    def find_value(key: str | None) -> str | None:
+        value = labels.get(key, "") if key else namespace
+        return value if is_namespace_name(value) else None
+
+    return [fill_entry(entry, find_value) for entry in entries]
 
 
 def is_reserved(name: str, type_: RecordType) -> bool:
@@ -55,7 +75,7 @@ def zone_refusal(
     """Return why a Zone refuses a RecordSet, or None if it allows it. The Zone's own namespace is always allowed."""
     if namespace == zone.metadata.namespace:
         return None
-    return policy_refusal(zone.spec.allowed_record_sets or (), labels, name, type_)
+    return policy_refusal(zone.spec.allowed_record_sets or (), labels, name, type_, namespace)
 
 
 def _selects(rule: AllowedRecordSetsRule, labels: Mapping[str, str] | None) -> bool:

@@ -7,7 +7,7 @@ from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.names import fqdn
-from libdnsapi.dns.policy import policy_refusal
+from libdnsapi.dns.policy import zone_refusal
 from libdnsapi.dns.visibility import OtherZone, Published
 
 
@@ -34,6 +34,4 @@ class TenantReader:
         return self._takes(other, relative, record)
 
     def _takes(self, zone: Zone, name: str, record: Published) -> bool:
-        if zone.metadata.namespace == self.namespace:
-            return True
-        return policy_refusal(zone.spec.allowed_record_sets or (), self.labels, name, record.type) is None
+        return zone_refusal(zone, self.namespace, self.labels, name, record.type) is None

@@ -53,6 +53,9 @@ ACCEPTED = {
         f"the delay {text}": changed(ZONE, spec__protection={"deletionDelay": text}) for text in ("0s", "1h30m", "168h")
     },
     "a single-label zone": changed(ZONE, spec__domainName="internal"),
+    "a zone with a thousand rules": changed(
+        ZONE, **{SELECTOR: [{"namespaces": {"selector": {"matchLabels": {"team": "a"}}}, "records": RECORDS}] * 1000}
+    ),
     "a zone that admits by labels": changed(
         ZONE,
         **{SELECTOR: [{"namespaces": {"selector": {"matchLabels": {"team": "a"}}}, "records": RECORDS}]},

@@ -15,6 +15,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
 from libdnsapi.api.reasons import ReasonTable
 from libdnsapi.contract._pipeline_config import idle_settings
 from libdnsapi.contract._specs.pipelines import OWNER, pipeline_problems
+from libdnsapi.dns._placeholders import parse_pattern
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
 from webhook.documents import text_at
@@ -50,10 +51,11 @@ def validate_cluster(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if isinstance(source, tuple):
         return AdmissionAnswer(source)
     problems = enough(
-        pipeline_problems(source.spec, review.namespace), _owner_problems(review, source.spec, snapshot.pipelines)
+        pipeline_problems(source.spec, review.namespace, review.old),
+        _owner_problems(review, source.spec, snapshot.pipelines),
     )
     return AdmissionAnswer(
-        problems, (*idle_settings(source.spec), *_idle_types(source.spec), *_idle_grants(source.spec))
+        problems, (*idle_settings(source.spec), *_idle_types(source.spec), *_list_grant_advice(source.spec))
     )
 
 
@@ -87,8 +89,10 @@ def _idle_types(spec: PipelineSpec) -> Iterator[str]:
         yield f"spec.rdataTypes has no effect for {', '.join(unused)}: add it to spec.managedRecordTypes"
 
 
-def _idle_grants(spec: ClusterDNSProviderSpec) -> Iterator[str]:
+def _list_grant_advice(spec: ClusterDNSProviderSpec) -> Iterator[str]:
     if spec.is_managed:
+        if spec.allowed_records is not None and (names := spec.allowed_records.name) is not None:
+            yield from (f"spec.allowedRecords.name.pattern {text}" for text in parse_pattern(names.pattern).advice)
         return
     for name, grant in {"allowedNamespaces": spec.allowed_namespaces, "allowedRecords": spec.allowed_records}.items():
         if grant is not None:

@@ -30,11 +30,13 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     declared = declared_version(zone.spec.provider, Target.ZONE, snapshot)
     problems = (
         *immutable_problems(review, *IMMUTABLE["Zone"]),
-        *zone_problems(zone, review.object, declared, snapshot.deadline),
+        *zone_problems(zone, review.object, declared, snapshot.deadline, review.old),
         *relation_problems(zone, snapshot.relatives, snapshot.classes),
     )
     stored = _stored_problems(review, snapshot) if problems else ()
-    advice = (*zone_advice(zone.spec), *_lost_protection(review, zone), *_lost_leader(review, zone))
+    has_wrong_rules = any(one.path.startswith("spec.allowedRecordSets") for one in problems)
+    about_rules = () if has_wrong_rules else zone_advice(zone.spec)  # refused rules may be too many to read in time
+    advice = (*about_rules, *_lost_protection(review, zone), *_lost_leader(review, zone))
     missing = () if problems else missing_leader(zone, snapshot.relatives)
     remaining = (str(one) for one in problems if one in stored)
     refused = tuple(one for one in problems if one not in stored)

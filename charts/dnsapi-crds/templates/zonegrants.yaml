@@ -131,7 +131,8 @@ spec:
                       description: Which record names.
                       properties:
                         pattern:
-                          description: An RE2 expression that the whole normalised record name must match.
+                          description: An RE2 expression that the whole normalised record name must match; may have
+                            {namespace} and {label:KEY}.
                           maxLength: 1024
                           minLength: 1
                           type: string

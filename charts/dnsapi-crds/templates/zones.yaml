@@ -165,7 +165,8 @@ spec:
                             description: Which record names.
                             properties:
                               pattern:
-                                description: An RE2 expression that the whole normalised record name must match.
+                                description: An RE2 expression that the whole normalised record name must match;
+                                  may have {namespace} and {label:KEY}.
                                 maxLength: 1024
                                 minLength: 1
                                 type: string
@@ -192,7 +193,7 @@ spec:
                   - namespaces
                   - records
                   type: object
-                maxItems: 100
+                maxItems: 1000
                 type: array
                 description: 'Which RecordSets of other namespaces may attach; omitted: none. Those of the Zone''s
                   namespace always may.'

@@ -8,6 +8,11 @@ _DELETE_PIPELINE = "Delete the pipeline; its RecordSets stay."
 class Hazard(Enum):
     """A risk of rolling back. A member's name is the finding's id, and its value is the advice."""
 
+    PLACEHOLDER = (
+        "0.5.0 knows no placeholders, so this record would stay but get no edits or certificates. Add a rule without "
+        "placeholders for it."
+    )
+    MANY_RULES = "0.5.0 cannot read a Zone with more than 100 rules in spec.allowedRecordSets. Merge or remove some."
     ALIAS_COPIES = (
         "0.5.0 ignores spec.follows.aliases. The CNAMEs keep answering, but get no edit or deletion, and new aliases "
         "get none. Write overrides for the aliases."
@@ -90,6 +95,8 @@ WARNINGS = frozenset(
 OF_RELEASE = {
     "0.3.0": tuple(Hazard),
     "0.4.0": (
+        Hazard.PLACEHOLDER,
+        Hazard.MANY_RULES,
         Hazard.DEFAULT_TARGETS,
         Hazard.LEVEL,
         Hazard.KEPT_ADDRESS,
@@ -102,6 +109,6 @@ OF_RELEASE = {
         Hazard.FOLLOWER,
         Hazard.DNSSEC,
     ),
-    "0.5.0": (Hazard.ALIAS_COPIES, Hazard.RETIRED_KEYS),
+    "0.5.0": (Hazard.PLACEHOLDER, Hazard.MANY_RULES, Hazard.ALIAS_COPIES, Hazard.RETIRED_KEYS),
 }
 """The hazards of a rollback to each release."""

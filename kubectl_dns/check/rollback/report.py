@@ -50,6 +50,11 @@ def _judged(cluster: Cluster) -> Iterator[tuple[str, rules.Hazards]]:
     yield from ((_title(one), rules.of_zone(one)) for one in zones)
     yield from ((_title(one), rules.of_record_set(one)) for one in record_sets)
     yield from ((_title(one), rules.of_pipeline(one)) for one in pipelines)
+    with_placeholders = [*filter(rules.has_placeholders, zones)]
+    namespaces = cluster.list("namespaces", group="v1") if with_placeholders else []
+    for zone in with_placeholders:
+        for one in rules.find_dependents(zone, record_sets, namespaces):
+            yield _title(one), {Hazard.PLACEHOLDER: True}
     for follower in (one for one in zones if "follows" in one["spec"]):
         yield from ((_title(one), {Hazard.FOLLOWER_IN_PIPELINE: rules.would_take(one, follower)}) for one in pipelines)
     for one in rules.without_orphans([*zones, *record_sets], pipelines):

@@ -18,17 +18,23 @@ from libdnsapi.api._followers import TOGETHER, FollowerState
 from libdnsapi.api._lifecycle import delay_in, fields_of
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
 from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.zone import AllowedRecordSetsRule
 from libdnsapi.api.externaldns import names as sources
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.contract._specs.zones import list_patterns
+from libdnsapi.dns._placeholders import parse_pattern
+from libdnsapi.dns.policy import policy_refusal
 
 Hazards = Mapping[Hazard, object]
 """A hazard applies if its value is true."""
 
 _ALIAS_TARGET = re.compile(r"([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+")
 _LONGEST_ZONE_ID = 63
+_MOST_RULES = 100
 
 
 def of_provider(provider: Document) -> Hazards:
@@ -51,6 +57,7 @@ def of_zone(zone: Document) -> Hazards:
     follows, seen = zone["spec"].get("follows", {}), zone.get("status", {}).get("following", {})
     still_serves = seen.get("nameServers") or seen.get("state") == FollowerState.LEAVING
     return {
+        Hazard.MANY_RULES: len(zone["spec"].get("allowedRecordSets", ())) > _MOST_RULES,
         Hazard.FOLLOWER: follows,
         Hazard.ALIAS_COPIES: follows.get("aliases") == "CNAME",
         Hazard.RETIRED_KEYS: (zone["spec"].get("dnssec") or {}).get("retiredKeys"),
@@ -166,3 +173,19 @@ def copies_in_parents(record_sets: Sequence[Document], zones: Sequence[Document]
             by_name[noted[sources.PIPELINE_ANNOTATION], noted.get(sources.HOSTNAME_ANNOTATION, "")] += [(domain, claim)]
     for found in by_name.values():
         yield from (claim for domain, claim in found if any(is_below(other, domain) for other, _ in found))
+
+
+def has_placeholders(zone: Document) -> bool:
+    """Return True if a rule of a Zone has a placeholder."""
+    return any(parse_pattern(one).placeholders for one in list_patterns(zone))
+
+
+def find_dependents(zone: Document, record_sets: list[Document], namespaces: list[Document]) -> Iterator[Document]:
+    """Yield the RecordSets that a Zone allows only through a placeholder."""
+    rules, key = [*map(AllowedRecordSetsRule.model_validate, zone["spec"]["allowedRecordSets"])], claims.key_of(zone)
+    labels = {one["metadata"]["name"]: one["metadata"].get("labels", {}) for one in namespaces}
+    for claim in record_sets:
+        if claims.zone_of(claim) == key and (team := claim["metadata"]["namespace"]) != key[0]:
+            asked = rules, labels.get(team), claim["spec"]["name"], RecordType(claim["spec"]["type"])
+            if policy_refusal(*asked) and not policy_refusal(*asked, namespace=team):
+                yield claim

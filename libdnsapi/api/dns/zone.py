@@ -44,7 +44,7 @@ class NamePattern(WireModel):
     """Record names by a regular expression."""
 
     pattern: str = Field(min_length=1, max_length=1024)
-    """An RE2 expression that the whole normalised record name must match."""
+    """An RE2 expression that the whole normalised record name must match; may have {namespace} and {label:KEY}."""
 
 
 class AllowedRecords(WireModel):
@@ -82,7 +82,7 @@ class ZoneSpec(WireModel):
     """The Provider and version that adoption is written for. Immutable."""
     adoption: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
     """Provider-specific instruction to take over an existing external zone; omitted: create one."""
-    allowed_record_sets: tuple[AllowedRecordSetsRule, ...] | None = Field(default=None, max_length=100)
+    allowed_record_sets: tuple[AllowedRecordSetsRule, ...] | None = Field(default=None, max_length=1000)
     """Which RecordSets of other namespaces may attach; omitted: none. Those of the Zone's namespace always may."""
     protection: Protection | None = None
     """If present, even empty, records outlive their RecordSets for a while, so that a deletion can be taken back."""

@@ -13,23 +13,26 @@ from libdnsapi.api.externaldns.dnsprovider import (
     Registry,
     ZoneSelection,
 )
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.contract._pipeline_config import config_problems
 from libdnsapi.contract._specs.references import reference_problems
 from libdnsapi.contract._specs.selectors import selector_problems
+from libdnsapi.contract._specs.zones import check_name_pattern, list_patterns
 from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.names import domain_name_problem
-from libdnsapi.dns.patterns import pattern_problem
 from libdnsapi.dns.problems import Problem
 
 _MOVING = "to take over records of another deployment run kubectl dns migrate external-dns"
 OWNER = "spec.registry.txtOwnerId"
 
 
-def pipeline_problems(spec: DNSProviderSpec | ClusterDNSProviderSpec, namespace: str) -> Iterator[Problem]:
-    """Yield the problems of a pipeline. A ClusterDNSProvider has no namespace."""
+def pipeline_problems(
+    spec: DNSProviderSpec | ClusterDNSProviderSpec, namespace: str, old: JsonObject | None = None
+) -> Iterator[Problem]:
+    """Yield the problems of a pipeline. A ClusterDNSProvider has no namespace. `old` is the stored object."""
     yield from _common_problems(spec, namespace)
     if isinstance(spec, ClusterDNSProviderSpec):
-        yield from _cluster_problems(spec)
+        yield from _cluster_problems(spec, list_patterns(old))
     else:
         yield from _namespaced_problems(spec)
         yield from _prefix_problems(namespace, spec.registry)
@@ -77,7 +80,7 @@ def _namespaced_problems(spec: DNSProviderSpec) -> Iterator[Problem]:
         yield Problem("spec.credentialsRef", text)
 
 
-def _cluster_problems(spec: ClusterDNSProviderSpec) -> Iterator[Problem]:
+def _cluster_problems(spec: ClusterDNSProviderSpec, stored: set[str]) -> Iterator[Problem]:
     if spec.type != "dns-api" and spec.is_managed:
         if spec.type not in {*RUNTIME_TYPES, *SECRETLESS_TYPES} and spec.credentials_ref is None:
             text = f"is required without spec.zones: {ONLY_RUNTIME_TYPES}"
@@ -92,11 +95,11 @@ def _cluster_problems(spec: ClusterDNSProviderSpec) -> Iterator[Problem]:
             yield Problem(path, "must not be empty: zones cannot be opened to all namespaces, select them by a label")
         yield from selector_problems(path, selector)
     if spec.allowed_records is not None:
-        yield from _record_problems("spec.allowedRecords", spec.allowed_records)
+        yield from _record_problems("spec.allowedRecords", spec.allowed_records, stored)
 
 
-def _record_problems(path: str, records: PublishedRecords) -> Iterator[Problem]:
-    if records.name is not None and (wrong := pattern_problem(records.name.pattern)):
+def _record_problems(path: str, records: PublishedRecords, stored: set[str]) -> Iterator[Problem]:
+    if records.name is not None and (wrong := check_name_pattern(records.name.pattern, stored)):
         yield Problem(f"{path}.name.pattern", wrong)
     for position, name in enumerate(records.types or ()):
         if name not in list(RecordType):

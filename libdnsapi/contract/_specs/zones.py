@@ -1,6 +1,7 @@
 """Rules for the spec of a Zone."""
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
+from typing import Any
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Zone
@@ -12,6 +13,7 @@ from libdnsapi.contract._specs.versions import Declared
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns._followers import follows_problems
+from libdnsapi.dns._placeholders import parse_pattern
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.patterns import pattern_problem
 from libdnsapi.dns.problems import Problem
@@ -26,15 +28,31 @@ Each RecordSet of another namespace is matched against them.
 
 
 def zone_problems(
-    zone: Zone, document: JsonObject, declared: Declared, deadline: Deadline = unlimited
+    zone: Zone, document: JsonObject, declared: Declared, deadline: Deadline = unlimited, old: JsonObject | None = None
 ) -> Iterator[Problem]:
-    """Yield the problems of a Zone. `document` is the same object as it was written."""
+    """Yield the problems of a Zone. `document` is the same object as it was written, and `old` the stored one."""
     yield from _domain_name_problems(zone.spec.domain_name)
     yield from reference_problems("spec.zoneClassRef", zone.spec.zone_class_ref)
     yield from follows_problems(zone)
     yield from declared.problems
-    yield from _allowed_record_sets_problems(zone.spec.allowed_record_sets or (), deadline)
+    yield from _allowed_record_sets_problems(zone.spec.allowed_record_sets or (), deadline, list_patterns(old))
     yield from payload_problems(declared.version, Target.ZONE, document, deadline)
+
+
+def list_patterns(document: dict[str, Any] | None) -> set[str]:
+    """Return the name patterns of a stored Zone or ClusterDNSProvider."""
+    try:
+        spec = (document or {})["spec"]
+        entries = [entry for rule in spec.get("allowedRecordSets", ()) for entry in rule["records"]]
+        return {entry["name"]["pattern"] for entry in entries or [spec["allowedRecords"]]}
+    except (AttributeError, KeyError, TypeError):  # it has none, or is a malformed old manifest of a plan
+        return set()
+
+
+def check_name_pattern(pattern: str, stored: Container[str]) -> str | None:
+    """Return why a rule cannot have a pattern, or None. A stored one may be older than placeholders."""
+    misplaced = parse_pattern(pattern).problem
+    return pattern_problem(pattern) or (None if pattern in stored else misplaced)
 
 
 def _domain_name_problems(domain: str) -> Iterator[Problem]:
@@ -42,7 +60,9 @@ def _domain_name_problems(domain: str) -> Iterator[Problem]:
         yield Problem("spec.domainName", wrong)
 
 
-def _allowed_record_sets_problems(rules: tuple[AllowedRecordSetsRule, ...], deadline: Deadline) -> Iterator[Problem]:
+def _allowed_record_sets_problems(
+    rules: tuple[AllowedRecordSetsRule, ...], deadline: Deadline, stored: set[str]
+) -> Iterator[Problem]:
     entries = sum(len(rule.records) for rule in rules)
     if entries > MAX_ENTRIES:
         yield Problem(
@@ -57,13 +77,13 @@ def _allowed_record_sets_problems(rules: tuple[AllowedRecordSetsRule, ...], dead
             yield Problem(f"{path}.namespaces.selector", text)
         yield from selector_problems(f"{path}.namespaces.selector", selector)
         for number, records in enumerate(rule.records):
-            yield from _records_problems(f"{path}.records[{number}]", records, deadline)
+            yield from _records_problems(f"{path}.records[{number}]", records, deadline, stored)
 
 
-def _records_problems(path: str, records: AllowedRecords, deadline: Deadline) -> Iterator[Problem]:
+def _records_problems(path: str, records: AllowedRecords, deadline: Deadline, stored: set[str]) -> Iterator[Problem]:
     if deadline():
         yield Problem(f"{path}.name.pattern", "cannot be checked in time: the patterns of this Zone are too costly")
-    elif wrong := pattern_problem(records.name.pattern):
+    elif wrong := check_name_pattern(records.name.pattern, stored):
         yield Problem(f"{path}.name.pattern", wrong)
     for position, name in enumerate(records.types):
         if name not in _KNOWN_TYPES:

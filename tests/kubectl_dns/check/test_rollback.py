@@ -13,6 +13,7 @@ from libdnsapi.api.externaldns import names as sources
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns._labels import hashed
 from tests.apiserver.manifests import ITEM, PROVIDER_OBJECT, ZONE_CLASS, ZONE_UNIT, ZONE_UNIT_SLICE, changed
+from tests.core_controller.zoneunit.objects import allow
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim, zone
 from tests.kubectl_dns.signed import DS, RIGHT, fixed
@@ -37,6 +38,9 @@ class ReadOnly(MemoryCluster):
         assert method == "GET"
         if status := next((status for word, status in self.errors.items() if word in path), None):
             raise RequestError("refused", status)
+        if path.startswith("/api/v1/namespaces?"):
+            found = [one for one in self.objects.values() if one["kind"] == "Namespace"]
+            return ClusterAnswer({"items": found, "metadata": {}})
         return super().request(method, path, body, content_type)
 
 
@@ -79,6 +83,18 @@ SINCE_FOURTH: list[tuple[str, list[Document]]] = [
 SECOND_LEVEL = ("fail level", [pipeline(compatibility={"level": 2})])
 FOLLOWER = changed(zone("second"), spec__follows={"name": "public"}, metadata__labels={"role": "standby"})
 ALIAS_COPIES = ("warn alias-copies", [changed(FOLLOWER, spec__follows__aliases="CNAME")])
+MANY_RULES = ("fail many-rules", [changed(PUBLIC, spec__allowedRecordSets=[allow()] * 101)])
+PLACEHOLDER = (
+    "fail placeholder",
+    [
+        changed(PUBLIC, spec__allowedRecordSets=[allow(r"(.+\.)?{label:team}|www\.shop")] * 100),
+        {"kind": "Namespace", "metadata": {"name": "team-a", "labels": {"dns": "yes", "team": "shop"}}},
+        claim("dependent", spec__name="shop"),
+        claim("also-plain", spec__name="www.shop"),
+        claim("refused", spec__name="blog"),
+        claim("elsewhere", "other", spec__name="shop"),
+    ],
+)
 RETIRED_KEYS = ("warn retired-keys", [changed(zone("signed"), spec__dnssec={"retiredKeys": [21167]})])
 IN_PIPELINE = "fail follower-in-pipeline, warn follower"
 SINCE_FOURTH += [
@@ -171,8 +187,23 @@ def test_copied_aliases_and_retired_keys_get_a_warning_before_a_rollback_to_0_5_
     assert Hazard.RETIRED_KEYS.value in said
 
 
+@pytest.mark.parametrize("release", ["0.3.0", "0.4.0", "0.5.0"])
+@pytest.mark.parametrize(("case", "title"), [(MANY_RULES, "dns/public"), (PLACEHOLDER, "team-a/dependent")])
+def test_rules_for_many_teams_block_each_rollback(
+    monkeypatch: pytest.MonkeyPatch, release: str, case: tuple, title: str
+) -> None:
+    ReadOnly(monkeypatch, *case[1])
+
+    ended = check(f"--rollback-to={release}", "--output=json")
+
+    found, _ = json.loads(ended.out)["findings"]
+    assert (ended.status, f"{found['result']} {found['id']}") == (1, case[0])
+    assert title in ended.out
+
+
 def test_each_hazard_has_a_case() -> None:
-    named = (said.split()[1].rstrip(",") for said, _ in (ALIAS_COPIES, RETIRED_KEYS, SECOND_LEVEL, *CASES) if said)
+    cases = (MANY_RULES, PLACEHOLDER, ALIAS_COPIES, RETIRED_KEYS, SECOND_LEVEL, *CASES)
+    named = (said.split()[1].rstrip(",") for said, _ in cases if said)
     assert {Hazard[name.upper().replace("-", "_")] for name in named} == set(Hazard)
 
 

@@ -351,3 +351,23 @@ def test_the_statements_about_the_kms_key_are_those_of_the_manual() -> None:
     of_role, of_key = (json.loads(one) for one in blocks if "kms:" in one)
 
     assert [json.loads(one) for one in re.findall(r'{"Effect.*kms:.*}', said.err)] == [*of_key, of_role["Statement"][1]]
+
+
+def test_subdomains_prints_the_rule_of_the_guide_after_those_of_owners() -> None:
+    guide = (ROOT / "docs" / "how-to" / "many-teams.md").read_text()
+    (shown,) = yaml.safe_load(guide.split("```")[1].removeprefix("yaml"))["spec"]["allowedRecordSets"]
+    shown["records"][0]["types"] += ["MX", "SRV", "CAA", "HTTPS"]
+
+    assert printed(f"{AWS} --subdomains apps --owner web")["Zone"]["spec"]["allowedRecordSets"][1:] == [shown]
+
+
+@pytest.mark.parametrize("name", ["", "@", "*.apps", "Apps", "apps.", "apps.example.com", "a|b"])
+def test_subdomains_needs_a_plain_relative_name(name: str) -> None:
+    assert "--subdomains must be" in init(f"{AWS} --subdomains='{name}'").err
+
+
+def test_two_hundred_owners_fit_and_too_many_are_refused_in_plain_words() -> None:
+    owners = [f"--owner=team-{number}" for number in range(1001)]
+
+    assert init(" ".join([AWS, *owners[:200]])).out.count("pattern:") == 200
+    assert "a Zone has at most 1000 rules" in init(" ".join([AWS, *owners])).err
