@@ -104,3 +104,16 @@ def test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off_in_a
         s.tenants.delete(WWW)
         s.time.wait(400)
         assert "192.0.9.1" in answers(s)
+
+
+def test_an_inherited_record_goes_with_a_successor_that_never_wrote_its_own_values() -> None:
+    with Simulation("bridge", protected=True) as s:
+        publish(s, "www")
+        s.provider.throttle("write")
+        s.provider.throttle("write")
+        s.tenants.replace(WWW, "A")
+        s.time.wait(3)
+        s.tenants.delete_at_once(f"{WWW}-b")
+        assert answers(s) == ["192.0.1.1"]
+        s.time.wait(400)
+        assert answers(s) == []

@@ -101,6 +101,13 @@ class Wishes:
         if kind == "Zone":
             self._is_protected = "protection" in document["spec"]
             return
+        if kind == "Namespace" and "deletionTimestamp" in metadata:  # the objects of a removed kind cannot come back
+            last = self.moments[-1]
+            ended = {
+                wish for wish in last.kept if wish.namespace == metadata["name"] and wish.kind in self.removed_kinds
+            }
+            kept = {wish: until for wish, until in last.kept.items() if wish not in ended}
+            self.moments.append(Moment(now, last.wishes, kept, last.pipelines, self._is_protected))
         if kind == "CustomResourceDefinition":
             note = self.removed_kinds.add if "deletionTimestamp" in metadata else self.removed_kinds.discard
             note(document["spec"]["names"]["kind"])

@@ -6,6 +6,7 @@ from dataclasses import replace
 from libdnsapi.engine._zone.model.items import Mark
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, is_final, is_same_mark, outcome, without_mark
 from libdnsapi.engine._zone.model.work import ZoneWork
+from libdnsapi.engine._zone.plan.evidence.fingerprints import has_old_values
 from libdnsapi.engine._zone.plan.evidence.ownership import Ownership, own_records, ownership, owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 
@@ -38,7 +39,8 @@ def _with_proof(state: RecordState, result: RecordOutcome) -> RecordOutcome:
     digest = state.dialect.digest(own) if own else ""
     # Elsewhere the mark also covers drift. That must not count as ours if the zone becomes shared.
     is_proven = state.is_shared or state.item.restored is not None or digest in state.evidence.all_contents
-    has_no_drift = state.item.was_unattended or state.item.has_tokens
+    is_inherited = own and not state.has_mark and has_old_values(own, state.evidence.written, state.dialect)
+    has_no_drift = state.item.was_unattended or state.item.has_tokens or is_inherited
     mark = state.mark_for(digest, own) if own and (is_proven or has_no_drift) else _as_written(state)
     return replace(result, mark=mark, data=state.dialect.record_set_data(own) if own else None)
 
