@@ -108,7 +108,7 @@ async def _connected(kubeconfig: str, unix_socket: str) -> Credentials:
 
 async def _run(namespaces: Namespaces, kubeconfig: str, unix_socket: str, *, ask: bool, dry_run: bool) -> int:
     connection = await _connected(kubeconfig, unix_socket)
-    client = KubernetesClient(connection, field_manager=FIELD_MANAGER)
+    client = KubernetesClient(connection, field_manager=FIELD_MANAGER, repeats_writes=True)
     transport = Transport(connection, user_agent=FIELD_MANAGER, metrics=Metrics())
     try:
         found = await survey(client, namespaces, partial(served_kinds, transport))

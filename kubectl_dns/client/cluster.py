@@ -17,6 +17,7 @@ import orjson
 
 from kubectl_dns.client.proxy import proxy
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
+from libdnsapi.api._retries import MOST_RETRIES, read_retry_pause
 
 Document = dict[str, Any]
 DNS = "dns.appthrust.io/v1alpha1"
@@ -117,6 +118,16 @@ class Cluster:
         return content.decode(errors="replace") if response.status < 400 else ""  # noqa: PLR2004 — HTTP: errors
 
     def _exchange(self, method: str, path: str, body: object, content_type: str) -> tuple[HTTPResponse, bytes]:
+        """Send a request, and again while a busy server asks for that. `kubectl proxy` repeats nothing."""
+        for _ in range(MOST_RETRIES):
+            response, content = self._send(method, path, body, content_type)
+            pause = read_retry_pause(method, response.status, response.headers.get("Retry-After", ""))
+            if pause is None or pause > ANSWER_SECONDS:
+                return response, content
+            time.sleep(pause)
+        return self._send(method, path, body, content_type)
+
+    def _send(self, method: str, path: str, body: object, content_type: str) -> tuple[HTTPResponse, bytes]:
         headers = {"Host": "localhost", "Accept": "application/json", "Content-Type": content_type}
         headers["User-Agent"] = FIELD_MANAGER  # the API server's default for the field manager
         try:

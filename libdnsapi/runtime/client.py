@@ -44,9 +44,16 @@ class KubernetesClient:
         field_manager: str,
         metrics: Metrics | None = None,
         limit: timedelta = timedelta(seconds=30),
+        repeats_writes: bool = False,
     ) -> None:
         """Open the session. `limit` is the timeout for every request except lists and watches."""
-        self._transport = Transport(credentials, user_agent=field_manager, metrics=metrics or Metrics(), limit=limit)
+        self._transport = Transport(
+            credentials,
+            user_agent=field_manager,
+            metrics=metrics or Metrics(),
+            limit=limit,
+            repeats_writes=repeats_writes,
+        )
         self._field_manager = field_manager
 
     async def close(self) -> None:

@@ -10,6 +10,7 @@ lifetime.
 After an outage, the reflector lists again, because the server's storage may have been restored from a backup. A watch
 would not show that: the server accepts a version that it has not reached yet, or has reached again with other changes.
 After a stream that broke, ended early or said nothing, the reflector only checks that the version has not gone back.
+If watches keep failing at one version, it lists again: the server may be unable to send the next event.
 """
 
 import asyncio
@@ -45,6 +46,8 @@ SHORT_STREAM = 1.0
 STUCK_MARGIN = timedelta(seconds=90)
 OUTAGE = 2
 """After this number of failures in a row, a server that does not answer may come back from a backup."""
+BROKEN_WATCHES = 6
+"""After this number of watches that failed without progress, the next step is a list."""
 PAUSES = Backoff(timedelta(seconds=0.8), timedelta(seconds=30), jitter=1.0)
 
 log = structlog.get_logger(__name__)
@@ -174,6 +177,8 @@ class Reflector:
         self._pace = pace or Pace()
         self._random = self._pace.random
         self._failures = 0
+        self._broken_watches = 0
+        """A list does not reset this count, so lists become rare if they do not help."""
         self._is_in_doubt = False
         """True if the server may have been replaced since it confirmed our version."""
         self._predates_outage = False
@@ -247,7 +252,7 @@ class Reflector:
             if self.state is State.EMPTY:
                 await self._list()
                 return timedelta()
-            await self._watch()
+            await self._watch_or_give_up()
         except (GoneError, NotFoundError) as error:
             return self._fail(error, Outcome.EXPIRED)
         except KubernetesError as error:
@@ -259,7 +264,7 @@ class Reflector:
         return timedelta()
 
     async def _check_server(self) -> None:
-        """Give up our version if the server has gone back or is down. Failed watches alone cost no list."""
+        """Give up our version if the server has gone back or is down."""
         try:
             if await self._has_gone_back():
                 self.state = step(self.state, Outcome.EXPIRED)
@@ -300,6 +305,21 @@ class Reflector:
         self._predates_outage = False
         self._lists.inc()
         return version
+
+    async def _watch_or_give_up(self) -> None:
+        """Watch once. Give up a version from which watches keep failing, unless the server is only busy."""
+        version = self._version
+        try:
+            await self._watch()
+        except (ThrottledError, GoneError, NotFoundError):
+            raise
+        except KubernetesError:
+            self._broken_watches = self._broken_watches + 1 if self._version == version else 1
+            self._failures = max(self._failures, self._broken_watches - 1)
+            if self._broken_watches % BROKEN_WATCHES == 0:
+                self.state = step(self.state, Outcome.EXPIRED)
+            raise
+        self._broken_watches = 0
 
     async def _watch(self) -> None:
         # Vary the lifetime, so that streams that were opened together do not all end at the same time.

@@ -14,6 +14,7 @@ from typing import Protocol, TypeVar
 import aiohttp
 from aiohttp.http_exceptions import HttpProcessingError
 
+from libdnsapi.api._retries import MOST_RETRIES, read_retry_pause
 from libdnsapi.runtime import errors
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.proxies import through
@@ -78,9 +79,19 @@ class Transport:
     """Sends requests and watches. Create it on the running event loop, and close it at the end."""
 
     def __init__(
-        self, credentials: Credentials, *, user_agent: str, metrics: Metrics, limit: timedelta = REQUEST_LIMIT
+        self,
+        credentials: Credentials,
+        *,
+        user_agent: str,
+        metrics: Metrics,
+        limit: timedelta = REQUEST_LIMIT,
+        repeats_writes: bool = False,
     ) -> None:
-        """Open the sessions. `limit` is the timeout for every request except lists and watches."""
+        """Open the sessions. `limit` is the timeout for every request except lists and watches.
+
+        Only a command sets `repeats_writes`. A controller decides again instead: it may no longer lead after the pause.
+        """
+        self._repeats_writes = repeats_writes
         self._credentials = credentials
         self._metrics = metrics
         self._limit = limit
@@ -96,12 +107,23 @@ class Transport:
             await asyncio.sleep(0)
 
     async def request(self, request: HttpRequest, limit: timedelta | None = None) -> bytes:
-        """Send a request and return the body of a 2xx answer. Raises KubernetesError for all other answers."""
+        """Send a request and return the body of a 2xx answer. Raises KubernetesError for all other answers.
+
+        If the server asks for another try, it gets one within the same time limit.
+        """
         seconds = (limit or self._limit).total_seconds()
-        limits = aiohttp.ClientTimeout(total=seconds, sock_connect=CONNECT_LIMIT)
-        with self._metrics.request_seconds.labels(request.method).time():
-            async with self._open(self._requests, request, limits) as response:
-                return await response.read()
+        now = asyncio.get_running_loop().time
+        ends_at, retries = now() + seconds, MOST_RETRIES if request.method == "GET" or self._repeats_writes else 0
+        while True:
+            limits = aiohttp.ClientTimeout(total=seconds, sock_connect=CONNECT_LIMIT)
+            with self._metrics.request_seconds.labels(request.method).time():
+                async with self._open(self._requests, request, limits) as response:
+                    pause = read_retry_pause(request.method, response.status, response.headers.get("Retry-After", ""))
+                    if pause is None or not retries or (seconds := ends_at - now() - pause) <= 0:
+                        await _check(response)
+                        return await response.read()
+            retries -= 1
+            await asyncio.sleep(pause)
 
     async def stream(self, request: HttpRequest, lifetime: timedelta) -> AsyncGenerator[bytes, None]:
         """Send a request and yield the lines of its 2xx answer until the server ends it.
@@ -111,6 +133,7 @@ class Transport:
         silence = (lifetime + SILENCE_MARGIN).total_seconds()
         limits = aiohttp.ClientTimeout(total=None, sock_connect=CONNECT_LIMIT, sock_read=silence)
         async with self._open(self._watches, request, limits) as response:
+            await _check(response)
             while line := await _line(response):
                 yield line
 
@@ -118,12 +141,11 @@ class Transport:
     async def _open(
         self, session: aiohttp.ClientSession, request: HttpRequest, limits: aiohttp.ClientTimeout
     ) -> AsyncGenerator[aiohttp.ClientResponse, None]:
-        """Send a request and check the status."""
+        """Send a request and count its status."""
         try:
             response = await self._authenticated(partial(self._send, session, request, limits))
             async with response:
                 self._count(request, str(response.status))
-                await _check(response)
                 try:
                     yield response
                 except BaseException:

@@ -145,8 +145,29 @@ async def test_retry_after_is_kept_within_reason(
 ) -> None:
     script.answers = [web.Response(status=429, text="slow down", headers={"Retry-After": asked})]
     with pytest.raises(errors.ThrottledError) as raised:
-        await client.get(WIDGETS, ONE)
+        await client.delete(WIDGETS, ONE)
     assert raised.value.retry_after == timedelta(seconds=kept)
+    assert len(script.requests) == 1, "a controller decides again before it repeats a write"
+
+
+@pytest.mark.parametrize("code", [429, 503, 504])
+async def test_a_busy_server_is_asked_for_the_same_page_again(
+    script: Script, client: KubernetesClient, code: int
+) -> None:
+    script.answers = [web.Response(status=code, headers={"Retry-After": "0"}), listed("7", "one")]
+    page = await client.list_page(WIDGETS, continue_token="next")  # noqa: S106 — no secret
+    first, second = script.requests
+    assert (page.resource_version, first) == ("7", second)
+
+
+@pytest.mark.parametrize(("asked", "requests"), [("0", 11), ("31", 1), ("", 1), ("9" * 5000, 1)], ids=range(4))
+async def test_a_busy_server_is_not_asked_for_ever(
+    script: Script, client: KubernetesClient, asked: str, requests: int
+) -> None:
+    script.answers = [web.Response(status=429, headers={"Retry-After": asked})]
+    with pytest.raises(errors.ThrottledError):
+        await client.get(WIDGETS, ONE)
+    assert len(script.requests) == requests
 
 
 class Lost(Token):

@@ -293,3 +293,13 @@ async def test_a_history_that_went_back_is_followed(scene: Scene) -> None:
     scene.server.cut_watches()
     await scene.wait(10)
     assert scene.names() == ["one"]
+
+
+async def test_watches_that_keep_failing_lead_to_lists_that_become_rare(scene: Scene) -> None:
+    scene.server.fail(Fault(UnavailableError(500, "X", "cannot convert an old event"), verb="watch", times=1000))
+    await scene.start()
+    await scene.put("one")
+    await scene.wait(60)
+    assert scene.names() == ["one"]
+    await scene.wait(300)
+    assert scene.requests("watch") < 20
