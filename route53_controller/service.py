@@ -79,7 +79,9 @@ class Route53Service(Service):
             if error.code == NO_SUCH_HEALTH_CHECK:
                 raise replace(error, refusals=health_check_refusals(batch)) from None
             messages = error.messages if isinstance(error, RefusedBatchError) else ()
-            raise replace(error, refusals=read_refusals(batch, messages or (error.message,))) from None
+            refusals = read_refusals(batch, messages or (error.message,))
+            is_full = error.failure is Failure.LIMIT_EXCEEDED and not any(one.name or one.about_one for one in refusals)
+            raise replace(error, refusals=refusals, zone_is_full=is_full) from None
 
     async def is_over(self, zone_id: str, change_id: str, *, priority: Priority = Priority.USER) -> bool:
         """Whether a change is INSYNC."""

@@ -67,7 +67,7 @@ the hosted zone) or `many`.
 `unknown`, `leaving`, `waiting` (its RecordSet was deleted in a protected Zone), `withheld` or `preview`.
 
 Of a problem, `team` is the namespace of the RecordSets, and empty for the zone itself. `reason` is that of the
-[condition](conditions.md), or `ZoneMissing`, `QuotaReached` or `RestoreUnfinished`.
+[condition](conditions.md), or `ZoneMissing`, `ZoneFull`, `QuotaReached` or `RestoreUnfinished`.
 """,
 }
 """What the objects in the code do not say: the values of labels."""

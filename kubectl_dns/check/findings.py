@@ -166,6 +166,8 @@ def _held(found: Sequence[Document]) -> Finding | None:
             said.append(f"{name} is paused")
         if _zone_summary(zone).waits_for == WaitCause.COMPARISON:
             said.append(f"{name} cannot be read at its provider")
+        if _zone_summary(zone).waits_for == WaitCause.ZONE_FULL:
+            said.append(f"{name} is full, so new records wait")
     return Finding("zones", ExplanationResult.WAIT, some(said), hint=ALL_ZONES) if said else None
 
 

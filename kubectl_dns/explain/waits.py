@@ -7,6 +7,7 @@ from libdnsapi.api.advice import AUTHOR, OPERATOR, ZONE_OWNER
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 _CONFIRM = ZONE_OWNER, "Delete the held records with `kubectl dns confirm {zone}`, or run `kubectl dns keep {zone}`."
+_MAKE_ROOM = ZONE_OWNER, "Delete records, or have the quota raised. The status of Zone {zone} names its largest users."
 
 WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
     WaitCause.RESUME: (ZONE_OWNER, "To send all waiting changes and deletions: kubectl dns resume {zone}"),
@@ -22,6 +23,8 @@ WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
     WaitCause.ACCEPTANCE: (AUTHOR, "Read the condition Accepted, and correct the edit."),
     WaitCause.ZONE: (ZONE_OWNER, "Read the status of Zone {zone}."),
     WaitCause.UNLISTED_ZONE: (OPERATOR, "Check that the zone of Zone {zone} still exists at the provider."),
+    WaitCause.ROOM: _MAKE_ROOM,
+    WaitCause.ZONE_FULL: _MAKE_ROOM,
     WaitCause.LEDGER_SPACE: (ZONE_OWNER, "Follow the message."),
     WaitCause.LEDGER: (OPERATOR, "Follow the message of the condition Accepted."),
     WaitCause.DELETION_POLICY: (

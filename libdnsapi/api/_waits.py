@@ -43,6 +43,7 @@ class WaitCause(StrEnum):
     SHARED_ZONE = "SharedZone"
     LEDGER_SPACE = "LedgerSpace"
     SMALLER_BATCH = "SmallerBatch"
+    ROOM = "Room"
     CONTROLLER = "Controller"
     HANDOVER = "Handover"
     DELETION_POLICY = "DeletionPolicy"
@@ -50,6 +51,7 @@ class WaitCause(StrEnum):
     LEDGER = "Ledger"
     COMPARISON = "Comparison"
     UNLISTED_ZONE = "UnlistedZone"
+    ZONE_FULL = "ZoneFull"
 
 
 class WaitText(NamedTuple):
@@ -175,6 +177,12 @@ WAITS: Mapping[WaitCause, WaitText] = {
         _DEFERRED, "{}", needs_person=True, meaning="The ZoneUnit is too large to store the change."
     ),
     WaitCause.SMALLER_BATCH: WaitText(_DEFERRED, "A batch with this change failed, so smaller ones are sent. {}"),
+    WaitCause.ROOM: WaitText(
+        Reason.PROVIDER_INVALID_REQUEST,
+        "This change waits because the zone is full. It is sent when there is room. The Zone's owner can have records "
+        "deleted, or the provider's quota raised.",
+        needs_person=True,
+    ),
     WaitCause.DELETION_DELAY: WaitText(
         _DEFERRED, "The RecordSet was deleted in a protected Zone. Its record is left as it is until it is due."
     ),
@@ -203,6 +211,13 @@ WAITS: Mapping[WaitCause, WaitText] = {
         _UNCOMPARED,
         needs_person=True,
         meaning="Only for Zones: the provider lists no record of the zone, which may have been deleted.",
+    ),
+    WaitCause.ZONE_FULL: WaitText(
+        Reason.PROGRAMMED,
+        "The zone is full, so new records wait. Delete records, or have the provider's quota raised. Namespaces with "
+        "the most record sets: {}.",
+        needs_person=True,
+        meaning="Only for Zones: the provider has no room for new records. Edits and deletions go on.",
     ),
 }
 

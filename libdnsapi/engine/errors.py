@@ -90,6 +90,7 @@ class ServiceError(Exception):
     `wrote_nothing`: no part of this refused change was applied, so the history leaves it out.
     `wrote_a_part`: earlier calls of this change were applied, so its name is read again, whatever the failure is.
     `parent_has_ds`: signing was not stopped, because the provider finds a DS. The engine's wait begins again.
+    `zone_is_full`: with `LIMIT_EXCEEDED`, the zone has no room for this batch. All new records then wait.
 
     This class is not frozen, because Python's context managers assign `__traceback__`.
     """
@@ -105,6 +106,7 @@ class ServiceError(Exception):
     wrote_nothing: bool = field(default=False, kw_only=True)
     wrote_a_part: bool = field(default=False, kw_only=True)
     parent_has_ds: bool = field(default=False, kw_only=True)
+    zone_is_full: bool = field(default=False, kw_only=True)
 
     def __str__(self) -> str:
         """Return the message, which is safe to show."""

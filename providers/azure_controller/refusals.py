@@ -47,6 +47,8 @@ NO_ZONE_CODES = tuple(code for code, (failure, _, _) in _BY_CODE.items() if fail
 _IDS = re.compile(r"/subscriptions/[^\s'\"]*|[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
 _PERMISSION = re.compile(r"Microsoft\.[A-Za-z]+(/[A-Za-z]+){1,3}/(read|write|delete|action)")
 _QUOTA = re.compile(r"quota|limit|maximum|exceed", re.IGNORECASE)
+_RECORD_SETS = re.compile(r"\srecord ?sets\b", re.IGNORECASE)
+_QUOTED = re.compile(r"'[^']*'")
 _FULL_ZONE = re.compile(r"quota|number of record ?sets", re.IGNORECASE)
 _BUSY = re.compile(r"another operation|operation group|conflicting changes", re.IGNORECASE)
 _LONGEST = 200
@@ -134,7 +136,10 @@ def _refusal(found: Problem, key: RecordKey, *, creates: bool, alias: bool) -> S
     # A quota can be raised and the target of an alias can appear, both without an edit.
     is_final = found.status == HTTPStatus.BAD_REQUEST and not alias and not _QUOTA.search(found.message)
     error = refused(key, Cause.MALFORMED if is_final else Cause.OTHER, found.text)
-    return replace(error, failure=Failure.LIMIT_EXCEEDED) if _FULL_ZONE.search(found.message) else error
+    if not _FULL_ZONE.search(found.message):
+        return error
+    is_full = bool(_RECORD_SETS.search(_QUOTED.sub("", found.message)))  # users control what is quoted
+    return replace(error, failure=Failure.LIMIT_EXCEEDED, zone_is_full=is_full)
 
 
 def refused(key: RecordKey, cause: Cause, message: str, *, conflict: bool = False) -> ServiceError:

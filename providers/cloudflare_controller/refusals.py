@@ -130,7 +130,7 @@ def batch_error(
     )
     message = refusals[0].message if refusals else error.message
     failure = Failure.LIMIT_EXCEEDED if error.code == str(QUOTA) else Failure.BATCH_REFUSED
-    return ServiceError(failure, message, error.code, refusals)
+    return ServiceError(failure, message, error.code, refusals, zone_is_full=failure is Failure.LIMIT_EXCEEDED)
 
 
 def _refusal(problem: ApiProblem, key: RecordKey | None) -> Refusal:

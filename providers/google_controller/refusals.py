@@ -78,7 +78,8 @@ def call_error(
         return ServiceError(failure, f"{message} ({known})", code, advice=advice)
     if quotas := [each for each in problems if each.reason == "quotaExceeded"]:
         message = with_cause("a quota of Cloud DNS is used up", quotas, project)
-        return ServiceError(Failure.LIMIT_EXCEEDED, message, code)
+        is_full = any("zone" in each.message.lower() for each in quotas)  # the others are per change or per record set
+        return ServiceError(Failure.LIMIT_EXCEEDED, message, code, zone_is_full=is_full and change is not None)
     if status == HTTPStatus.UNAUTHORIZED:
         message = with_cause("Cloud DNS does not accept the credentials", problems, project)
         advice = "check that the service account and its key still exist and are enabled"

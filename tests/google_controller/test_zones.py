@@ -119,13 +119,21 @@ async def test_no_token_key_or_project_is_shown(
     assert [each for each in (PROJECT, TOKEN_PREFIX, "PRIVATE KEY", key_id) if each in shown] == []
 
 
+async def test_the_quota_of_one_record_set_does_not_make_the_zone_full(emulated: Google) -> None:
+    world = await opened(emulated)
+    await world.set_items(a("many", *(f"192.0.2.{number}" for number in range(101))), a("two"))
+    await world.run()
+    assert world.programmed("two") == PROGRAMMED
+    assert "the zone is full" not in world.message("many")
+
+
 async def test_a_full_zone_takes_what_fits_and_says_why_the_rest_waits(emulated: Google) -> None:
     emulated.world.record_sets_in_zone = 3
     world = await opened(emulated)
     await world.set_items(a("one"), a("two"))
-    await world.run()
+    await world.run(rounds=60)
     (waiting,) = (name for name, status in world.all_programmed().items() if status != PROGRAMMED)
-    assert "a quota of Cloud DNS is used up" in world.message(waiting)
+    assert "the zone is full" in world.message(waiting)
 
 
 @pytest.mark.parametrize(

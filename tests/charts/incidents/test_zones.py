@@ -6,19 +6,17 @@ from typing import Any
 
 import pytest
 
-from e2e.emulators.google.errors import ApiError
 from kubectl_dns.check import findings
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from route53_controller.aws.codes import error_from_response
 from tests.charts.incidents.conftest import Watch
 from tests.charts.incidents.prometheus import alert
 from tests.kubectl_dns.calls import called
 from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_command_stories import SimulatedCluster
-from tests.simulation.world import azure, cloudflare
 from tests.simulation.world.calls import Calls
+from tests.simulation.world.quota import FULL_ZONE
 from tests.simulation.world.records import Records
 from tests.simulation.world.world import ZONE
 
@@ -27,14 +25,6 @@ RESTORE = alert("DnsapiRestoreUnfinished", "warning", zone=str(ZONE))
 NOT_PROGRAMMED = alert("DnsapiZoneNotProgrammed", "warning", zone=str(ZONE))
 COMPARISON = 11
 """Minutes within which a controller reads each zone."""
-_FULL = "The hosted zone Z1 cannot hold more than 1 resource record sets"
-FULL_ZONE: dict[str, Callable[[], Exception]] = {
-    "route53": lambda: error_from_response({"Error": {"Code": "InvalidChangeBatch", "Message": f"[{_FULL}]"}}, ""),
-    "cloudflare": lambda: cloudflare.RefusedError(400, 81045, ""),
-    "google": lambda: ApiError(403, ("quotaExceeded", "The change would exceed quota for rrsetsPerManagedZone.")),
-    "azure": lambda: azure.RefusedError(400, "BadRequest", "The zone has reached its maximum number of record sets."),
-}
-"""The answers of the emulators, for the adapters to translate."""
 
 
 def failing(team: str, reason: str) -> dict[str, str]:
@@ -124,7 +114,8 @@ def test_a_full_zone_fires_its_alert_until_there_is_room(
         publish(s, "www")
         s.tenants.create("team-b", "api", "A")
         prometheus.wait(9.5)
-        prometheus.expect_for(10, alert("DnsapiQuotaReached", "warning", zone=str(ZONE), team="team-b"))
+        for_owner = alert("DnsapiZoneFailing", "warning", zone=str(ZONE), reason="ZoneFull")
+        prometheus.expect_for(10, alert("DnsapiQuotaReached", "warning", zone=str(ZONE), team="team-b"), for_owner)
 
         s.tenants.delete("team-a/www-a")
         prometheus.wait(COMPARISON + 1)

@@ -32,6 +32,7 @@ def waiting(one: Document, cause: str, refusal: str = "") -> Document:
     [
         ([PAUSED, waiting(claim("www"), "Resume")], OWNER, RESUME),
         ([waiting(GOING, "Resume")], OWNER, RESUME),
+        ([waiting(claim("www"), "Room")], OWNER, "quota raised"),
         ([PAUSED, DELETED], OWNER, RESUME),
         ([HOLDING, DELETED], OWNER, "kubectl dns keep dns/public"),
         ([HOLDING, waiting(GOING, "Successor")], "author", "all its successors"),

@@ -8,6 +8,7 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.faults import refused
 from tests.simulation.actors import contents
 from tests.simulation.world.network import Accident, Network, Request, Route
+from tests.simulation.world.quota import Quota
 from tests.simulation.world.world import World
 
 LEASE = 15
@@ -56,6 +57,13 @@ class FaultyProvider(FaultyCalls):
     def __init__(self, world: World) -> None:
         super().__init__(world.network)
         self._zone, self._judge = world.zone, world.judge
+        self.quota = Quota(world.provider.chart)
+
+    def leave_room(self, records: int, seconds: float) -> None:
+        """Let the zone grow by only this many records."""
+        self.quota.limit, self.quota.until = self.quota.count(self._zone.records) + records, self._zone.now + seconds
+        self._zone.check_size = self.quota.check
+        self._zone.out_of_order(seconds + 120)  # until the next trial
 
     def refuse(self, name: str, seconds: float) -> None:
         """Refuse all new content at a name."""

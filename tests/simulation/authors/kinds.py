@@ -14,6 +14,7 @@ from tests.simulation.authors.networks import NetworksAuthor
 from tests.simulation.authors.outages import OutageAuthor, SourcesOutageAuthor
 from tests.simulation.authors.restores import RestoresAuthor
 from tests.simulation.authors.revocations import RevocationsAuthor
+from tests.simulation.authors.room import RoomAuthor
 from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.authors.sight import BridgeSightAuthor, SightAuthor
@@ -66,6 +67,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     **{f"{each}-unseen": (each, SightAuthor) for each in ("route53", "cloudflare", "rfc2136", "google", "azure")},
     "bridge-unseen": ("bridge", BridgeSightAuthor),
     **{f"{each}-budget": (each, BudgetAuthor) for each in ("route53", "cloudflare")},
+    "full": (("route53", "cloudflare", "azure", "google"), RoomAuthor),
     "bulks": (("route53", "rfc2136", "cloudflare"), BulksAuthor),
     "protected-bulks": (("route53", "rfc2136", "cloudflare"), ProtectedBulksAuthor),
     "protected": (("cloudflare", "rfc2136", "google", "ids-only", "no-promises"), protection.ProtectionAuthor),

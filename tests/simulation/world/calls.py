@@ -62,6 +62,8 @@ class Calls:
                 if not atomic:
                     zone.store(write, self.log)
                 raise
+            if zone.check_size:
+                zone.check_size(write)
             zone.store(write, self.log)
             return write
 

@@ -17,6 +17,7 @@ from libdnsapi.engine._zone.model.actions import Notice, SubmitChanges
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
+from libdnsapi.engine._zone.model.room import count_growth, needs_room
 from libdnsapi.engine._zone.model.state import Answer, PendingChange, Stage, UnitState
 from libdnsapi.engine._zone.plan.evidence.fingerprints import with_ids
 from libdnsapi.engine._zone.plan.evidence.markers import marker_at
@@ -94,7 +95,7 @@ class Submission:
         is_one_call = atomic or self.dialect.traits.bulk
         queue = deque[Batch]([self.action.batch] if is_one_call else [(group,) for group in self.action.batch])
         self.memory.batch_sent((group.name for group in self.action.batch), self.now)
-        while queue and self._is_young() and await self._send(queue.popleft(), queue, service):
+        while queue and self._is_young() and await self._send(queue.popleft(), queue, service, state):
             if queue and not await self._may_go_on(queue[0], service):
                 for batch in queue if atomic else ():
                     self._note_all(all_wait(batch, (), self.dialect))
@@ -173,7 +174,7 @@ class Submission:
     def _is_young(self) -> bool:
         return self.clock.now() - self.now < LATEST
 
-    async def _send(self, batch: Batch, queue: deque[Batch], service: Service) -> bool:
+    async def _send(self, batch: Batch, queue: deque[Batch], service: Service, state: UnitState) -> bool:
         """Send one batch. Return True if the submission can continue."""
         try:
             batch = await self._as_read(without_orphans(batch), service)
@@ -188,9 +189,19 @@ class Submission:
         except ServiceError as error:
             if consequence(error).maybe_applied or (self._may_be_partly_applied(error) and not error.wrote_nothing):
                 self.calls.append(Call(began, batch, confirmed=False))
-            return self._failed(batch, error, queue)
+            return not self._note_full_zone(batch, error, state) and self._failed(batch, error, queue)
         self.calls.append(Call(began, batch, confirmed=True))
         self._accepted(batch, change_id)
+        return True
+
+    def _note_full_zone(self, batch: Batch, error: ServiceError, state: UnitState) -> bool:
+        """Return True if a batch failed for lack of room. No record is at fault, and the next plan sends what fits."""
+        growing = [part for group in batch if needs_room(group, state, self.dialect) for part in group.parts]
+        if not (growing and error.zone_is_full and error.failure is Failure.LIMIT_EXCEEDED):
+            return False
+        self.memory.attempts.note_full_zone(self.clock.now(), was_trial=len(growing) == 1)
+        if not error.wrote_nothing:
+            self._note_partly(batch, error)
         return True
 
     def _may_be_partly_applied(self, error: ServiceError) -> bool:
@@ -208,6 +219,7 @@ class Submission:
             self.answered.extend(batch)
         undone = after_put_backs(batch, self.memory, self.now)
         self.memory.batch_accepted(batch, change_id, self.now, self.settings)
+        self.memory.attempts.note_growth(count_growth(group, self.dialect) for group in batch)
         for key, rejection in undone.items():
             self.memory.attempts.item_refused(key, rejection)
         if self.dialect.traits.reads_pending:

@@ -11,6 +11,7 @@ from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item, LedgerObject
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.record_sets import same_set
+from libdnsapi.engine._zone.model.room import Room
 from libdnsapi.engine._zone.plan.sending.halving import FREE_FAILURES, batch_limit, failed_alone, failed_together
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.errors import ServiceError
@@ -41,6 +42,8 @@ class Attempts:
     """With `Traits.bulk`: the search for the wrong record sets of failed batches."""
     sent_at: datetime | None = None
     """When the last batch was sent."""
+    room: Room | None = None
+    """None unless the provider has said that the zone is full."""
 
     def of(self, key: ObjectKey) -> Attempt:
         """Return the result of the last attempts to write an item."""
@@ -99,6 +102,16 @@ class Attempts:
                 self.put(affected.key, Attempt(repeat=repeat))
             self.note_accepted(affected.key, affected.digest, now, settings, again=affected.again)
 
+    def note_full_zone(self, now: datetime, *, was_trial: bool) -> None:
+        """Note that the zone had no room for a batch."""
+        earlier = self.room.failed_trials if self.room and not self.room.size else 0
+        self.room = Room(now, earlier + 1 if was_trial else 0)
+
+    def note_growth(self, growths: Iterable[int]) -> None:
+        """Note how much each accepted change has added to the zone, or taken from it."""
+        if self.room is not None:
+            self.room = replace(self.room, size=self.room.size + sum(map(abs, growths)))
+
     def bulk_failed(
         self, batch: Sequence[ChangeGroup], error: ServiceError, now: datetime, settings: ZoneUnitSettings
     ) -> None:
@@ -142,6 +155,7 @@ class Attempts:
 
     def end_waits(self) -> None:
         """End the retry backoff of refused ledger items, so that they can be sent again now."""
+        self.room = None
         for key, rejection in self.rejections().items():
             if rejection.retry_at not in (None, AT_ONCE):
                 self.put(key, replace(self.of(key), rejection=None))

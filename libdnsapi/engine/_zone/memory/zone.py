@@ -253,6 +253,7 @@ class ZoneMemory:
             networks=self.content.networks.sight(),
             compared_at=self.comparison.compared_at,
             questions=self.content.questions,
+            room=self.attempts.room,
             just_read=self.content.just_read,
         )
 

@@ -4,6 +4,7 @@ They go into one batch. When a record type changes or another RecordSet takes ov
 answer.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from libdnsapi.api.meta import ObjectKey
@@ -133,6 +134,11 @@ class ChangeGroup:
         last = signers if self.bound else signers | {key for key in going if key.type in self.shifts}
         keys = sorted(self.set_keys, key=lambda key: (self.bound and key not in going, key in last))
         return tuple(map(self._part, keys))
+
+    def join_parts(self, parts: Iterable["ChangeGroup"]) -> "ChangeGroup":
+        """Return the group with only these of its parts."""
+        keys = [key for part in parts for key in part.set_keys]
+        return self if len(keys) == len(self.set_keys) else self._part(*keys)
 
     def _part(self, *keys: RecordSetKey) -> "ChangeGroup":
         before = tuple(record_set for record_set in self.before if record_set.key.set_key in keys)

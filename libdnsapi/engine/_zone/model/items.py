@@ -1,5 +1,6 @@
 """The ledger in short form. The data for each record set is small, because a unit may have ten thousand. Pure."""
 
+from collections import Counter
 from collections.abc import Hashable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -296,6 +297,11 @@ class LedgerObject:
     def published(self) -> frozenset[str]:
         """The hashes of the record sets that are ours, without ACME challenges."""
         return frozenset(item.record_hash for item in self.items if item.facts.mark and not item.is_challenge)
+
+    @cached_property
+    def owned_by_namespace(self) -> Mapping[str, int]:
+        """How many record sets each namespace has at the provider."""
+        return Counter(item.key.namespace for item in self.items if item.facts.mark)
 
     @cached_property
     def token_sets(self) -> frozenset[ObjectKey]:

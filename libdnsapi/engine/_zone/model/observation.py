@@ -13,6 +13,7 @@ from libdnsapi.engine._zone.model.dnssec import SigningSight
 from libdnsapi.engine._zone.model.hosts import HostIndex
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
+from libdnsapi.engine._zone.model.room import Room
 from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine.adapter import Network, ProviderZone, RecordSet
 from libdnsapi.engine.errors import ServiceError
@@ -157,3 +158,4 @@ class Observation:
     neighbours: frozenset[str] = field(default=frozenset(), kw_only=True)
     """The names whose warnings may have changed with the records of other names."""
     apex: ApexSight = field(default=ApexSight(), kw_only=True)
+    room: Room | None = field(default=None, kw_only=True)

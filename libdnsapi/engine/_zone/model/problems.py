@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
@@ -12,6 +13,7 @@ from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.restless import is_restored, matching
+from libdnsapi.engine._zone.model.room import find_waiting_for_room
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import zone_condition
 from libdnsapi.engine.failures import consequence
@@ -43,9 +45,13 @@ def problems(
     for key, rejection in (observation.rejections or {}).items():  # the status says "pending" during each new try
         if _applies(rejection, snapshot.restless.get(key)):
             reasons[key] = QUOTA_REACHED if rejection.over_quota else rejection.reason
+    without_room = find_waiting_for_room(snapshot, plan.status.items)
+    reasons.update(dict.fromkeys(without_room, QUOTA_REACHED))
     found = Counter(Problem(str(reason), key.namespace) for key, reason in reasons.items() if reason != of_zone)
     if of_zone:
         found[Problem(ZONE_MISSING if _is_lost(snapshot, of_zone) else str(of_zone))] = 1
+    if without_room:
+        found[Problem(WaitCause.ZONE_FULL.value)] = 1
     if _is_restoring(snapshot):
         found[RESTORE_UNFINISHED] = 1
     return found

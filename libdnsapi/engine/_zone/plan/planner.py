@@ -22,6 +22,7 @@ from libdnsapi.engine._zone.model.work import (
     zone_notice,
 )
 from libdnsapi.engine._zone.plan.cleanup import clean_up, deletes_now, deletes_zones, waits_for_claims
+from libdnsapi.engine._zone.plan.sending.full_zone import report_full_zone
 from libdnsapi.engine._zone.plan.signing.calls import with_signing
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent, accept, own_account
@@ -240,7 +241,8 @@ def _zone_programmed(
     if observation.reading is not None:
         failed = zone_failed(snapshot, observation.reading)
         return failed if failed and failed.status != ConditionStatus.TRUE else networks or failed
-    return networks or _cannot_store(snapshot, observation) or zone_programmed(snapshot, zone)
+    served = report_full_zone(zone_programmed(snapshot, zone), snapshot, work.items)
+    return networks or _cannot_store(snapshot, observation) or served
 
 
 def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:

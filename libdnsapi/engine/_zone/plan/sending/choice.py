@@ -14,6 +14,7 @@ from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.outcomes import outcome
+from libdnsapi.engine._zone.model.room import waits_for_room
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import STORED_ITEM, PendingChange, Stage
 from libdnsapi.engine._zone.model.work import ZoneWork, managed_count, may_have_delays, paused
@@ -22,6 +23,7 @@ from libdnsapi.engine._zone.plan.names import restores
 from libdnsapi.engine._zone.plan.names.events import overwrite_notices
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine._zone.plan.sending.batches import first, in_order, pack
+from libdnsapi.engine._zone.plan.sending.full_zone import fit_into_room
 from libdnsapi.engine._zone.plan.sending.halving import next_changes
 from libdnsapi.engine._zone.plan.sending.holds import guarded, items_of, report_waiting
 from libdnsapi.engine._zone.plan.sending.pacing import (
@@ -65,7 +67,8 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
             work.items[item.key] = outcome(item, outcomes.failed(item, observation.writing.error))
         return
     for item in items_of(groups, snapshot):
-        work.items[item.key] = outcomes.under_way(item)
+        is_trial = waits_for_room(item)  # most trials fail, so the status stays until one succeeds
+        work.items[item.key] = outcomes.waiting(item, WaitCause.ROOM) if is_trial else outcomes.under_way(item)
     for item in drifted:
         work.items[item.key] = outcomes.waiting(item, WaitCause.REPAIR)
     _choose_batch(groups, snapshot, observation, work)
@@ -81,7 +84,7 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
     collected = collected_shifts(groups, observation, snapshot.now) | collected_copies(groups, snapshot, observation)
     work.wake_at = earliest(work.wake_at, *collected.values())
     ready = copies_in_pairs([group for group in groups if group.name not in collected], snapshot)
-    queue = in_order(ready, snapshot.dialect)
+    queue = fit_into_room(in_order(ready, snapshot.dialect), observation.room, snapshot, work)
     queue = [group for group in queue if group.puts_back] or queue
     together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
     batch = pack(together, _room(snapshot, work), snapshot.dialect)

@@ -44,11 +44,11 @@ def zone_failed(snapshot: ZoneSnapshot, hold: RetryAfter) -> ConditionValue | No
 
 
 def is_unread_news(snapshot: ZoneSnapshot, new: ConditionValue | None) -> bool:
-    """Return True if the zone's message must be written because reads begin to fail, fail otherwise, or work again."""
+    """Return True if the zone's message must be written because it has news about failing reads or a full zone."""
     old = zone_condition(snapshot, ConditionType.PROGRAMMED)
     if old is None or new is None or old.message.startswith(new.message):
         return False
-    return not UNREAD_CAUSES.isdisjoint((old.cause, new.cause))
+    return not {*UNREAD_CAUSES, WaitCause.ZONE_FULL}.isdisjoint((old.cause, new.cause))
 
 
 def zone_programmed(snapshot: ZoneSnapshot, zone: ProviderZone) -> ConditionValue:

@@ -1,0 +1,82 @@
+"""Holds back the changes for which a full zone has no room, except for a trial now and then. Pure."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from heapq import nsmallest
+
+from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.items import ConditionValue
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome
+from libdnsapi.engine._zone.model.room import Room, count_growth, find_waiting_for_room, needs_room
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.work import ZoneWork
+from libdnsapi.engine._zone.plan.sending.holds import report_waiting
+from libdnsapi.engine.adapter import Dialect
+
+LARGEST_USERS = 3
+
+
+def fit_into_room(
+    queue: list[ChangeGroup], room: Room | None, snapshot: ZoneSnapshot, work: ZoneWork
+) -> list[ChangeGroup]:
+    """Return the changes that may be sent, in their order. Report that the others wait."""
+    if room is None or not room.refused_at <= snapshot.now < room.ends_at:
+        return queue
+    dialect = snapshot.dialect
+    parts = {group.name: group.parts if needs_room(group, work.state, dialect) else (group,) for group in queue}
+    every = [part for at_name in parts.values() for part in at_name]
+    growing = [part for part in every if needs_room(part, work.state, dialect)]
+    missing = {(part.name, type_) for part in growing for type_ in _find_new_types(part)}
+    blocked = {id(part) for part in every if not missing.isdisjoint(_find_needs(part, dialect))}
+    held = blocked.union(map(id, growing))
+    if growing and snapshot.now < room.opens_at:
+        work.wake_at = earliest(work.wake_at, room.opens_at)
+    elif growing:
+        held -= set(
+            map(id, _choose_new([part for part in growing if id(part) not in blocked] or growing, room, dialect))
+        )
+    report_waiting((part for part in every if id(part) in held), snapshot, work, WaitCause.ROOM)
+    free = ((group, [part for part in parts[group.name] if id(part) not in held]) for group in queue)
+    return [group.join_parts(chosen) for group, chosen in free if chosen]
+
+
+def _find_new_types(part: ChangeGroup) -> set[str]:
+    return {each.key.type for each in part.after} - {each.key.type for each in (*part.before, *part.beside)}
+
+
+def _find_needs(part: ChangeGroup, dialect: Dialect) -> Iterator[tuple[str, str]]:
+    """Yield the names and types without which the provider refuses a change."""
+    for new in part.after:
+        if new.key.type == "DS" and "NS" not in part.types:
+            yield part.name, "NS"
+        elif not new.values:
+            yield from ((name, new.key.type) for name in dialect.targets(new) if name != part.name)
+
+
+def _choose_new(growing: Sequence[ChangeGroup], room: Room, dialect: Dialect) -> list[ChangeGroup]:
+    """Return the first changes that fit, or one as a trial. Namespaces take turns, so that none blocks the trials."""
+    chosen, left = [], room.size
+    for part in growing:
+        if (growth := count_growth(part, dialect)) <= left:
+            chosen.append(part)
+            left -= growth
+    smallest: dict[frozenset[str], ChangeGroup] = {}
+    for part in sorted(growing, key=lambda part: count_growth(part, dialect)):
+        smallest.setdefault(frozenset(each.namespace for each in part.affected), part)
+    return chosen or [list(smallest.values())[max(room.failed_trials - 1, 0) % len(smallest)]]
+
+
+def report_full_zone(
+    said: ConditionValue, snapshot: ZoneSnapshot, results: Mapping[ObjectKey, RecordOutcome]
+) -> ConditionValue:
+    """Return a served zone's condition, with the largest users if records wait for room. Teams get no copy of it."""
+    if not find_waiting_for_room(snapshot, results):
+        return said
+    counts = Counter[str]()
+    for each in snapshot.objects.values():
+        counts.update(each.owned_by_namespace)
+    largest = nsmallest(LARGEST_USERS, counts, key=lambda namespace: (-counts[namespace], namespace))
+    users = ", ".join(f"{namespace} ({counts[namespace]})" for namespace in largest) or "none"
+    return said._replace(message=WAITS[WaitCause.ZONE_FULL].message.format(users)).because(WaitCause.ZONE_FULL)

@@ -1,0 +1,46 @@
+"""How the engine fills the room of a zone."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+import pytest
+
+from route53_controller.aws.api import ChangeAction, ChangeInfo, RecordSetChange
+from tests.libdnsapi.engine.zoneunit.test_isolation import alias
+from tests.libdnsapi.engine.zoneunit.world import World, a
+from tests.simulation.world.quota import FULL_ZONE
+
+
+async def open_zone(room: int) -> tuple[World, list[float]]:
+    """Return a zone with the record www and this much room, and the times of its refusals."""
+    world, refused_at = World(), list[float]()
+    await world.set_items(a("www"))
+    await world.run()
+    answer, limit = world.route53.change_record_sets, len(world.route53.zones[world.zone_id].records) + room
+
+    async def change_record_sets(zone_id: str, changes: Sequence[RecordSetChange]) -> ChangeInfo:
+        growth = sum(1 if each.action is ChangeAction.CREATE else -1 for each in changes)
+        if len(world.route53.zones[zone_id].records) + growth > limit:
+            refused_at.append(world.clock.monotonic())
+            error = FULL_ZONE["route53"]()
+            raise error
+        return await answer(zone_id, changes)
+
+    world.route53.change_record_sets = change_record_sets  # type: ignore[method-assign]
+    return world, refused_at
+
+
+@pytest.mark.repetition
+async def test_a_large_flood_gets_all_the_room_with_fewer_than_ten_refusals_a_minute() -> None:
+    world, refused_at = await open_zone(60)
+    await world.set_items(a("www"), *(a(f"n{number}") for number in range(180)))
+    await world.pass_time(timedelta(minutes=3))
+    assert list(world.all_programmed().values()).count("True Programmed") == 61
+    assert all(late - early > 60 for early, late in zip(refused_at, refused_at[9:], strict=False))
+
+
+async def test_an_edit_into_an_alias_waits_with_its_new_target() -> None:
+    world, _ = await open_zone(0)
+    await world.set_items(alias("www", "A", "lb", world.zone_id, "www") | {"observedGeneration": 2}, a("lb"))
+    await world.run()
+    assert "the zone is full" in world.message("www")
