@@ -93,6 +93,7 @@ nav:
       - Followers: reference/followers.md
       - Rules of a restore: reference/restore.md
       - Limits: reference/limits.md
+      - A busy API server: reference/busy-api-server.md
       - Dangling records: reference/dangling-records.md
       - Routing groups: reference/groups.md
       - Edge cases: reference/edge-cases.md

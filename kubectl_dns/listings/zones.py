@@ -12,6 +12,7 @@ from kubectl_dns.problems.model import ProblemList
 from kubectl_dns.terminal import output
 from libdnsapi.api._deletion_delay import DEFAULT_DELAY
 from libdnsapi.api._dnssec import SigningState
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
 
@@ -77,7 +78,7 @@ class ListedZone:
     @property
     def needs_attention(self) -> bool:
         """True if the Zone is not live, has a warning or problems, holds back changes, or is behind its leader."""
-        if self.following and self.following.is_behind:
+        if self.summary.waits_for == WaitCause.ZONE_FULL or (self.following and self.following.is_behind):
             return True
         return self.summary.state is not State.LIVE or any(
             (self.paused, self.held, self.warnings, self.unread, self.problems)
@@ -192,6 +193,8 @@ def _notices(zone: Document) -> list[str]:
         found.append(f"{deletions} held: kubectl dns confirm {key}, or kubectl dns keep {key}")
     elif delayed := status.get("waitingDeletions"):
         found.append(f"{output.count(delayed['count'], 'deletion')} waiting")
+    if full := zone_facts.why_full(zone):
+        found.append(full.removesuffix("."))
     if paused := status.get("paused"):
         found.append(f"paused since {paused['since']}")
     if (signing := zone_facts.signing(zone)) and signing.state not in {SigningState.READY, SigningState.UNSIGNED}:

@@ -1,10 +1,10 @@
 """Reads a Zone's permissions, and its visibility, name servers, signing, warnings, pause and held deletions."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from libdnsapi.api._waits import UNREAD_CAUSES
+from libdnsapi.api._waits import UNREAD_CAUSES, WaitCause
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
@@ -94,7 +94,16 @@ def is_gone(zone: Zone) -> bool:
 
 def why_unread(zone: Zone) -> str:
     """Return why the provider of a live Zone cannot be read, "" if it can."""
-    if summarise(zone, [ConditionType.PROGRAMMED]).waits_for not in UNREAD_CAUSES:
+    return _describe_wait(zone, UNREAD_CAUSES)
+
+
+def why_full(zone: Zone) -> str:
+    """Return the message of a Zone that has no room for new records, otherwise ""."""
+    return _describe_wait(zone, {WaitCause.ZONE_FULL})
+
+
+def _describe_wait(zone: Zone, causes: Container[str]) -> str:
+    if summarise(zone, [ConditionType.PROGRAMMED]).waits_for not in causes:
         return ""
     return next(str(one["message"]) for one in zone["status"]["conditions"] if one["type"] == ConditionType.PROGRAMMED)
 

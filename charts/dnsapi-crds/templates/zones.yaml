@@ -673,8 +673,8 @@ spec:
                 description: 'For a public zone: the domains of the Zones below it, each with its delegation at
                   the provider.'
               waitsFor:
-                description: 'Present while the Zone stays Programmed although its provider cannot be read: Comparison
-                  or UnlistedZone.'
+                description: 'Present while a Programmed Zone is unreadable or full: Comparison, UnlistedZone or
+                  ZoneFull.'
                 properties:
                   cause:
                     description: A CamelCase word for machines, such as Confirmation. Later releases may add causes.

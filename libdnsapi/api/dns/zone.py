@@ -118,7 +118,7 @@ class ZoneStatus(WireModel):
     child_zones: tuple[ChildReport, ...] | None = Field(default=None, max_length=MAX_CHILDREN)
     """For a public zone: the domains of the Zones below it, each with its delegation at the provider."""
     waits_for: WaitsFor | None = None
-    """Present while the Zone stays Programmed although its provider cannot be read: Comparison or UnlistedZone."""
+    """Present while a Programmed Zone is unreadable or full: Comparison, UnlistedZone or ZoneFull."""
     waiting_deletions: WaitingDeletions | None = None
     """Present while records of deleted RecordSets are still published because of spec.protection."""
     dnssec: DNSSECStatus | None = None
