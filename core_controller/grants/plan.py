@@ -2,8 +2,10 @@
 
 import hashlib
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Literal
 
+from libdnsapi.api._chosen_deletions import read_choices
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._zonegrant import GrantDeletions, GrantFollows, ZoneGrantSpec
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, FullRef, ProviderRef
@@ -44,6 +46,8 @@ class LedgerFacts:
 
     zone: ZoneFacts
     holds_deletions: bool
+    chosen_at: frozenset[datetime] = frozenset()
+    """The deletions that wait since one of these times have left the hold."""
 
 
 def offer_of(zone: Zone | None) -> Offer | None:
@@ -64,7 +68,8 @@ def facts_of(unit: ZoneUnit) -> LedgerFacts:
     """Return what grants need of a ZoneUnit."""
     status = unit.status.zone or ZoneTargetStatus()
     zone = ZoneFacts(unit.key, unit.spec.zone.domain_name, unit.spec.provider, _visibility(status))
-    return LedgerFacts(zone, holds_deletions=status.held_deletions is not None)
+    chosen_at = frozenset(read_choices(unit.metadata.annotations))
+    return LedgerFacts(zone, holds_deletions=status.held_deletions is not None, chosen_at=chosen_at)
 
 
 def grant_of(zone: ZoneFacts, records: list[AllowedRecords], deletions: GrantDeletions | None) -> ZoneGrantSpec:

@@ -6,6 +6,7 @@ from tests.simulation.authors.azure import AzureAuthor
 from tests.simulation.authors.bridge import BridgeAuthor
 from tests.simulation.authors.budget import BudgetAuthor
 from tests.simulation.authors.bulks import BulksAuthor, ProtectedBulksAuthor
+from tests.simulation.authors.choices import ChoicesAuthor
 from tests.simulation.authors.delegation import DelegationAuthor
 from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
@@ -77,6 +78,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "protected-groups": ("route53", protection.ProtectedGroupsAuthor),
     "protected-gitops": (("route53", "rfc2136", "cloudflare", "google", "azure"), protection.ProtectedGitOpsAuthor),
     "protected-small": (("route53", "rfc2136", "cloudflare"), protection.SmallZoneAuthor),
+    "protected-choices": (("route53", "rfc2136", "cloudflare"), ChoicesAuthor),
     "protected-outage": (("route53", "rfc2136", "cloudflare"), OutageAuthor),
     "sources-outage": ("route53", SourcesOutageAuthor),
     "protected-sources": ("route53", ProtectedSourcesAuthor),
