@@ -131,7 +131,7 @@ async def test_a_full_zone_takes_what_fits_and_says_why_the_rest_waits(emulated:
     emulated.world.record_sets_in_zone = 3
     world = await opened(emulated)
     await world.set_items(a("one"), a("two"))
-    await world.run(rounds=60)
+    await world.run(settled=timedelta(minutes=1))  # trials and reads of the version alternate, each every two minutes
     (waiting,) = (name for name, status in world.all_programmed().items() if status != PROGRAMMED)
     assert "the zone is full" in world.message(waiting)
 
