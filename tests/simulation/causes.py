@@ -33,4 +33,9 @@ UNREADABLE_KEYS = Cause(
     "No answer becomes bogus",
     (r"\.(create|ask)\(None", r'signer\.trouble|child_machine\.|delay_watch\("engine"'),
 )
-CAUSES = (LOST_DELEGATION, UNREADABLE_KEYS)
+RELEASED_DELEGATION = Cause(
+    "A restore releases the delegation that a deleted child Zone waits for",
+    "It ends",
+    (r"parent\.delegate", r'backups\.recover\("velero', r"(blue|green)\.delete\("),
+)
+CAUSES = (LOST_DELEGATION, UNREADABLE_KEYS, RELEASED_DELEGATION)

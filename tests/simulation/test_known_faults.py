@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.simulation.causes import CAUSES, LOST_DELEGATION, UNREADABLE_KEYS, Cause
+from tests.simulation.causes import CAUSES, LOST_DELEGATION, RELEASED_DELEGATION, UNREADABLE_KEYS, Cause
 from tests.simulation.dnssec.provider import PLAIN
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.mutations import MUTATIONS
@@ -34,6 +34,21 @@ STORIES = {
             step("time.wait", 60),
             step("parent.paste"),
             step("time.wait", 60),
+        ],
+    ),
+    RELEASED_DELEGATION: Story(
+        PLAIN,
+        {},
+        [
+            step("blue.create", None),
+            step("parent.delegate"),
+            step("time.wait", 150),
+            step("backups.back_up"),
+            step("parent.pause"),
+            step("time.wait", 1),
+            step("blue.delete"),
+            step("backups.recover", "velero"),
+            step("rest"),
         ],
     ),
 }

@@ -83,7 +83,7 @@ class Results:
         if "follows" not in zone["spec"]:
             if any(_annotation(each, "original") for each in self._copies.values()) or state not in {None, "Leaving"}:
                 yield ENDS, "the Zone follows no other, but still has copies or a state"
-        elif is_frozen or (self._is_restored and self._said.get("message")):
+        elif is_frozen or (self._is_restored and state != "Equal" and self._said.get("message")):
             if state not in {"Filling", "Behind", "Leaving"} or not self._said.get("message"):
                 yield TRUE, f"the copies are frozen, and the Zone says {self._said}"
         else:

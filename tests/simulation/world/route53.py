@@ -12,6 +12,7 @@ from route53_controller.aws.api import (
     ChangeInfo,
     ChangeStatus,
     CreatedHostedZone,
+    Dnssec,
     HostedZone,
     RecordPage,
     RecordSetChange,
@@ -55,6 +56,10 @@ class SimulatedRoute53:
 
     async def get_hosted_zone(self, zone_id: str, **_: object) -> HostedZone:
         return await self._ask(lambda: self._shown(self._calls(zone_id)))
+
+    async def get_dnssec(self, zone_id: str) -> Dnssec:
+        await self.get_hosted_zone(zone_id)
+        return Dnssec("NOT_SIGNING")
 
     async def list_hosted_zones_by_name(self, name: str) -> tuple[HostedZone, ...]:
         zone = self._zones[name].zone
