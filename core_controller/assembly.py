@@ -21,6 +21,8 @@ from core_controller.zoneunit.caches import (
 )
 from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.late_finalizers import LateFinalizers
+from core_controller.zoneunit.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.pacing.finalizers import FinalizerWrites
 from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
 from core_controller.zoneunit.snapshot import LedgerLimits
 from core_controller.zoneunit.status_backfill import Renewal
@@ -37,6 +39,7 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.runtime._barrier import Barrier, confirm_listed
+from libdnsapi.runtime._isolation import IsolatingReconciler
 from libdnsapi.runtime.conversion import HttpConversionClient
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Store
@@ -83,21 +86,44 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
         manager.confirm_leadership()
         confirm_listed(claims)
 
-    applier = CoreApplier(manager.client, caches, manager.recorder, statuses, confirm_write)
+    finalizers = FinalizerWrites(caches.record_sets, mappers.queue_names, manager.clock)
+    namespaces = NamespaceProbe(manager.client, manager.clock, mappers.delays.webhook_changed, mappers.queue_names)
+    applier = CoreApplier(manager.client, caches, manager.recorder, statuses, finalizers, confirm_write)
     barrier = Barrier[tuple[ObjectKey, str]](
         lambda: [claims], lambda at: mappers.queue_names(at[0], at[1:]), manager.clock
     )
-    reconciler = CoreReconciler(gatherer, applier, dirty, queue, manager.clock, manager.client, probe, barrier)
+    reconciler = CoreReconciler(
+        gatherer,
+        applier,
+        dirty,
+        queue,
+        manager.clock,
+        manager.client,
+        probe,
+        barrier,
+        namespaces,
+        manager._resumed_at,  # noqa: SLF001 — no part of the library's interface
+    )
     manager.controller(CONTROLLER, reconciler, queue, workers=settings.workers)
-    manager.controller(STATUS_CONTROLLER, statuses, status_queue, workers=settings.status_workers)
+    manager.controller(
+        STATUS_CONTROLLER,
+        IsolatingReconciler(statuses, status_queue.add, manager.clock),
+        status_queue,
+        workers=settings.status_workers,
+    )
     manager.controller(COLLECTOR, mappers.collector, collector_queue)
     manager.controller(EDIT_COLLECTOR, mappers.edits, edit_queue)
     manager.controller(DELETION_COLLECTOR, mappers.deletions, deletion_queue)
     own = settings.lease_of(manager.name)
     manager.runnable("other-cores", lambda: warn_of_other_cores(manager.client, NAME, own, manager.clock), leading=True)
-    manager.runnable("webhook-probe", probe.run, leading=True)
-    manager.runnable("barrier", barrier.run, leading=True)
-    manager.runnable("renewal", Renewal(caches, gatherer, applier, manager.clock).run, leading=True)
+    for name, run in (
+        ("webhook-probe", probe.run),
+        ("namespace-probe", namespaces.run),
+        ("finalizers", finalizers.run),
+        ("barrier", barrier.run),
+        ("renewal", Renewal(caches, gatherer, applier, manager.clock).run),
+    ):
+        manager.runnable(name, run, leading=True)
     if settings.zone_grants_owner:
         add_grants(manager, caches, settings.zone_grants_owner)
     if settings.followers:

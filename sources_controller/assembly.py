@@ -32,6 +32,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey, ObjectReference
 from libdnsapi.dns._other_zones import BY_DOMAIN, by_domain
 from libdnsapi.runtime._barrier import Barrier
+from libdnsapi.runtime._isolation import IsolatingReconciler
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.settings import pod_namespace
 from libdnsapi.runtime.store import Change
@@ -211,6 +212,7 @@ class Assembly:
         )
         outages = Outages(manager.client, manager.clock, self._host_queue.add, self._pipeline_queue.add)
         manager.runnable("sources-outages", outages.run)
+        manager.runnable("sources-trials", outages.trials.run)
         publication = Publication(manager.client, self._record_sets, self._events, self._metrics, self._bulks, outages)
         kept_names = KeptNames(self._publications.status_changed)
         barrier = Barrier[HostKey](lambda: list_caches(self._sources.watches), self._host_queue.add, manager.clock)
@@ -251,7 +253,8 @@ class Assembly:
         self._pipeline_queue.add(TABLE)
         manager.controller(PIPELINES, pipelines, self._pipeline_queue)
         manager.controller(SOURCES, sources, self._source_queue)
-        manager.controller(HOSTS, hosts, self._host_queue, workers=WORKERS)
+        isolated = IsolatingReconciler(hosts, self._host_queue.add, manager.clock)
+        manager.controller(HOSTS, isolated, self._host_queue, workers=WORKERS)
 
     def complete(self) -> bool:
         """Return True once all sources are evaluated and the table of pipelines is built. Deletions wait for that."""

@@ -13,6 +13,7 @@ import structlog
 
 from core_controller.zoneunit.caches import CoreCaches, observe_claim
 from core_controller.zoneunit.live_checks import LiveChecks
+from core_controller.zoneunit.pacing.finalizers import FinalizerWrites
 from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES, FEW_WRITES, FINALIZERS_IN_A_ROW
 from core_controller.zoneunit.plan.actions import (
     Action,
@@ -50,6 +51,7 @@ class CoreApplier:
         caches: CoreCaches,
         recorder: EventRecorder,
         statuses: ClaimStatuses,
+        finalizers: FinalizerWrites,
         permit: Callable[[], None] = lambda: None,
     ) -> None:
         """Store the clients. `statuses` writes the statuses of RecordSets. `permit` raises if the lease is lost."""
@@ -60,6 +62,7 @@ class CoreApplier:
         self.live_checks = LiveChecks(client, caches, self._ledgers)
         self._recorder = recorder
         self._statuses = statuses
+        self._finalizers = finalizers
         self._few = asyncio.Semaphore(CONCURRENT_WRITES)
         self._many = asyncio.Semaphore(CONCURRENT_WRITES)
 
@@ -127,6 +130,7 @@ class CoreApplier:
         self, unit: ObjectKey, finalizers: Sequence[SetFinalizers], postpone: Callable[[], bool]
     ) -> list[Failure]:
         failures: list[Failure] = []
+        finalizers = [action for action in finalizers if not self._finalizers.is_waiting(action)]
         for start in range(0, len(finalizers), FINALIZERS_IN_A_ROW):
             # Some must have succeeded, or failing ones could keep all others waiting.
             if start > len(failures) and postpone():
@@ -177,6 +181,8 @@ class CoreApplier:
 
     async def _do(self, unit: ObjectKey, action: Action) -> None:
         match action:
+            case SetFinalizers() if action.resource is RECORD_SETS:
+                await self._finalizers.write(action, lambda: self._set_finalizers(action))
             case SetFinalizers():
                 await self._set_finalizers(action)
             case CreateUnit():

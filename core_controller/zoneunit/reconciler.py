@@ -1,16 +1,17 @@
 """One pass over one unit: take the changed names, gather, plan, apply; names that failed are marked again."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
+from core_controller.zoneunit.namespace_probe import NamespaceProbe
 from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
-from core_controller.zoneunit.plan.deletion.due import find_due_items, next_look, watch_webhook_until
+from core_controller.zoneunit.plan.deletion.due import find_due_items, find_ending_items, next_look, watch_webhook_until
 from core_controller.zoneunit.plan.deletion.outages import reports_outage
 from core_controller.zoneunit.plan.removed_kinds import without_removed
 from core_controller.zoneunit.refusals import LedgerRefusedError, PartlyFailedError
@@ -108,6 +109,8 @@ class CoreReconciler:
         client: Kubernetes,
         probe: WebhookProbe,
         barrier: Barrier[tuple[ObjectKey, str]],
+        namespaces: NamespaceProbe,
+        resumed_at: Callable[[], datetime | None] = lambda: None,
     ) -> None:
         """Store the components that read the caches and apply plans, and start without timers."""
         self._gatherer = gatherer
@@ -118,6 +121,8 @@ class CoreReconciler:
         self._client = client
         self._probe = probe
         self._barrier = barrier
+        self._namespaces = namespaces
+        self._resumed_at = resumed_at
         self._timers: dict[ObjectKey, NameTimers] = {}
 
     async def reconcile(self, key: ObjectKey) -> Result:
@@ -153,17 +158,24 @@ class CoreReconciler:
         compared = frozenset[ObjectKey]().union(*allowed)
         must_ask = reports_outage(snapshot) or (compared and watch_webhook_until(snapshot))
         webhook = await self._probe.ask(key) if must_ask else None
+        unanswered = frozenset[str]()
+        if compared and snapshot.zone is not None:
+            ending = [item for item in find_ending_items(snapshot) if item.key in compared]
+            unanswered = await self._namespaces.find_unanswered(snapshot.zone, ending)
         if compared and await checks.refresh_zone(key):
             snapshot = replace(await self._gatherer.snapshot(key, names, self._clock.now()), compared=compared)
-        snapshot = replace(snapshot, webhook=webhook or self._probe.known)
+        webhook = replace(webhook or self._probe.known, unanswered=unanswered, resumed_at=self._resumed_at())
+        snapshot = replace(snapshot, webhook=replace(webhook, namespaces=dict(self._namespaces.unreachable)))
         return await with_removals(self._client, snapshot), len(allowed) < len(due)
 
     def _set_timers(self, snapshot: UnitSnapshot) -> None:
         timers = self._timers.pop(snapshot.key, None) or NameTimers()
         for group in snapshot.groups:
             timers.put(group.name, next_look(snapshot, group))
-        if (until := watch_webhook_until(snapshot)) is not None:
+        if (until := watch_webhook_until(snapshot)) is not None and snapshot.zone is not None:
             self._probe.watch(snapshot.key, until)
+            for item in find_ending_items(snapshot):
+                self._namespaces.watch(snapshot.zone, item)
         following = snapshot.zone.status.following if snapshot.zone is not None else None
         if following is not None and following.until is not None and following.until > snapshot.now:
             self._queue.add_after(snapshot.key, following.until - snapshot.now)

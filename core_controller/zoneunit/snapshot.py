@@ -220,6 +220,12 @@ class WebhookState:
     """The name of the webhook that it cannot call; empty if no outage is known."""
     is_unknown: bool = False
     """True if core has just asked, and got no answer."""
+    namespaces: Mapping[str, str] = field(default_factory=dict)
+    """By namespace: somebody else's webhook for RecordSets that it cannot call."""
+    unanswered: frozenset[str] = frozenset()
+    """The namespaces in which core has just asked, and has no answer yet."""
+    resumed_at: datetime | None = None
+    """When a time without a leader ended. Nobody knows whether the API server admitted anything in it."""
 
 
 @dataclass(frozen=True, slots=True)

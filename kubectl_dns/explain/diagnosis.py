@@ -158,8 +158,9 @@ def _prepared(group: Group, view: View, subject: Subject) -> list[Explanation]:
     found = []
     for claim, record in group.owners.values():
         requests = [one for one in subject.requests if served.serves(record, one)]
+        is_assumed = any(one.outcome for one in requests) and around.forecaster.is_assumed
         before, authors = (
-            [*served.findings(claim, requests, around.reader)],
+            [*served.findings(claim, requests, around.reader, is_assumed=is_assumed)],
             served.authors(claim, requests, around.reader),
         )
         known = around.places(record.owner[0]) if record.summary.state is not State.LIVE else []

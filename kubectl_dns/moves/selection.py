@@ -8,6 +8,7 @@ from kubectl_dns.objects import claims, followers, members
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.rivals import place
 from kubectl_dns.objects.zone_facts import is_protected
+from libdnsapi.api.externaldns._generated import is_generated
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL, SOURCES_GROUP
 from libdnsapi.api.names import API_VERSION, DELETION_POLICY_ANNOTATION, MOVE_TO_ANNOTATION
 from libdnsapi.dns._addresses import ADDRESS_TYPES
@@ -52,7 +53,7 @@ class Move:
 def is_made_by_source(claim: Document) -> bool:
     """Return True if a pipeline manages a RecordSet."""
     labels = claim["metadata"].get("labels") or {}
-    return labels.get(MANAGED_BY_LABEL) == MANAGED_BY and ORPHANED_LABEL not in labels
+    return is_generated(claim) and ORPHANED_LABEL not in labels
 
 
 def without_source(metadata: Document) -> Document:

@@ -7,16 +7,14 @@ from kubectl_dns.explain import availability
 from kubectl_dns.explain.other_answers import OtherAnswer, find_answer
 from kubectl_dns.explain.sources import events, statuses
 from kubectl_dns.explain.sources.findings import advice
+from kubectl_dns.explain.sources.served import NOT_WRITTEN, find_stale_answer
 from kubectl_dns.explain.view import View
 from kubectl_dns.objects.claims import ALIAS
 from kubectl_dns.objects.source_kinds import USUAL_KINDS, Request
 from kubectl_dns.problems.model import Problem, ProblemList
 from libdnsapi._sources.forecast.outcomes import DELIBERATE, Fate, Outcome
-from libdnsapi._sources.records.published import targets_of
 from libdnsapi.api.advice import AUTHOR, OPERATOR
-from libdnsapi.api.dns.recordset import RecordSet
 
-NOT_WRITTEN = "RecordSetNotWritten"
 SOURCES_NEED = timedelta(seconds=10)
 """How long the sources may take for a new object."""
 SHOWN = 3
@@ -67,24 +65,15 @@ class _Check:
 
     def _check_current(self, request: Request, outcome: Outcome) -> Problem | None:
         """Return a problem if the RecordSets still show an earlier version of the object."""
-        stored = {one.key: one for one in outcome.stored}
-        pairs = [
-            (stored[one.key], one)
-            for one in outcome.wanted
-            if one.key in stored and one.pipeline.policy != "create-only"
-        ]
-        if outcome.entries:
-            is_stale = any(not outcome.is_followed_by(old) and old.spec.to_json() != new.spec for old, new in pairs)
-        else:
-            wanted = (
-                (old, RecordSet.model_validate(new.body())) for old, new in pairs if old.spec.to_json() != new.spec
+        if not outcome.is_stale:
+            return None
+        if found := find_stale_answer(
+            request, self._view.around.reader, is_assumed=self._view.around.forecaster.is_assumed
+        ):
+            return self._problem(
+                request, found.step.reason, found.step.message, found.action.who if found.action else OPERATOR
             )
-            is_stale = any(targets_of(old).isdisjoint(targets_of(new)) for old, new in wanted)
-        if is_stale and self._view.around.forecaster.is_assumed and not outcome.entries:
-            self.untold.add(outcome.name)  # a pipeline can replace targets
-        elif is_stale:
-            message = f"{outcome.name} still has earlier values: the sources have not updated its RecordSet"
-            return self._problem(request, NOT_WRITTEN, message, OPERATOR)
+        self.untold.add(outcome.name)
         return None
 
     def _check_unwritten(self, request: Request, outcome: Outcome) -> Problem | None:

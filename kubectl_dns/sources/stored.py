@@ -3,12 +3,11 @@
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
+from libdnsapi.api.externaldns._generated import is_generated
 from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
 from libdnsapi.api.externaldns.dnsendpoint import DNS_ENDPOINTS
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
-    MANAGED_BY,
-    MANAGED_BY_LABEL,
     ORPHANED_LABEL,
 )
 
@@ -34,6 +33,6 @@ def contributor(key: ZoneKey) -> str:
 def contributors(record_set: Document) -> set[str]:
     """Return the objects that a RecordSet is made of. Empty unless a pipeline maintains it."""
     labels = record_set["metadata"].get("labels") or {}
-    if labels.get(MANAGED_BY_LABEL) != MANAGED_BY or ORPHANED_LABEL in labels:
+    if not is_generated(record_set) or ORPHANED_LABEL in labels:
         return set()
     return set(filter(None, record_set["metadata"].get("annotations", {}).get(CONTRIBUTORS_ANNOTATION, "").split(",")))

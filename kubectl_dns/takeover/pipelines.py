@@ -9,10 +9,10 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
+from libdnsapi.api.externaldns._generated import is_generated
 from libdnsapi.api.externaldns.names import (
     EXTERNALDNS_GROUP,
     EXTERNALDNS_VERSION,
-    MANAGED_BY,
     MANAGED_BY_LABEL,
     PIPELINE_ANNOTATION,
 )
@@ -52,7 +52,7 @@ class PipelineRef:
 
     def record_sets(self, cluster: Cluster) -> list[Document]:
         """Return the pipeline's RecordSets, without those that are being deleted."""
-        listed = cluster.list("recordsets", self.namespace, selector=f"{MANAGED_BY_LABEL}={MANAGED_BY}")
+        listed = filter(is_generated, cluster.list("recordsets", self.namespace, selector=MANAGED_BY_LABEL))
         ours = (one for one in listed if annotations(one).get(PIPELINE_ANNOTATION) == f"{self.kind}/{self.path}")
         return [one for one in ours if not one["metadata"].get("deletionTimestamp")]
 

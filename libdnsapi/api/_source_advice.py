@@ -12,7 +12,7 @@ REMARKS = frozenset(
     {
         *("AnnotationNotSupported", "AnnotationsDisagree", "InvalidHostnameSource", "InvalidOption", "InvalidTTL"),
         *("OptionAdjusted", "PropertyNotSupported", "SeveralHostnameTargets", "TagsRefused", "TTLWithoutEffect"),
-        *("RecordSetDeleted", "TargetOfAnotherObject"),
+        *("RecordSetDeleted", "RecordSetMutated", "TargetOfAnotherObject"),
     }
 )
 """The reasons that keep no name from being published."""
@@ -23,6 +23,10 @@ SOURCES: dict[str, Advice] = {
     "RecordSetProgrammed": Advice("A RecordSet of this object is published.", NOTHING),
     "RecordSetRefused": Advice(
         "The API server or the webhook refuses the RecordSet.", "Correct what the message names."
+    ),
+    "RecordSetMutated": Advice(
+        "An admission policy changes the RecordSet's spec. DNS gets the policy's values.",
+        "Ask for the same values, or have the cluster's administrator change the policy.",
     ),
     "RecordSetExists": Advice(
         "Somebody else created a RecordSet with this name.", "Rename or delete that RecordSet, or keep it."

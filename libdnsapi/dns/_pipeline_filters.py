@@ -1,11 +1,13 @@
-"""Checks a pipeline's filters and default targets. The webhook and the sources use the same rules. Pure."""
+"""Checks a pipeline's filters and defaults. The webhook and the sources use the same rules. Pure."""
 
 from collections.abc import Iterator
 
+from libdnsapi.api._labels import key_problem, value_problem
 from libdnsapi.api._selector_text import selector_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import is_namespace_name
 from libdnsapi.api.externaldns.dnsprovider import REGEX_BESIDE_LISTS, DomainFilter, PipelineDefaults, PipelineSpec
+from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
 from libdnsapi.dns.names import is_address, target_name_problem
 from libdnsapi.dns.patterns import pattern_problem
 from libdnsapi.dns.problems import Problem
@@ -32,6 +34,17 @@ def pipeline_filter_problems(spec: PipelineSpec, home: str) -> Iterator[Problem]
     yield from _type_problems("spec.managedRecordTypes", spec.managed_record_types or ())
     yield from _type_problems("spec.excludeRecordTypes", spec.exclude_record_types or ())
     yield from _target_problems(spec.defaults or PipelineDefaults())
+    yield from _label_problems(spec.defaults or PipelineDefaults())
+
+
+def _label_problems(defaults: PipelineDefaults) -> Iterator[Problem]:
+    copied = dict.fromkeys(defaults.copy_labels or (), "")
+    for field, labels in (("labels", defaults.labels or {}), ("copyLabels", copied)):
+        for key, value in labels.items():
+            if key == MANAGED_BY_LABEL or ".dns.appthrust.io/" in f".{key}":
+                yield Problem(f"spec.defaults.{field}", f'"{key}" is reserved for dnsapi')
+            elif wrong := key_problem(key) or value_problem(value):
+                yield Problem(f"spec.defaults.{field}", wrong)
 
 
 def _target_problems(defaults: PipelineDefaults) -> Iterator[Problem]:

@@ -11,8 +11,9 @@ fails or ends, the lease is released.
 import asyncio
 import random as system_random
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import structlog
 
@@ -107,6 +108,8 @@ class LeaderElector:
         self._answered_at = 0.0
         self.lost_contact = False
         """True if the API server was ever away for longer than a leader may work. It may have been restored."""
+        self.resumed_at: datetime | None = None
+        """When this process took a lease that nobody had renewed for longer than a change of leader takes."""
         self._work: asyncio.Future[None] | None = None
         self._leading = (metrics or Metrics()).leading.labels(candidate.lease.name)
         self._leading.set(0)
@@ -249,11 +252,18 @@ class LeaderElector:
         if not self._free(self._lease):
             return False
         found, others = self._lease, self._holder() != self._candidate.identity
+        if others:
+            self._note_vacancy(found)  # before the write, whose answer may be lost
         written = await self._client.replace(LEASES, self._candidate.lease, self._claimed(found))
         self._lease = rest.read_object(written)
         if others:
             self._taken = rest.resource_version(found)
         return True
+
+    def _note_vacancy(self, lease: JsonObject) -> None:
+        with suppress(ValueError):
+            now, renewed = self._clock.now(), datetime.fromisoformat(str(_spec(lease).get("renewTime")))
+            self.resumed_at = now if now - renewed > 2 * self._times.lease_duration else None
 
     def _note_answer(self) -> None:
         now = self._clock.monotonic()

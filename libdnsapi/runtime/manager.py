@@ -206,6 +206,10 @@ class Manager:
         """Return the current time."""
         return self.clock.now()
 
+    def _resumed_at(self) -> datetime | None:
+        """Return when this process ended a time without a leader, if it did."""
+        return None if self._elector is None else self._elector.resumed_at
+
     def lease_view(self) -> LeaseView | None:
         """Return the state of the lease, or None if this process does not need one (yet)."""
         return None if self._elector is None else self._elector.view()

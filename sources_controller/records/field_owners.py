@@ -6,6 +6,7 @@ https://kubernetes.io/docs/reference/using-api/server-side-apply/.
 """
 
 from libdnsapi._sources.records.recordsets import DesiredRecordSet
+from libdnsapi.api.externaldns._generated import GENERATED_ANNOTATION
 from libdnsapi.api.meta import ObjectMeta
 from libdnsapi.api.names import RECORDSET_FINALIZER
 
@@ -14,7 +15,7 @@ def has_only_our_fields(metadata: ObjectMeta, desired: DesiredRecordSet) -> bool
     """Return True if nobody else has added metadata. The spec does not count, because an edit replaces all of it."""
     return (
         metadata.labels.keys() <= desired.labels.keys()
-        and metadata.annotations.keys() <= desired.annotations.keys()
+        and metadata.annotations.keys() <= {*desired.annotations, GENERATED_ANNOTATION}
         and set(metadata.finalizers) <= {RECORDSET_FINALIZER}
         and not metadata.owner_references
     )

@@ -11,7 +11,8 @@ from datetime import timedelta
 from libdnsapi._sources.objects.endpoints import HostKey
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.runtime._admission import unreachable_webhook
+from libdnsapi.runtime._admission import is_own_webhook, unreachable_webhook
+from libdnsapi.runtime._isolation import Trials
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import (
     AlreadyExistsError,
@@ -51,10 +52,13 @@ class Outages:
         self._blocked: dict[HostKey, Blocked] = {}
         self._pipelines: dict[ObjectKey, Counter[str]] = {}
         self._answered: tuple[str, float] = ("", 0)
+        self.trials = Trials(retry, clock)
+        """The host names that a quota or a policy refuses."""
 
     def webhook_of(self, pipeline: ObjectKey) -> str:
-        """Return the webhook that blocks writes of a pipeline, or ""."""
-        return min(self._pipelines.get(pipeline, ()), default="")
+        """Return the webhook that blocks a pipeline, or "". One team's policy is no fault of a shared one."""
+        webhooks = self._pipelines.get(pipeline, ())
+        return min((name for name in webhooks if pipeline.namespace or is_own_webhook(name)), default="")
 
     def note(self, host: HostKey, blocked: Blocked | None) -> None:
         """Store whether the last plan of a host name was blocked."""

@@ -9,6 +9,7 @@ from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.externaldns._generated import GENERATED_ANNOTATION
 from libdnsapi.api.externaldns.names import (
     GRACE_SPENT_ANNOTATION,
     HOSTNAME_ANNOTATION,
@@ -18,7 +19,7 @@ from libdnsapi.api.externaldns.names import (
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.runtime._admission import unreachable_webhook
+from libdnsapi.runtime._admission import find_obstacle, unreachable_webhook
 from libdnsapi.runtime.errors import (
     AlreadyExistsError,
     ConflictError,
@@ -35,6 +36,7 @@ from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.records.bulks import Bulks
 from sources_controller.records.field_owners import has_only_our_fields
+from sources_controller.records.mutations import Mutations
 from sources_controller.records.outages import Blocked, Outages
 
 Refusals = list[tuple[SourceKey, SourceFinding]]
@@ -59,6 +61,16 @@ class Publication:
         self._metrics = metrics
         self._bulks = bulks
         self._outages = outages
+        self._mutations = Mutations()
+        record_sets.add_listener(self._mutations.forget_outdated)
+
+    def drop_futile_updates(self, plan: HostPlan) -> None:
+        """Take out the updates that an admission policy would undo again, and report those that affect DNS."""
+        for action in [one for one in plan.actions if isinstance(one, Update)]:
+            if fields := self._mutations.find_fields(action.key, action.patch):
+                plan.actions.remove(action)
+                note = f"an admission policy changes {', '.join(fields)} of {action.desired.shown}; its values stay"
+                plan.findings += _for_all(action.desired, "RecordSetMutated", note) if "spec" in action.patch else []
 
     async def carry_out(self, host: HostKey, plan: HostPlan) -> Refusals:
         """Execute the plan and return what the API server refused. Other failures are raised for a retry.
@@ -72,7 +84,7 @@ class Publication:
             if refusals and isinstance(action, Delete):
                 continue
             try:
-                refusals += await self._attempt(action)
+                refusals += await self._attempt(host, action)
             except UnavailableError as error:
                 if not (webhook := unreachable_webhook(error)) or isinstance(action, Orphan | Mark):
                     raise
@@ -98,7 +110,7 @@ class Publication:
         is_urgent = found.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE
         return not is_urgent and not is_acme_challenge(found.spec.name, found.spec.type.value)
 
-    async def _attempt(self, action: Action) -> Refusals:
+    async def _attempt(self, host: HostKey, action: Action) -> Refusals:
         if isinstance(action, Create | Update) and (refusal := action.desired.refusal) is not None:
             return [(source, refusal) for source in action.desired.contributors]
         try:
@@ -106,6 +118,8 @@ class Publication:
         except NamespaceTerminatingError:
             return []
         except (ForbiddenError, InvalidError, TooLargeError) as error:
+            if obstacle := find_obstacle(error):
+                self._outages.trials.note_refusal((host.namespace, obstacle), host)
             if isinstance(action, Create | Update):
                 note = f"the API refused {action.desired.shown}: {error.message}"
                 return _for_all(action.desired, "RecordSetRefused", note)
@@ -118,10 +132,9 @@ class Publication:
             case Update():
                 await self._update(action)
             case Orphan():
-                mark: JsonObject = {"metadata": {"labels": {ORPHANED_LABEL: "true"}}}
-                await self._patch(action.key, mark, action.resource_version)
+                await self._mark(action.key, {"labels": {ORPHANED_LABEL: "true"}}, action.resource_version)
             case Mark():
-                await self._patch(action.key, {"metadata": action.metadata}, action.resource_version)
+                await self._mark(action.key, action.metadata, action.resource_version)
             case Delete():
                 if all([await self._exists(key) for key in action.successors]):
                     await self._delete(action)
@@ -129,7 +142,7 @@ class Publication:
 
     async def _create(self, desired: DesiredRecordSet) -> Refusals:
         try:
-            raw = await self._client.create(RECORD_SETS, desired.key.namespace, desired.body())
+            raw = await self._client.create(RECORD_SETS, desired.key.namespace, _with_mark(desired.body(), desired.key))
         except AlreadyExistsError:
             return await self._meet(desired)
         self._record_sets.observe(raw)
@@ -148,8 +161,14 @@ class Publication:
         patch, found = action.patch, self._record_sets.get(action.key)
         if found is not None and has_only_our_fields(found.metadata, action.desired):
             patch = _with_metadata(patch, {"managedFields": [{}]})
-        await self._patch(action.desired.key, patch, action.resource_version)
+        answer = await self._patch(action.desired.key, patch, action.resource_version)
+        self._mutations.note_answer(action.key, action.patch, answer)
         self._count(action.desired.pipeline, "update")
+
+    async def _mark(self, key: ObjectKey, metadata: JsonObject, resource_version: str) -> None:
+        patch: JsonObject = {"metadata": metadata}
+        if not self._mutations.find_fields(key, patch):
+            self._mutations.note_answer(key, patch, await self._patch(key, patch, resource_version))
 
     async def _meet(self, desired: DesiredRecordSet) -> Refusals:
         """Read the RecordSet that already has the name. It is ours and newer than the cache, or somebody else's."""
@@ -166,12 +185,12 @@ class Publication:
     async def _reclaim(self, found: RecordSet, desired: DesiredRecordSet) -> Refusals:
         """Restore the annotations of our RecordSet after somebody edited its host name, which hid it from the index."""
         annotations: JsonObject = {**desired.annotations}
-        await self._patch(found.key, {"metadata": {"annotations": annotations}}, found.metadata.resource_version)
+        await self._mark(found.key, {"annotations": annotations}, found.metadata.resource_version)
         self._count(desired.pipeline, "update")
         return []
 
     async def _patch(self, key: ObjectKey, patch: JsonObject, resource_version: str) -> bytes:
-        conditional = _with_metadata(patch, {"resourceVersion": resource_version})
+        conditional = _with_metadata(_with_mark(patch, key), {"resourceVersion": resource_version})
         raw = await self._client.merge_patch(RECORD_SETS, key, conditional)
         self._record_sets.observe(raw)
         return raw
@@ -218,6 +237,13 @@ class Publication:
 def _with_metadata(patch: JsonObject, more: JsonObject) -> JsonObject:
     metadata = patch.get("metadata")
     return {**patch, "metadata": metadata | more if isinstance(metadata, dict) else more}
+
+
+def _with_mark(body: JsonObject, key: ObjectKey) -> JsonObject:
+    metadata = body.get("metadata")
+    others = metadata.get("annotations") if isinstance(metadata, dict) else None
+    mark: JsonObject = {GENERATED_ANNOTATION: key.name}
+    return _with_metadata(body, {"annotations": others | mark if isinstance(others, dict) else mark})
 
 
 def _for_core(deletion: Delete) -> JsonObject:

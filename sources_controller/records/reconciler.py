@@ -96,6 +96,7 @@ class HostReconciler:
         snapshot = self._gather(key)
         snapshot = replace(snapshot, deleted=self._deleted.waiting(snapshot))
         plan, ends = self._plan(snapshot)
+        self._publication.drop_futile_updates(plan)
         self._frozen.pop(key, None)
         if plan.frozen:
             self._frozen[key] = plan.frozen

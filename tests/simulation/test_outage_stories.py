@@ -1,5 +1,7 @@
 """Stories in which the API server cannot call the webhook. Deletions pass, and every creation is refused."""
 
+from collections import Counter
+
 import pytest
 
 from libdnsapi.api.dns.zone import ZONES
@@ -25,8 +27,8 @@ def told(s: Simulation) -> list[str]:
     return [each.regarding.kind for each in events if ".validate." in each.note]
 
 
-def dry_runs(s: Simulation) -> int:
-    return sum(each.dry_run for each in s.world.api.requests)
+def dry_runs(s: Simulation) -> Counter[tuple[str, str]]:
+    return Counter((each.verb, each.resource.kind) for each in s.world.api.requests if each.dry_run)
 
 
 def ready(s: Simulation) -> str:
@@ -124,12 +126,12 @@ def test_core_asks_only_in_the_last_minutes_of_a_delay() -> None:
         s.owner.protect("1h")
         delete_www(s)
         s.time.wait(3200)
-        assert dry_runs(s) == 0
+        assert not dry_runs(s)
         s.time.wait(420)
         asked = dry_runs(s)
         s.time.wait(3600)
         assert (answers(s), dry_runs(s)) == ([], asked)
-        assert 25 < asked < 35
+        assert [25 < count < 35 for count in asked.values()] == [True] * 3
 
 
 @pytest.mark.parametrize("is_protected", [False, True])

@@ -89,6 +89,10 @@ async def test_an_entry_follows_the_default_and_keeps_its_record_without_one(wor
     ("defaults", "path"),
     [
         ({"forceTargets": True}, "forceTargets"),
+        ({"labels": {"team": "a b"}}, "labels"),
+        ({"labels": {"sources.dns.appthrust.io/orphaned": "true"}}, "labels"),
+        ({"copyLabels": ["*"]}, "copyLabels"),
+        ({"copyLabels": ["app.kubernetes.io/managed-by"]}, "copyLabels"),
         (FORCED | {"targets": ["192.0.2.300"]}, "targets[0]"),
         (FORCED | {"targets": ["192.0.2.1,192.0.2.2"]}, "targets[0]"),
         (FORCED | {"targets": ["192.0.2.1", TUNNEL]}, "targets[1]"),

@@ -20,7 +20,7 @@ from libdnsapi._sources.objects.endpoints import (
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi._sources.pipelines.routing import UNROUTED, route
 from libdnsapi._sources.pipelines.unselected import unselected
-from libdnsapi._sources.records.published import comes_from
+from libdnsapi._sources.records.published import comes_from, targets_of
 from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._open_endpoints import entry_path
@@ -103,6 +103,17 @@ class Outcome:
         entries = self.entries if finding.entry is None else (finding.entry,)
         paths = ", ".join(entry_path(index) + suffix for index in entries)
         return f"{paths}: {finding.note}" if paths else finding.note
+
+    @property
+    def is_stale(self) -> bool:
+        """True if its RecordSets still show an earlier version of the object, which may have had another type."""
+        wanted = [one for one in self.wanted if one.pipeline.policy != "create-only"]
+        pairs = [(old, new) for old in self.stored for new in wanted if old.key == new.key]
+        pairs = pairs or [(old, new) for old in self.stored for new in wanted if old.spec.type is not new.type]
+        pairs = [(old, new) for old, new in pairs if old.spec.to_json() != new.spec]
+        if self.entries:
+            return any(not self.is_followed_by(old) for old, _ in pairs)
+        return any(targets_of(old).isdisjoint(targets_of(RecordSet.model_validate(new.body()))) for old, new in pairs)
 
     def is_followed_by(self, record_set: RecordSet) -> bool:
         """Return True if a RecordSet was made from the present entries. Other kinds leave no such mark."""

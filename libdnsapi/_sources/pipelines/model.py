@@ -118,6 +118,8 @@ class Pipeline:
     ttl: int = DEFAULT_TTL
     default_targets: Targets = field(default_factory=Targets, kw_only=True)
     forces_targets: bool = field(default=False, kw_only=True)
+    labels: tuple[tuple[str, str], ...] = field(default=(), kw_only=True)
+    copied_labels: tuple[str, ...] = field(default=(), kw_only=True)
     adopts: bool = False
     take_over: MarkerSettings | None = field(default=None, kw_only=True)
     preview: bool = field(default=False, kw_only=True)
@@ -328,6 +330,8 @@ def pipeline_of(
         ttl=defaults.ttl or DEFAULT_TTL,
         default_targets=sort_targets(defaults.targets or (), wide=True)[0],
         forces_targets=bool(defaults.force_targets),
+        labels=tuple(sorted((defaults.labels or {}).items())),
+        copied_labels=defaults.copy_labels or (),
         adopts=spec.adoption == "Matching",
         take_over=spec.take_over,
         preview=bool(spec.preview),

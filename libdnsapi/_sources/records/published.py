@@ -7,11 +7,10 @@ from libdnsapi._sources.objects.endpoints import HostKey, SourceKey
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns._generated import has_mark_of_sources
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
     HOSTNAME_ANNOTATION,
-    MANAGED_BY,
-    MANAGED_BY_LABEL,
     PIPELINE_ANNOTATION,
     SETTINGS_ANNOTATION,
 )
@@ -53,7 +52,7 @@ def group_of(record_set: RecordSet) -> tuple[str, ...]:
 
 def is_ours(record_set: RecordSet) -> bool:
     """Whether we made a RecordSet."""
-    return record_set.metadata.labels.get(MANAGED_BY_LABEL) == MANAGED_BY
+    return has_mark_of_sources(record_set.metadata.name, record_set.metadata.labels, record_set.metadata.annotations)
 
 
 def has_record(record_set: RecordSet) -> bool:

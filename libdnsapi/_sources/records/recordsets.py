@@ -284,6 +284,16 @@ def _adoption(pipeline: Pipeline, zone: TargetZone) -> JsonObject | None:
     return adoption if is_wanted else None
 
 
+def _choose_labels(pipeline: Pipeline, content: Content, asked: Sequence[SourceEndpoint]) -> dict[str, str]:
+    """Return the pipeline's labels, and those that it copies. Of several objects, the first with a label counts."""
+    labels = dict(pipeline.labels)
+    if pipeline.copied_labels:
+        by_source = {one.source: one.options.metadata.labels for one in asked}
+        for source in reversed(content.contributors):
+            labels |= {key: value for key, value in by_source.get(source, ()) if key in pipeline.copied_labels}
+    return labels
+
+
 def _record_set(
     host: HostKey,
     placement: ZonePlacement,
@@ -313,6 +323,7 @@ def _record_set(
         zone=zone.key,
         contributors=content.contributors,
         labels={
+            **_choose_labels(pipeline, content, asked),
             MANAGED_BY_LABEL: MANAGED_BY,
             OWNER_LABEL: hashed(pipeline.owner_id),
             PIPELINE_LABEL: pipeline.label,

@@ -234,6 +234,10 @@ class PipelineDefaults(WireModel):
     """IP addresses, or one host name, for the entries of DNSEndpoints that have no targets."""
     force_targets: bool | None = None
     """True: targets replace the addresses and host names of all objects, even if a load balancer has none."""
+    labels: dict[str, str] | None = Field(default=None, max_length=32)
+    """Labels for all RecordSets of the pipeline, such as one that an admission policy requires."""
+    copy_labels: tuple[Annotated[str, Field(max_length=317)], ...] | None = Field(default=None, max_length=32)
+    """Keys of the labels that a RecordSet gets from its source object. List none by which a GitOps tool prunes."""
 
 
 class PublishedRecords(WireModel):

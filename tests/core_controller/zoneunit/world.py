@@ -18,6 +18,8 @@ from core_controller.watches import Mappers
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.caches import RECORD_SET_INDEXES
 from core_controller.zoneunit.gather import CoreGatherer
+from core_controller.zoneunit.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.pacing.finalizers import FinalizerWrites
 from core_controller.zoneunit.pacing.limits import BACKFILL_PAUSE
 from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
 from core_controller.zoneunit.snapshot import LedgerLimits
@@ -148,7 +150,8 @@ class World:
         self.gatherer = CoreGatherer(
             self.caches, Payloads(InterpretingEngine(), patient), self.limits, self.statuses.newest
         )
-        applier = CoreApplier(self.api, self.caches, recorder, self.statuses)
+        self.finalizers = FinalizerWrites(self.caches.record_sets, self.mappers.queue_names, self.clock)
+        applier = CoreApplier(self.api, self.caches, recorder, self.statuses, self.finalizers)
         self.renewal = Renewal(self.caches, self.gatherer, applier, self.clock)
         self.reconciler = CoreReconciler(
             self.gatherer,
@@ -159,6 +162,7 @@ class World:
             self.api,
             WebhookProbe(self.api, self.caches.zones, self.clock, self.mappers.delays.webhook_changed),
             InstantBarrier(self.api, self.caches.record_sets),
+            NamespaceProbe(self.api, self.clock, self.mappers.delays.webhook_changed, self.mappers.queue_names),
         )
 
     def stores(self) -> list[tuple[ResourceType, Store]]:  # type: ignore[type-arg] - of every kind
@@ -183,6 +187,7 @@ class World:
 
     async def reconcile(self) -> bool:
         """Reconcile what is queued, once each; say whether there was anything."""
+        self.finalizers.trials.retry_next()
         for namespace in self.collecting.keys:
             await self.mappers.collector.reconcile(namespace)
             await self.mappers.deletions.reconcile(namespace)

@@ -82,6 +82,17 @@ async def test_an_edit_that_stopped_sources_have_missed_is_a_problem_for_the_ope
         assert problems() == [("RecordSetNotWritten", "operator")]
 
 
+async def test_a_name_that_still_has_its_earlier_type_is_a_problem_and_not_live(cluster: Beside) -> None:
+    await cluster.apply(ingress("a.example.com", TARGET))
+    await cluster.world.stop()
+
+    cluster.world.put(INGRESSES, ingress("a.example.com", {"target": "lb.example.org"}))
+
+    explained = called("explain", "a.example.com", "--no-dns", f"--namespace={TEAM}")
+    assert problems() == [("RecordSetNotWritten", "operator")]
+    assert (explained.status, "still has earlier values" in explained.out) == (1, True)
+
+
 async def test_check_says_nothing_good_of_record_sets_that_it_may_not_read(cluster: Beside) -> None:
     await cluster.apply(ingress("a.example.com", TARGET))
     cluster.tenant = "another"

@@ -1,11 +1,36 @@
 """The webhook, as far as the simulation has one: it admits everything, unless the API server cannot call it."""
 
+import asyncio
+from collections.abc import Callable
+from dataclasses import dataclass
+
 from libdnsapi.api.meta import JsonObject, ResourceType
 from libdnsapi.runtime.errors import KubernetesError
 from libdnsapi.testing.faults import refused
+from libdnsapi.testing.patches import merged
 from tests.simulation.world.clock import VirtualClock
 
 GROUP = "dns.appthrust.io"
+
+
+@dataclass
+class Policy:
+    """Somebody else's admission of the RecordSets that controllers write in one namespace."""
+
+    verbs: tuple[str, ...] = ("create", "merge_patch")
+    hangs_for: float | None = None
+    denial: str = ""
+    mutation: Callable[[], JsonObject] = dict
+    calls: int = 0
+
+    async def admit(self, body: JsonObject) -> JsonObject:
+        self.calls += 1
+        if self.hangs_for is not None:
+            await asyncio.sleep(self.hangs_for)
+            raise refused(500, "InternalError", 'failed calling webhook "policy.example.com": deadline exceeded')
+        if self.denial:
+            raise refused(403, "Forbidden", self.denial)
+        return merged(body, self.mutation())
 
 
 class Admission:
@@ -13,6 +38,7 @@ class Admission:
 
     def __init__(self, clock: VirtualClock) -> None:
         self._clock = clock
+        self.policies: dict[str, Policy] = {}
         self.outages: list[tuple[float, float]] = []
         """From when to when the API server could not call the webhook."""
 
@@ -29,9 +55,10 @@ class Admission:
         return self.is_down and resource.group.endswith(GROUP) and "spec" in body
 
     def check(self, process: str, resource: ResourceType, body: object, *, dry_run: bool) -> None:
-        """Raise what the API server answers a controller. Core and the engine skip the webhook, but not in dry runs."""
+        """Raise what the API server answers a controller. Core skips the webhook, except in dry runs on Zones."""
         is_checked = process == "sources" and isinstance(body, dict) and self.refuses(resource, body)
-        if is_checked or (dry_run and self.is_down):
+        is_skipped = process == "core" and resource.kind == "RecordSet"
+        if is_checked or (dry_run and self.is_down and not is_skipped):
             raise failed_call(resource)
 
 

@@ -110,6 +110,10 @@ class Connection:
     async def _write(self, method: Callable[..., Any], resource: ResourceType, *args: object, **kwargs: Any) -> object:  # noqa: ANN401 — the options of any write
         """A dry run changes nothing, so accidents wait for the next real write."""
         dry_run = kwargs.get("dry_run", False)
+        policy = self._network.admission.policies.get(getattr(args[0], "namespace", args[0]))
+        is_reached = policy and (isinstance(args[0], str) or self._server.read(resource, args[0]))
+        if is_reached and resource.kind == "RecordSet" and method.__name__ in policy.verbs:
+            args = args[0], await policy.admit(args[1])
 
         async def request() -> object:
             self._network.admission.check(self._route, resource, args[-1], dry_run=dry_run)

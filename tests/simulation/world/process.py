@@ -50,6 +50,7 @@ class _Lease:
     """The leader election of a second replica, without a request every two seconds."""
 
     unheld_since_look, may_work, overdue, lost_contact = False, True, False, False
+    resumed_at = None
 
     def __init__(self) -> None:
         self.free = asyncio.Event()

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 
 from core_controller.zoneunit.plan.deletion.delays import entry_deadline
-from core_controller.zoneunit.plan.deletion.outages import has_time_to_return, last_stretch_at, postponed
+from core_controller.zoneunit.plan.deletion.outages import has_time_to_return, is_shut_out, last_stretch_at, postponed
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api.dns._protection import WaitingDeletions
 from libdnsapi.api.dns.annotations import is_true
@@ -19,7 +19,8 @@ CACHE_RETRY = timedelta(seconds=10)
 
 def is_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if a waiting record is due for deletion. Only a successor can still delay that."""
-    if (snapshot.webhook.unreachable or snapshot.webhook.is_unknown) and _needs_webhook(snapshot, item):
+    is_unknown = snapshot.webhook.is_unknown or item.key.namespace in snapshot.webhook.unanswered
+    if (is_unknown or is_shut_out(snapshot, item)) and _needs_webhook(snapshot, item):
         return False
     # Until the cache is compared with the API server, it may lack a RecordSet that wants the name.
     return item.key in snapshot.compared and _seems_due(snapshot, item)
@@ -27,13 +28,17 @@ def is_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
 
 def after_outage(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
     """Return a waiting item, with a later time if its delay would end during an outage or soon after it."""
-    return postponed(snapshot, item) if snapshot.webhook.unreachable and _ends_soon(snapshot, item) else item
+    return postponed(snapshot, item) if is_shut_out(snapshot, item) and _ends_soon(snapshot, item) else item
 
 
 def watch_webhook_until(snapshot: UnitSnapshot) -> datetime | None:
     """Return until when an outage would postpone a deletion of this pass. None if there is no such deletion now."""
-    items = (item for group in snapshot.groups for item in _waiting(group) if _ends_soon(snapshot, item))
-    return max(filter(None, (item.deletion_due_at for item in items)), default=None)
+    return max(filter(None, (item.deletion_due_at for item in find_ending_items(snapshot))), default=None)
+
+
+def find_ending_items(snapshot: UnitSnapshot) -> list[RecordSetItem]:
+    """Return the items of this pass that an outage would postpone."""
+    return [item for group in snapshot.groups for item in _waiting(group) if _ends_soon(snapshot, item)]
 
 
 def is_paused(snapshot: UnitSnapshot) -> bool:

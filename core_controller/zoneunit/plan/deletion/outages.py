@@ -33,6 +33,16 @@ def has_time_to_return(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     return delay is not None and delay.since < delay.due_at
 
 
+def is_shut_out(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    """Return True if an item's RecordSet cannot come back now, or its delay ends too soon after a time without core."""
+    state, delay = snapshot.webhook, delay_in(item)
+    if state.unreachable or item.key.namespace in state.namespaces:
+        return True
+    if state.resumed_at is None or delay is None or delay.since >= state.resumed_at.replace(microsecond=0):
+        return False
+    return max(delay.due_at, snapshot.now) < state.resumed_at + fair_time(snapshot)
+
+
 def postponed(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
     """Return an item with twice the fair time left. It is moved again when half is over, so enough always remains."""
     due_at = snapshot.now + 2 * fair_time(snapshot)
@@ -54,10 +64,13 @@ def reports_outage(snapshot: UnitSnapshot) -> bool:
 def outage_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:
     """Yield the warning for a Zone whose records wait during an outage."""
     zone, name = snapshot.zone, snapshot.webhook.unreachable
+    hint = ", and sees the error with `kubectl dns check`" if name else ""
+    if not name and (namespace := min(filter(snapshot.waiting_in, snapshot.webhook.namespaces), default="")):
+        name = f"{snapshot.webhook.namespaces[namespace]} for namespace {namespace}"
     if name and snapshot.waiting and zone is not None and not zone.metadata.deleting:
         yield Advice(
             WarningReason.WEBHOOK_UNREACHABLE,
             f"The API server cannot call the webhook {name}, so deleted RecordSets cannot be applied again. Their "
-            "records stay until some time after it is back. The cluster's administrator must repair the webhook, "
-            "and sees the error with `kubectl dns check`.",
+            "records stay until some time after it is back. The cluster's administrator must repair the "
+            f"webhook{hint}.",
         )

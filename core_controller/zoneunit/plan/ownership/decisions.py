@@ -9,7 +9,7 @@ from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
+from libdnsapi.api.externaldns._generated import has_mark_of_sources
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER, RELEASED_ANNOTATION
 from libdnsapi.api.reasons import Reason
@@ -54,7 +54,7 @@ def with_finalizer(facts: ClaimFacts) -> SetFinalizers | None:
 
 def is_generated(claim: RecordSet) -> bool:
     """Return True if the sources made a RecordSet."""
-    return claim.metadata.labels.get(MANAGED_BY_LABEL) == MANAGED_BY
+    return has_mark_of_sources(claim.metadata.name, claim.metadata.labels, claim.metadata.annotations)
 
 
 def without_finalizer(

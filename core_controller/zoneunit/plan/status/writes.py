@@ -27,6 +27,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
 from libdnsapi.api.meta import reference_to
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
+from libdnsapi.api.verdicts import unprogrammed
 
 NO_RESULT = UNDER_WAY | {Reason.PROVIDER_CHANGE_DEFERRED}
 """The reasons that mean that a claim is still in progress."""
@@ -56,10 +57,11 @@ def _zone_status_write(snapshot: UnitSnapshot, core: Verdict | None) -> WriteZon
 
 def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimDecision) -> WriteRecordSetStatus | None:
     claim = decision.facts.claim
-    if decision.verdict is None and decision.place is None:
+    refusal = _find_refused_release(snapshot, decision)
+    if decision.verdict is None and decision.place is None and refusal is None:
         return None
-    result = _result(snapshot, decision)
-    projected = record_set_status(claim, decision.verdict, result, snapshot.now, decision.programmed)
+    result = _result(snapshot, decision) if refusal is None else None
+    projected = record_set_status(claim, decision.verdict, result, snapshot.now, refusal or decision.programmed)
     if decision.facts.child is not None:  # ZoneNotResolved can only be about the child then
         projected = projected.model_copy(update={"zone": resolved_zone(claim)})
     if values := followed_values(claim, decision.place) or projected.ds:
@@ -85,6 +87,19 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
         ),
         zone=reference_to(ZONES, snapshot.zone) if snapshot.zone is not None else None,
         under_way=may_wait and _is_under_way(claim.status, status) and not _waits_for_a_person(claim, status),
+    )
+
+
+def _find_refused_release(snapshot: UnitSnapshot, decision: ClaimDecision) -> Verdict | None:
+    """Return Programmed for a deleted claim that stays only because the API server refuses core's write."""
+    claim = decision.facts.claim
+    if not (decision.finalizers and claim.key in snapshot.unwritable and claim.metadata.deleting and claim.shows_item):
+        return None
+    return unprogrammed(
+        Reason.RECONCILE_ERROR,
+        f"The API server refuses to remove core's finalizer ({snapshot.unwritable[claim.key]}), so this deleted "
+        "RecordSet stays even if its record is gone. Check the admission policies of this namespace; core's log has "
+        "the details.",
     )
 
 

@@ -1,0 +1,102 @@
+"""Keeps a pass from waiting for the finalizers of a namespace whose admission hangs, and from repeating refused ones.
+
+A slow write goes on in the background. Its name is decided again when it ends.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Iterable
+from contextlib import nullcontext
+from functools import partial
+
+import structlog
+
+from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES
+from core_controller.zoneunit.plan.actions import SetFinalizers
+from core_controller.zoneunit.unwritable import is_refusal
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.runtime._admission import unreachable_webhook
+from libdnsapi.runtime._isolation import SLOW_AFTER, SLOW_IN_ALL, Trials, wait_briefly
+from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.errors import ConflictError, DnsapiError, NotFoundError, describe
+from libdnsapi.runtime.store import Store
+from libdnsapi.runtime.tasks import cancel
+
+log = structlog.get_logger(__name__)
+
+
+class FinalizerWrites:
+    """The running and the refused writes of RecordSets' finalizers."""
+
+    def __init__(
+        self, claims: Store[RecordSet], mark: Callable[[ObjectKey, Iterable[str]], None], clock: Clock
+    ) -> None:
+        """Start without writes. `mark` asks for a pass over names of a unit."""
+        self._claims, self._mark, self._clock = claims, mark, clock
+        self._running: dict[ObjectKey, asyncio.Task[None]] = {}
+        self._refused: dict[ObjectKey, str] = {}
+        """The refused resource versions. An edit may be the remedy, so a new version is tried at once."""
+        self._slow: dict[str, asyncio.Semaphore] = {}
+        """The slots of each namespace whose writes start in the background, until one is quick."""
+        self._room = asyncio.Semaphore(2 * SLOW_IN_ALL + CONCURRENT_WRITES)
+        self._slow_room = asyncio.Semaphore(SLOW_IN_ALL)
+        self.trials = Trials(self._retry, clock, self._running)
+
+    def is_waiting(self, action: SetFinalizers) -> bool:
+        """Return True if a pass must leave this write out."""
+        is_known = action.key in self._running or self._refused.get(action.key) == action.resource_version
+        return is_known and action.resource is RECORD_SETS
+
+    async def write(self, action: SetFinalizers, send: Callable[[], Awaitable[None]]) -> None:
+        """Start a write. Raise its error if it fails quickly."""
+        namespace = action.key.namespace
+        slots = self._slow.get(namespace)
+        task = self._running[action.key] = asyncio.create_task(self._send(namespace, send, slots))
+        if slots is None:
+            await wait_briefly(self._clock, [task])
+        if task.done():
+            self._note_end(action, task)
+            return task.result()
+        self._slow.setdefault(namespace, asyncio.Semaphore(CONCURRENT_WRITES))
+        return task.add_done_callback(partial(self._note_late_end, action))
+
+    async def run(self) -> None:
+        """Retry refused writes until cancelled. No write outlasts the leadership."""
+        try:
+            await self.trials.run()
+        finally:
+            await cancel(set(self._running.values()))
+
+    async def _send(self, namespace: str, send: Callable[[], Awaitable[None]], slots: asyncio.Semaphore | None) -> None:
+        async with slots or nullcontext(), self._slow_room if slots else nullcontext(), self._room:
+            started = self._clock.monotonic()
+            try:
+                await send()
+            finally:
+                if self._clock.monotonic() - started < SLOW_AFTER.total_seconds():
+                    self._slow.pop(namespace, None)
+
+    def _note_end(self, action: SetFinalizers, task: asyncio.Task[None], *, is_late: bool = False) -> None:
+        self._running.pop(action.key, None)
+        error = None if task.cancelled() else task.exception()
+        if error is None or isinstance(error, ConflictError | NotFoundError):
+            return
+        if is_late:
+            log.warning("cannot write a finalizer", record_set=str(action.key), error=describe(error))
+        if is_late or unreachable_webhook(error) or (isinstance(error, DnsapiError) and is_refusal(error)):
+            self._refused[action.key] = action.resource_version
+            self.trials.note_refusal(action.key.namespace, action.key)
+
+    def _note_late_end(self, action: SetFinalizers, task: asyncio.Task[None]) -> None:
+        self._note_end(action, task, is_late=True)
+        if not (self._running or self._refused):
+            self._slow.clear()
+        self._queue_name(action.key)
+
+    def _retry(self, key: ObjectKey) -> None:
+        self._refused.pop(key, None)
+        self._queue_name(key)
+
+    def _queue_name(self, key: ObjectKey) -> None:
+        if (claim := self._claims.fitting(key)) is not None:
+            self._mark(claim.zone_key, (claim.spec.name,))

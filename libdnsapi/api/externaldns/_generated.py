@@ -1,0 +1,21 @@
+"""Recognises the RecordSets of the sources. This module imports no models, so that commands start quickly."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, SOURCES_GROUP
+
+GENERATED_ANNOTATION = f"{SOURCES_GROUP}/generated"
+"""On a RecordSet: its own name. The sources add it with any write, and make no write only for it."""
+
+
+def has_mark_of_sources(name: str, labels: Mapping[str, str], annotations: Mapping[str, str]) -> bool:
+    """Return True if the sources made a RecordSet, even if an admission policy has replaced their `managed-by`."""
+    manager = labels.get(MANAGED_BY_LABEL)
+    return manager == MANAGED_BY or (manager is not None and annotations.get(GENERATED_ANNOTATION) == name)
+
+
+def is_generated(record_set: Mapping[str, Any]) -> bool:
+    """Return `has_mark_of_sources` for a RecordSet as JSON."""
+    meta = record_set["metadata"]
+    return has_mark_of_sources(meta.get("name", ""), meta.get("labels") or {}, meta.get("annotations") or {})
