@@ -54,7 +54,7 @@ def test_a_record_set_over_the_quota_is_an_event_on_the_challenge(site: Site) ->
     quota = site.kube.create(
         {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": metadata, "spec": {"hard": none}}
     )
-    set_status(site.kube, quota, hard=none, used=none)  # the stack has no quota controller
+    set_status(site.kube, quota, hard=none, used=none)  # the quota controller finds a new CRD only after 30 seconds
 
     def is_in_force() -> bool:
         try:

@@ -21,6 +21,7 @@ CONTROLLERS = ",".join(
         "namespace-controller",
         "garbage-collector-controller",
         "serviceaccount-controller",
+        "resourcequota-controller",
         "clusterrole-aggregation-controller",  # who has the role `edit` of a namespace may publish records there
     )
 )

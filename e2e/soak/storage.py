@@ -55,7 +55,7 @@ class Storage:
         quota = _object("v1", "ResourceQuota", QUOTA, {"spec": {"hard": limits}})
         try:
             kube.apply(quota)
-            # No controller counts here: what is used is what we say.
+            # Do not wait for the quota controller to count.
             path = f"{kube.path('v1', 'ResourceQuota', NAMESPACE, QUOTA)}/status"
             body = {"status": {"hard": limits, "used": limits}}
             kube.request("PATCH", path, body, content_type="application/merge-patch+json")

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from unittest.mock import patch
 
 import pytest
 
@@ -171,25 +172,30 @@ def test_a_pipeline_adds_its_labels_and_copies_only_the_listed_ones() -> None:
             assert (labels["team"], labels["tier"]) == ("dns", expected)
 
 
-@pytest.mark.parametrize(("full_for", "expected"), [(50, OLD), (0, [])])
-def test_people_get_time_after_a_full_etcd_but_not_after_a_change_of_leader(
-    monkeypatch: pytest.MonkeyPatch, full_for: int, expected: list[str]
-) -> None:
+def lose_leader(full_for: int, expected: list[str]) -> None:
+    """Run core with a real Lease, which cannot be written for a while."""
+    settings = process._core_settings().model_copy(update={"leader_elect": True})
     with protected() as s:
         s.owner.protect("40s")
         s.time.wait(1)
-        settings = process._core_settings().model_copy(update={"leader_elect": True})
-        monkeypatch.setattr(process, "_core_settings", lambda: settings)
+        with patch.object(process, "_core_settings", lambda: settings):
+            s.machine.kill("core")
+            delete_www(s)
+            full = Fault(refused(500, "Unknown", "database space exceeded"), "replace", LEASES, times=999)
+            s.world.api.fail(full)
+            s.machine.kill("core")
+            s.time.wait(full_for + 1)
+            full.times = 0
+            s.time.wait(39)
+            assert answers(s) == expected
+            s.time.wait(60)
+            assert answers(s) == []
         s.machine.kill("core")
-        delete_www(s)
-        full = Fault(refused(500, "Unknown", "database space exceeded"), "replace", LEASES, times=999)
-        s.world.api.fail(full)
-        s.machine.kill("core")
-        s.time.wait(full_for + 1)
-        full.times = 0
-        s.time.wait(39)
-        assert answers(s) == expected
-        s.time.wait(60)
-        assert answers(s) == []
-        monkeypatch.undo()
-        s.machine.kill("core")
+
+
+def test_people_get_time_after_a_full_etcd() -> None:
+    lose_leader(50, OLD)
+
+
+def test_a_change_of_leader_postpones_no_deletion() -> None:
+    lose_leader(0, [])

@@ -457,6 +457,21 @@ spec:
                     type: boolean
                     description: 'True: targets replace the addresses and host names of all objects, even if a load
                       balancer has none.'
+                  labels:
+                    additionalProperties:
+                      type: string
+                    maxProperties: 32
+                    type: object
+                    description: Labels for all RecordSets of the pipeline, such as one that an admission policy
+                      requires.
+                  copyLabels:
+                    items:
+                      maxLength: 317
+                      type: string
+                    maxItems: 32
+                    type: array
+                    description: Keys of the labels that a RecordSet gets from its source object. List none by which
+                      a GitOps tool prunes.
                 type: object
               adoption:
                 enum:

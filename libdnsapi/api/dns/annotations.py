@@ -14,6 +14,7 @@ from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION, drop_id
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.externaldns._generated import GENERATED_ANNOTATION
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
@@ -98,6 +99,7 @@ KNOWN: Mapping[str, Known] = {
     TAKES_KEPT_ANNOTATION: Known(),
     KEPT_WITHOUT_ADDRESS_ANNOTATION: Known(),
     FIRST_OWNER_ANNOTATION: Known(),
+    GENERATED_ANNOTATION: Known(),
     FORMER_PIPELINES_ANNOTATION: Known(),
     NEEDS_DELEGATION_ANNOTATION: Known(),
     DIFFERENCES_ANNOTATION: Known(),

@@ -180,6 +180,24 @@
   new: ask(key) if reports_outage(snapshot)
   provider: protected-outage
   story: test_an_outage_that_begins_just_before_a_record_is_due_keeps_it
+- rule: A delay outlasts the outage of a namespace's policy engine
+  function: core.plan.deletion.outages:is_shut_out
+  old: ' or item.key.namespace in state.namespaces'
+  new: ''
+  provider: protected-outage
+  story: test_a_policy_engine_that_hangs_just_before_a_record_is_due_keeps_it
+- rule: Nothing is due while the dry run in its namespace has no answer
+  function: core.plan.deletion.due:is_due
+  old: ' or item.key.namespace in snapshot.webhook.unanswered'
+  new: ''
+  provider: protected-outage
+  story: test_a_policy_engine_that_hangs_just_before_a_record_is_due_keeps_it
+- rule: A delay outlasts a time without a leader
+  function: core.plan.deletion.outages:is_shut_out
+  old: state.resumed_at is None
+  new: 'True'
+  provider: protected-outage
+  story: test_people_get_time_after_a_full_etcd
 - rule: Nothing is due during an outage of the webhook
   function: core.plan.deletion.due:is_due
   old: and _needs_webhook(snapshot, item)
