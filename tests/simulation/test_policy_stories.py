@@ -34,6 +34,11 @@ def in_team_a(s: Simulation, policy: Policy, seconds: float) -> Iterator[Policy]
     s.world.network.admission.policies.clear()
 
 
+def expect_closure(s: Simulation, seconds: float) -> None:
+    now = s.world.clock.monotonic()
+    s.world.network.admission.closures.append(("team-a", now, now + seconds))
+
+
 def time_change(s: Simulation, read: Callable[[], object]) -> float:
     before, start = read(), s.world.clock.monotonic()
     while read() == before and s.world.clock.monotonic() < start + 70:
@@ -102,6 +107,7 @@ def test_a_policy_engine_that_hangs_just_before_a_record_is_due_keeps_it() -> No
     with protected() as s:
         delete_www(s)
         s.time.wait(286)
+        expect_closure(s, 60)
         with in_team_a(s, Policy(hangs_for=10), 100):
             s.time.wait(60)
             assert answers(s) == OLD
@@ -183,6 +189,8 @@ def lose_leader(full_for: int, expected: list[str]) -> None:
             delete_www(s)
             full = Fault(refused(500, "Unknown", "database space exceeded"), "replace", LEASES, times=999)
             s.world.api.fail(full)
+            if full_for:
+                expect_closure(s, full_for)
             s.machine.kill("core")
             s.time.wait(full_for + 1)
             full.times = 0

@@ -23,6 +23,9 @@ def closed_until(claim: Claim, objects: Objects, sent_at: float) -> float:
 def _ends(claim: Claim, objects: Objects, decided_at: float) -> Iterator[float]:
     known = [each for each in delays(claim, objects, inf) if each is not None]
     fair, network = min(FAIR_TIME, *known), objects.network
+    for namespace, start, end in network.admission.closures:
+        if namespace == claim.namespace and start < decided_at - ROUNDING and claim.waits_since < end:
+            yield end + fair - ROUNDING
     for start, end in network.admission.outages if fair else ():
         doubt = ROUNDING if network.worked(start, decided_at) else LATEST_WRITE + ROUNDING
         if start > decided_at - doubt:

@@ -39,6 +39,8 @@ class Admission:
     def __init__(self, clock: VirtualClock) -> None:
         self._clock = clock
         self.policies: dict[str, Policy] = {}
+        self.closures: list[tuple[str, float, float]] = []
+        """From when to when a policy engine or a full etcd let no RecordSet of a namespace come back."""
         self.outages: list[tuple[float, float]] = []
         """From when to when the API server could not call the webhook."""
 
