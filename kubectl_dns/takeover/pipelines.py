@@ -13,6 +13,7 @@ from libdnsapi.api.externaldns._generated import is_generated
 from libdnsapi.api.externaldns.names import (
     EXTERNALDNS_GROUP,
     EXTERNALDNS_VERSION,
+    MANAGED_BY_LABEL,
     PIPELINE_ANNOTATION,
 )
 
@@ -51,7 +52,7 @@ class PipelineRef:
 
     def record_sets(self, cluster: Cluster) -> list[Document]:
         """Return the pipeline's RecordSets, without those that are being deleted."""
-        listed = filter(is_generated, cluster.list("recordsets", self.namespace))
+        listed = filter(is_generated, cluster.list("recordsets", self.namespace, selector=MANAGED_BY_LABEL))
         ours = (one for one in listed if annotations(one).get(PIPELINE_ANNOTATION) == f"{self.kind}/{self.path}")
         return [one for one in ours if not one["metadata"].get("deletionTimestamp")]
 

@@ -17,7 +17,7 @@ from kubectl_dns.takeover.results import Result, rows
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api import names
 from libdnsapi.api.dns._marker_report import MarkerReport
-from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
+from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_ANNOTATION
 from tests.kubectl_dns.calls import Ended, called
 
 Document = dict[str, Any]
@@ -36,6 +36,7 @@ def record_set(name: str, reason: str, pipeline: str = "ClusterDNSProvider/main"
     spec = {"name": name, "type": "A", "zoneRef": {"namespace": "dns", "name": "z"}, "adoption": {"marker": {}}}
     spec["adoption"]["preview"] = reason != "Programmed"
     metadata = {"namespace": "app", "name": name, "generation": 1, "annotations": {PIPELINE_ANNOTATION: pipeline}}
+    metadata["labels"] = {MANAGED_BY_LABEL: MANAGED_BY}
     return {"metadata": metadata, "spec": spec, "status": {"conditions": [condition(*each) for each in said]}}
 
 
