@@ -4,8 +4,8 @@ A leader that cannot renew its lease stops before another process can start. It 
 last successful renewal is `renew_deadline` ago. Another process waits until it has seen no renewal for
 `lease_duration`. Both use monotonic clocks, so the system times may differ.
 
-Each request has a timeout of a third of `renew_deadline`, so a hanging API server cannot delay this. When the work
-fails or ends, the lease is released.
+Each request has a timeout of half of `renew_deadline`, as in client-go, and no renewal outlasts that deadline. When
+the work fails or ends, the lease is released.
 """
 
 import asyncio
@@ -166,7 +166,7 @@ class LeaderElector:
         If the lease is lost, the work is cancelled and LeadershipLostError is raised. An error of `lead` is passed on
         after the release. A cancellation also cancels the work and releases the lease.
         """
-        self._renewed_at = await self._acquire()
+        await self._acquire()
         work = self._work = asyncio.ensure_future(lead())
         self._leading.set(1)
         log.info("leading", lease=str(self._candidate.lease))
@@ -184,13 +184,10 @@ class LeaderElector:
             if not lost and work.done():  # else it expires later: nobody may start while this work runs
                 await self._release()
 
-    async def _acquire(self) -> float:
-        """Try until this process has the lease. Return the monotonic time at which the successful try began."""
+    async def _acquire(self) -> None:
+        """Try until this process has the lease."""
         self._answered_at = self._clock.monotonic()
-        while True:
-            began = self._clock.monotonic()
-            if await self._try(self._request_limit):
-                return began
+        while not await self._try(self._times.renew_deadline):
             await self._clock.sleep(self._times.retry_period * (1 + JITTER * self._random()))
 
     async def _keep(self, work: "asyncio.Future[None]") -> None:
@@ -201,11 +198,12 @@ class LeaderElector:
             if left <= timedelta():
                 raise LeadershipLostError(f"the lease {self._candidate.lease} could not be renewed in time")
             began = self._clock.monotonic()
-            if began > self._renewed_at and await self._try(min(left, self._request_limit)):
-                self._renewed_at = began
-            elif self._holder() not in ("", self._candidate.identity):
+            if began > self._renewed_at:
+                await self._try(left)
+            if self._holder() not in ("", self._candidate.identity):
                 raise LeadershipLostError(f"another process holds the lease {self._candidate.lease}")
-            await self._pause(work, min(left, self._times.retry_period))
+            spent = timedelta(seconds=self._clock.monotonic() - began)
+            await self._pause(work, max(min(left, self._times.retry_period) - spent, timedelta()))
 
     async def _pause(self, work: "asyncio.Future[None]", duration: timedelta) -> None:
         alarm = asyncio.ensure_future(self._clock.sleep(duration))
@@ -227,7 +225,7 @@ class LeaderElector:
 
     @property
     def _request_limit(self) -> timedelta:
-        return self._times.renew_deadline / 3
+        return self._times.renew_deadline / 2
 
     async def _try(self, limit: timedelta) -> bool:
         """Take or renew the lease if possible. Return False after a failure, which is logged."""
@@ -244,18 +242,17 @@ class LeaderElector:
 
     async def _take_or_renew(self) -> bool:
         if self._lease is None or self._holder() != self._candidate.identity:
-            self._lease = await self._read()
+            self._lease = await bounded(self._clock, self._request_limit, self._read())
             self._note_answer()
         if self._lease is None:
-            self._lease = rest.read_object(await self._client.create(*self._fresh()))
+            await self._write(self._client.create(*self._fresh()))
             return True
         if not self._free(self._lease):
             return False
         found, others = self._lease, self._holder() != self._candidate.identity
         if others:
             self._note_vacancy(found)  # before the write, whose answer may be lost
-        written = await self._client.replace(LEASES, self._candidate.lease, self._claimed(found))
-        self._lease = rest.read_object(written)
+        await self._write(self._client.replace(LEASES, self._candidate.lease, self._claimed(found)))
         if others:
             self._taken = rest.resource_version(found)
         return True
@@ -264,6 +261,12 @@ class LeaderElector:
         with suppress(ValueError):
             now, renewed = self._clock.now(), datetime.fromisoformat(str(_spec(lease).get("renewTime")))
             self.resumed_at = now if now - renewed > 2 * self._times.lease_duration else None
+
+    async def _write(self, request: Awaitable[bytes]) -> None:
+        """Write the lease. The term counts from now, because no other process can see the write earlier."""
+        began = self._clock.monotonic()
+        self._lease = rest.read_object(await bounded(self._clock, self._request_limit, request))
+        self._renewed_at = began
 
     def _note_answer(self) -> None:
         now = self._clock.monotonic()

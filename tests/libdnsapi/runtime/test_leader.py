@@ -261,3 +261,17 @@ async def test_a_lease_is_not_released_while_the_work_goes_on(server: Hanging, c
     await settle()
     assert task.done()
     assert spec(server)["holderIdentity"] == "a"
+
+
+@pytest.mark.parametrize("seconds", [2, 4.5])
+async def test_a_slow_server_has_a_leader(
+    server: Hanging, clock: FakeClock, monkeypatch: pytest.MonkeyPatch, seconds: float
+) -> None:
+    await server.create(LEASES, LEASE.namespace, {"metadata": {"name": LEASE.name}, "spec": {}})
+    monkeypatch.setattr(server, "_hang", lambda: clock.sleep(timedelta(seconds=seconds)))
+    first = Process(server, clock, "a")
+    await wait(clock, 60)
+    assert first.elector.may_work
+    first.end.set()
+    await wait(clock, 10)
+    await first.task
