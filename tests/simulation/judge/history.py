@@ -70,9 +70,12 @@ class HistoryJudge:
         for key in changed_keys(write):
             change = Change(write.sent_at, key, content(at(write.before, key)), content(at(write.after, key)))
             self._ever[key] |= change.new
+            earlier = next((one for one in self._writes if (one.time, one.key) == (change.time, key)), None)
             undone = change._replace(old=change.new, new=change.old)
             if write.ours and Excuse.PUT_BACK_WITHOUT_HISTORY.covers(undone in self._writes):
                 self._writes.remove(undone)  # a change of several calls was refused, and put back what it had deleted
+            elif write.ours and earlier and Excuse.PUT_BACK_WITHOUT_HISTORY.covers():
+                self._writes[self._writes.index(earlier)] = earlier._replace(new=change.new)  # the put-back broke off
             elif write.ours and not write.deletes_zone:
                 self._writes.append(change)
             if not write.ours or not self._network.worked(write.sent_at - 60, self._network.clock.monotonic()):
