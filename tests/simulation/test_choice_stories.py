@@ -84,6 +84,18 @@ def test_one_command_confirms_a_job_and_releases_the_rest(policy: str, *, protec
 
 
 @with_and_without_protection
+def test_a_token_outlasts_a_later_deletion_which_stays_held(*, protected: bool) -> None:
+    with hold_two_teams(protected=protected) as s:
+        choice = ("--only", "team-a", "--release-rest")
+        token = read_token(s, *choice)
+        s.tenants.delete("team-b/api-a")
+        s.time.wait(30)
+        assert run(s, "confirm", *choice, "--yes", "--held", token).status == 0
+        s.time.wait(400)
+        assert (list_answering(s), count_held(s)) == (["api"], {"team-b": 1})
+
+
+@with_and_without_protection
 def test_neither_a_token_nor_its_annotation_works_twice(*, protected: bool) -> None:
     with hold_two_teams(protected=protected) as s:
         token = read_token(s, "--only", "team-a")
@@ -144,4 +156,13 @@ def test_keeping_one_name_leaves_the_rest_held(*, protected: bool) -> None:
         assert count_held(s) == {"team-a": 6}
         s.owner.choose(releases=True)
         s.time.wait(400)
+        assert list_answering(s) == ["www", "api"]
+
+
+def test_a_confirmation_ends_a_delay_that_still_runs() -> None:
+    with hold_two_teams() as s:
+        s.owner.choose(releases=True)
+        s.time.wait(30)
+        s.owner.choose("team-a")
+        s.time.wait(60)
         assert list_answering(s) == ["www", "api"]

@@ -22,11 +22,15 @@ def note_choice(objects: Objects, token: str, confirmed: Iterable[Document], rel
         claim.tokens.add(token)
 
 
+def waits_again(claim: Claim, objects: Objects, time: float) -> bool:
+    """A held record that only a release lets go keeps its name for the whole new delay."""
+    is_released = claim.was_held and claim.tokens & objects.confirmed == {claim.release_token}
+    return is_released and time < min(claim.wait_ended_at, claim.waits_again_until - ROUNDING)
+
+
 def find_early_deletions(part: KeyWrite) -> Iterator[Finding]:
-    """A held record that only a release lets go stays for the whole new delay."""
     for claim in part.owners if part.deletes and not part.is_replaced else ():
-        is_released = claim.was_held and claim.tokens & part.objects.confirmed == {claim.release_token}
-        if is_released and part.write.sent_at < min(claim.wait_ended_at, claim.waits_again_until - ROUNDING):
+        if waits_again(claim, part.objects, part.write.sent_at):
             yield "A deletion can be taken back", f"{claim} was released, and went before its new delay was over"
 
 

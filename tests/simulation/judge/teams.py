@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
+from tests.simulation.judge.choices import waits_again
 from tests.simulation.judge.delays import ROUNDING, due_at
 from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.judge.ownership import Ownership
@@ -43,6 +44,7 @@ def _has_its_name(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         is_reserved = claim.released_at < inf and objects.is_protected(claim.deleted_at)
         return is_reserved and objects.noticed(claim.kept_since, objects.now)
     is_held = not claim.tokens & objects.confirmed and objects.noticed(claim.held_since, objects.now)
+    is_held |= waits_again(claim, objects, objects.now)
     return is_held or _must_be_held(claim, objects, ownership) or objects.now < due_at(claim, objects)
 
 
@@ -51,5 +53,6 @@ def _must_be_held(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     published = (each for each in objects.released if each.was_programmed and ownership.ours_at(each.key))
     unwanted = (each for each in published if each.blocked_until == -inf and each.kept_since == inf)
     waiting = [each for each in unwanted if objects.confirmed_at < each.deleted_at <= claim.deleted_at]
+    waiting = [each for each in waiting if not each.tokens & objects.confirmed]  # by a partial confirmation
     is_guarded = claim in waiting and objects.is_protected(claim.deleted_at)
     return is_guarded and len({each.key for each in waiting}) > objects.most_deletions

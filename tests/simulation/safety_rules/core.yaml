@@ -4,6 +4,18 @@
   old: asked in (DELETE, IMMEDIATE)
   new: asked != RETAIN
   provider: rules
+- rule: A released deletion waits again
+  function: core.plan.deletion.choices:apply_choice
+  old: snapshot.now), delay)
+  new: snapshot.now), delay / 10)
+  provider: protected-choices
+  story: test_a_released_record_waits_without_the_annotation_that_older_releases_ignore
+- rule: A partial confirmation covers only the listed deletions
+  function: core.plan.deletion.choices:apply_choice
+  old: deletion in choice.confirmed
+  new: 'True'
+  provider: protected-choices
+  story: test_a_choice_covers_no_other_team
 - rule: A deleted ledger ends no delay
   function: core.gather:CoreGatherer._orphans
   old: placed.item.kept or placed.item.is_delayed

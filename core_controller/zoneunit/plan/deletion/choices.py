@@ -21,7 +21,8 @@ def apply_choice(snapshot: UnitSnapshot, item: RecordSetItem, uid: str = "") -> 
             waiting = delayed(snapshot, transitions.revoke(item, snapshot.now), delay)
             return transitions.release_from_hold(waiting, at)
         if at != item.waiting_since and deletion in choice.confirmed:
-            return transitions.delay(transitions.skip_delay(item), Delay(at, snapshot.now.replace(microsecond=0)))
+            due_at = item.deletion_due_at or snapshot.now.replace(microsecond=0)  # `ends_wait_of` overrides it
+            return transitions.delay(transitions.skip_delay(item), Delay(at, due_at))
     return None
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 
+from core_controller.zoneunit.plan.deletion.choices import is_held
 from core_controller.zoneunit.plan.deletion.delays import entry_deadline
 from core_controller.zoneunit.plan.deletion.outages import has_time_to_return, is_shut_out, last_stretch_at, postponed
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
@@ -87,13 +88,13 @@ def _needs_webhook(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
 
 def _ends_soon(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True in the last stretch of a delay that runs, and after it."""
-    if not item.is_waiting or item.deletion_due_at is None or is_paused(snapshot) or snapshot.holds_deletions():
+    if not item.is_waiting or item.deletion_due_at is None or is_paused(snapshot) or is_held(snapshot, item):
         return False
     return _needs_webhook(snapshot, item) and last_stretch_at(snapshot, item.deletion_due_at) <= snapshot.now
 
 
 def _seems_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
-    if is_paused(snapshot) or (snapshot.holds_deletions() and not item.skips_delay):
+    if is_paused(snapshot) or (is_held(snapshot, item) and not item.skips_delay):
         return False
     if snapshot.zone is None and (
         snapshot.is_removed(snapshot.unit) or not (snapshot.unit and snapshot.unit.metadata.deleting)
