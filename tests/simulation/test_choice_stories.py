@@ -69,7 +69,10 @@ def list_answering(s: Simulation) -> list[str]:
     return [name for name in (*JOB, "www", "api") if answers(s, name)]
 
 
-@pytest.mark.parametrize(("protected", "policy"), [(True, "Delete"), (True, "Immediate"), (False, "Delete")])
+@pytest.mark.parametrize(
+    ("protected", "policy"),
+    [pytest.param(True, "Delete", marks=pytest.mark.repetition), (True, "Immediate"), (False, "Delete")],
+)
 def test_one_command_confirms_a_job_and_releases_the_rest(policy: str, *, protected: bool) -> None:
     with hold_two_teams(protected=protected, policy=policy) as s, patch.object(parts, "AT_ONCE", 4):
         assert count_held(s) == {"team-a": 6, "team-b": 1}
@@ -121,6 +124,7 @@ def test_a_released_record_can_come_back(*, protected: bool) -> None:
         assert list_answering(s) == ["www", "api"]
 
 
+@pytest.mark.repetition
 def test_a_released_record_waits_without_the_annotation_that_older_releases_ignore() -> None:
     with hold_two_teams() as s:
         s.owner.choose("team-a", releases=True)
@@ -130,6 +134,7 @@ def test_a_released_record_waits_without_the_annotation_that_older_releases_igno
         assert list_answering(s) == ["www", "api"]
 
 
+@pytest.mark.repetition
 def test_a_choice_covers_no_other_team() -> None:
     with hold_two_teams() as s:
         s.owner.choose("team-a")
