@@ -12,7 +12,8 @@ GENERATED_ANNOTATION = f"{SOURCES_GROUP}/generated"
 def has_mark_of_sources(name: str, labels: Mapping[str, str], annotations: Mapping[str, str]) -> bool:
     """Return True if the sources made a RecordSet, even if an admission policy has replaced their `managed-by`."""
     manager = labels.get(MANAGED_BY_LABEL)
-    return manager == MANAGED_BY or (manager is not None and annotations.get(GENERATED_ANNOTATION) == name)
+    is_taken_over = manager is None or "meta.helm.sh/release-name" in annotations
+    return manager == MANAGED_BY or (not is_taken_over and annotations.get(GENERATED_ANNOTATION) == name)
 
 
 def is_generated(record_set: Mapping[str, Any]) -> bool:
