@@ -74,7 +74,7 @@ def command(  # noqa: PLR0913 — one argument an option
             return ExitCode.DONE
         _check_zone(cluster, hold)
         _check_names(cluster, hold)
-        _show(hold, everything=everything)
+        _show(hold, only, everything=everything)
         for remark in manifests.remarks(hold, is_shared=sharing.is_shared(cluster, hold.zone)):
             output.say(remark)
         count = output.count(number, "record set")
@@ -141,12 +141,13 @@ def _say_nothing_is_held(hold: Hold, only: tuple[str, ...]) -> None:
         output.say(line.format(zone=zone))
 
 
-def _show(hold: Hold, *, everything: bool) -> None:
+def _show(hold: Hold, only: tuple[str, ...], *, everything: bool) -> None:
     """List the held records on standard error, because standard output is for the manifests."""
     records = claims.records(hold.listed, claims.domains([hold.zone]))
     number = len(records) + hold.gone.unseen + hold.others
     verb = "delays" if hold.gone.count and not zone_facts.held_deletions(hold.zone) else "holds"
-    output.say(f"{zone_facts.title(hold.zone)} {verb} {output.count(number, 'deletion')}:")
+    whose = f" of {', '.join(only)}" if only else ""
+    output.say(f"{zone_facts.title(hold.zone)} {verb} {output.count(number, 'deletion')}{whose}:")
     shown = records if everything else records[:SHOWN]
     for one in shown:
         output.say(f"  {one.name}  {one.title}  {one.shown}  {'/'.join(one.owner)}")

@@ -55,7 +55,7 @@ def review_part(zone: Document, part: Part) -> Confirmation:
     notes = [*_notes(going, zone), *unsaved.warning([*going.record_sets, *part.released.values()], zone, "confirming")]
     if part.released:
         released = list_namespaces(part.released.values())
-        notes.append(f"Released, and deleted after the Zone's delay (at least five minutes from now): {released}.")
+        notes.append(f"To be released, and deleted after the Zone's delay (at least five minutes): {released}.")
     elif not part.confirmed:
         notes.append("No deletion can be released.")
     if part.still_held:
