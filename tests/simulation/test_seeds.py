@@ -15,6 +15,8 @@ STORIES = 20
 SEEDS = yaml.safe_load(Path(__file__).with_name("seeds.yaml").read_text())
 SMOKE = {"short-races", "short-orders", "protected-pipelines", "followers-together", "challenges", "sources-rebuilt"}
 """The kinds that reach most lines for their time."""
+REPEATED = [kind for kind in KINDS if len(SEEDS[kind]) > 1 and kind not in SMOKE]
+MARKS = dict.fromkeys(SMOKE, pytest.mark.smoke) | dict.fromkeys(REPEATED, pytest.mark.repetition)
 
 
 def play(kind: str, seeds: Sequence[int]) -> Search:
@@ -24,7 +26,12 @@ def play(kind: str, seeds: Sequence[int]) -> Search:
     return found
 
 
-@pytest.mark.parametrize("kind", [pytest.param(one, marks=pytest.mark.smoke) if one in SMOKE else one for one in KINDS])
+@pytest.mark.parametrize("kind", REPEATED)
+def test_the_first_story_of_several_breaks_no_promise(kind: str) -> None:
+    play(kind, SEEDS[kind][:1])
+
+
+@pytest.mark.parametrize("kind", [pytest.param(kind, marks=MARKS.get(kind, ())) for kind in KINDS])
 def test_no_story_breaks_a_promise(kind: str) -> None:
     found = play(kind, SEEDS[kind])
     assert found.counts["crashes"]
