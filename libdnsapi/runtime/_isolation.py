@@ -1,6 +1,7 @@
 """Keeps a namespace whose admission hangs or refuses from using up the workers and requests of the others."""
 
 import asyncio
+from collections import OrderedDict
 from collections.abc import Callable, Collection, Hashable
 from contextlib import suppress
 from datetime import timedelta
@@ -37,17 +38,26 @@ async def wait_briefly(clock: Clock, tasks: Collection[asyncio.Task[None]]) -> N
 class IsolatingReconciler(Generic[K]):
     """Frees the worker of a slow reconcile. If a namespace has several, its other keys wait outside the queue."""
 
-    def __init__(self, inner: Reconciler[K], enqueue: Callable[[K], None], clock: Clock) -> None:
-        """Wrap a reconciler. `enqueue` adds a key to its queue."""
+    def __init__(
+        self,
+        inner: Reconciler[K],
+        enqueue: Callable[[K], None],
+        clock: Clock,
+        is_urgent: Callable[[K], bool] = lambda _: False,
+    ) -> None:
+        """Wrap a reconciler. `enqueue` adds a key to its queue. An urgent key waits first in its namespace."""
+        self._is_urgent = is_urgent
         self._inner, self._enqueue, self._clock = inner, enqueue, clock
         self._slow: set[K] = set()
-        self._waiting: dict[str, dict[K, None]] = {}
+        self._waiting: dict[str, OrderedDict[K, None]] = {}
         self._room = asyncio.Semaphore(SLOW_IN_ALL)
 
     async def reconcile(self, key: K) -> Result:
         """Reconcile a key now, or when its namespace has room."""
         if self._is_full(key.namespace):
-            self._waiting.setdefault(key.namespace, {})[key] = None
+            self._waiting.setdefault(key.namespace, OrderedDict())[key] = None
+            if self._is_urgent(key):
+                self._waiting[key.namespace].move_to_end(key, last=False)
             return Deferred()
         alarm = asyncio.create_task(self._free_worker(key))
         try:

@@ -56,6 +56,10 @@ class Bulks:
                 for host in hosts:
                     self._queue.add(host, urgent=True)
 
+    def is_single(self, host: HostKey) -> bool:
+        """Return True if a name's last change was no part of a bulk."""
+        return host in self._singles
+
     def admit_event(self, host: HostKey | None, reason: str) -> bool:
         """Return True if a name gets an Event that only reports progress, and count it."""
         return host in self._singles or self._events[reason].try_take(self._clock.monotonic())
