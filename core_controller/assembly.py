@@ -107,7 +107,7 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     manager.controller(CONTROLLER, reconciler, queue, workers=settings.workers)
     manager.controller(
         STATUS_CONTROLLER,
-        IsolatingReconciler(statuses, status_queue.add, manager.clock),
+        IsolatingReconciler(statuses, status_queue.add, manager.clock, statuses.is_urgent),
         status_queue,
         workers=settings.status_workers,
     )

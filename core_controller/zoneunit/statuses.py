@@ -192,6 +192,11 @@ class ClaimStatuses:
             return claim
         return claim.model_copy(update={"status": write.status})
 
+    def is_urgent(self, key: ObjectKey) -> bool:
+        """Return True if a RecordSet has a pending status that goes before the others."""
+        pending = self._pending.get(key)
+        return pending is not None and pending.urgent
+
     async def reconcile(self, key: ObjectKey) -> Result:
         """Write a claim's pending status. If the write fails, raise its error and keep the status pending."""
         if key.namespace in self._slow and any(other.namespace == key.namespace for other in self._writing):
@@ -239,8 +244,7 @@ class ClaimStatuses:
         while parked:
             key = next(iter(parked))
             del parked[key]
-            pending = self._pending.get(key)
-            self._queue.add(key, urgent=pending is not None and pending.urgent)
+            self._queue.add(key, urgent=self.is_urgent(key))
             if namespace in self._slow and parked:
                 self._parked[namespace] = parked
                 return

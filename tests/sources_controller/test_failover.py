@@ -7,6 +7,7 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
+from libdnsapi.runtime._isolation import SLOW_IN_A_NAMESPACE
 from sources_controller.assembly import WORKERS
 from tests.sources_controller.test_bulks import passes
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, PREFIX, World, gateway, http_route
@@ -67,7 +68,8 @@ async def test_a_single_edit_goes_before_the_rest_of_a_bulk(world: World, monkey
     world.put(GATEWAYS, gateway("other", addresses=NEW))
     await world.settle(10)
 
-    assert patched_zones(world).index("example") == WORKERS
+    # These had begun before the edit: slow writes free their workers until the namespace has too many.
+    assert patched_zones(world).index("example") == WORKERS + SLOW_IN_A_NAMESPACE - 1
 
 
 async def test_a_bulk_gets_few_events_on_progress_and_a_single_edit_beside_it_gets_its_own(world: World) -> None:
