@@ -74,7 +74,7 @@ class HistoryJudge:
             undone = change._replace(old=change.new, new=change.old)
             if write.ours and Excuse.PUT_BACK_WITHOUT_HISTORY.covers(undone in self._writes):
                 self._writes.remove(undone)  # a change of several calls was refused, and put back what it had deleted
-            elif write.ours and earlier and Excuse.PUT_BACK_WITHOUT_HISTORY.covers():
+            elif write.ours and earlier and Excuse.PUT_BACK_WITHOUT_HISTORY.covers(self._guard is Guard.NONE):
                 self._writes[self._writes.index(earlier)] = earlier._replace(new=change.new)  # the put-back broke off
             elif write.ours and not write.deletes_zone:
                 self._writes.append(change)
