@@ -379,6 +379,10 @@ spec:
                       type: boolean
                       description: 'True: it has only ever served Challenges (tokens, a wildcard''s copy). No delay
                         or guard stops its deletion.'
+                    disposable:
+                      type: boolean
+                      description: 'True: its namespace has been disposable since the record was created. The deletion
+                        guard ignores it.'
                   required:
                   - recordSetNamespace
                   - recordSetName

@@ -125,6 +125,8 @@ class RecordSetItem(RecordContent):
     """True from the claim's return until it is programmed. Only the content that was published last is ours."""
     acme_tokens: bool | None = None
     """True: it has only ever served Challenges (tokens, a wildcard's copy). No delay or guard stops its deletion."""
+    disposable: bool | None = None
+    """True: its namespace has been disposable since the record was created. The deletion guard ignores it."""
 
     @property
     def key(self) -> ObjectKey:

@@ -120,6 +120,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "waitingSince",
         "skipsDelay",
         "acmeTokens",
+        "disposable",
         "movedFrom",
         "recordSetUID",
         "returned",
