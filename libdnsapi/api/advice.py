@@ -62,6 +62,11 @@ ADVICE: dict[Reason, Advice] = {
             "remove the annotation or ask for `allow-retain`."
         ),
     ),
+    _R.QUOTA_EXCEEDED: Advice(
+        "A quota of the Zone has no room for this new record. Deleted records count while they are still published.",
+        "Delete RecordSets that you do not need, or ask the Zone's owner to raise the quota. "
+        "The record is published by itself when there is room.",
+    ),
     _R.ZONE_CLASS_NOT_ACCEPTED: Advice(
         "The ZoneClass is not accepted.", "Read the condition Accepted of the ZoneClass."
     ),
@@ -250,6 +255,7 @@ ACTORS: dict[Reason, str] = {
     _R.INVALID_ZONE_REF: AUTHOR,
     _R.NOT_ALLOWED_BY_ZONE_CLASS: CLASS_OWNER,
     _R.NOT_ALLOWED_BY_ZONE: ZONE_OWNER,
+    _R.QUOTA_EXCEEDED: AUTHOR,
     _R.ZONE_CLASS_NOT_ACCEPTED: CLASS_OWNER,
     _R.ZONE_NOT_ACCEPTED: ZONE_OWNER,
     _R.INVALID_IDENTITY_REF: CLASS_OWNER,

@@ -24,6 +24,7 @@ class Reason(StrEnum):
     INVALID_ZONE_REF = "InvalidZoneRef"
     NOT_ALLOWED_BY_ZONE_CLASS = "NotAllowedByZoneClass"
     NOT_ALLOWED_BY_ZONE = "NotAllowedByZone"
+    QUOTA_EXCEEDED = "QuotaExceeded"
     ZONE_CLASS_NOT_ACCEPTED = "ZoneClassNotAccepted"
     ZONE_NOT_ACCEPTED = "ZoneNotAccepted"
     INVALID_IDENTITY_REF = "InvalidIdentityRef"
@@ -137,6 +138,7 @@ RECORD_SET_REASONS: ReasonTable = {
                 _R.INVALID_PROVIDER_PAYLOAD,
                 _R.PROVIDER_CONVERSION_FAILED,
                 _R.NOT_ALLOWED_BY_ZONE,
+                _R.QUOTA_EXCEEDED,
                 _R.ZONE_NOT_ACCEPTED,
                 _R.RECORD_SET_CONFLICT,
                 _R.INVALID_ADOPTION,

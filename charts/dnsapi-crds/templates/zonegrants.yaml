@@ -154,6 +154,12 @@ spec:
                   type: object
                 maxItems: 10000
                 type: array
+              recordSetLimit:
+                minimum: 0
+                type: integer
+                description: The lowest perNamespace of the Zone's quotas for this namespace; absent if there is
+                  none.
+                format: int64
               deletions:
                 description: The namespace's deleted records that still wait; absent if there are none.
                 properties:

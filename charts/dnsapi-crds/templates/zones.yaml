@@ -197,6 +197,99 @@ spec:
                 type: array
                 description: 'Which RecordSets of other namespaces may attach; omitted: none. Those of the Zone''s
                   namespace always may.'
+              quotas:
+                items:
+                  description: Limits the record sets of some namespaces. Those that are deleted but still published
+                    count too.
+                  properties:
+                    name:
+                      description: The entry's name, which a refused RecordSet shows.
+                      maxLength: 32
+                      minLength: 1
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                    namespaces:
+                      description: The namespaces that it applies to; never the Zone's own.
+                      properties:
+                        selector:
+                          description: Labels of the namespaces; an empty selector is refused.
+                          properties:
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              description: Labels that must be present with exactly these values.
+                              maxProperties: 100
+                              type: object
+                            matchExpressions:
+                              description: Expressions that must all hold.
+                              items:
+                                description: One expression of a label selector.
+                                properties:
+                                  key:
+                                    description: The label key that the expression applies to.
+                                    maxLength: 317
+                                    type: string
+                                  operator:
+                                    description: In, NotIn, Exists or DoesNotExist.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: The values for In and NotIn; empty for Exists and DoesNotExist.
+                                    items:
+                                      type: string
+                                    maxItems: 100
+                                    type: array
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - fieldPath: .values
+                                  message: In and NotIn need values, Exists and DoesNotExist take none
+                                  rule: (self.operator in ['In', 'NotIn']) == (has(self.values) && size(self.values)
+                                    > 0)
+                              maxItems: 100
+                              type: array
+                          type: object
+                      required:
+                      - selector
+                      type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .selector
+                        message: an empty selector would admit every namespace; name at least one label
+                        rule: (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions)
+                          && size(self.selector.matchExpressions) > 0)
+                    perNamespace:
+                      maximum: 1000000
+                      minimum: 0
+                      type: integer
+                      description: The most record sets of each selected namespace.
+                      format: int32
+                    total:
+                      maximum: 1000000
+                      minimum: 0
+                      type: integer
+                      description: The most record sets of all selected namespaces together.
+                      format: int32
+                    disposable:
+                      type: boolean
+                      description: 'True: the deletion guard ignores the records that these namespaces create from
+                        now on.'
+                  required:
+                  - name
+                  - namespaces
+                  type: object
+                maxItems: 32
+                type: array
+                description: Limits for new record sets of other namespaces. Every entry that selects a namespace
+                  applies.
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               protection:
                 description: If present, even empty, records outlive their RecordSets for a while, so that a deletion
                   can be taken back.

@@ -198,6 +198,7 @@ def _rules(source: PipelineObject) -> JsonObject:
     spec: JsonObject = {"protection": None if protection is None else protection.to_json()}
     if isinstance(source, ClusterDNSProvider):
         spec["allowedRecordSets"] = _admission(source)
+        spec["quotas"] = [quota.to_json() for quota in source.spec.quotas or ()] or None
     return spec
 
 

@@ -74,6 +74,8 @@ class ZoneGrantSpec(WireModel):
     """The Zone's leader, in the Zone's namespace. Publish there, unless you want to replace a copy."""
     records: tuple[AllowedRecords, ...] = Field(max_length=10_000)
     """Names and types that RecordSets of this namespace may have; any entry suffices. Empty if no rule applies."""
+    record_set_limit: int | None = Field(default=None, ge=0)
+    """The lowest perNamespace of the Zone's quotas for this namespace; absent if there is none."""
     deletions: GrantDeletions | None = None
     """The namespace's deleted records that still wait; absent if there are none."""
 

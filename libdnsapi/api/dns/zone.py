@@ -16,10 +16,11 @@ from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDele
 from libdnsapi.api.dns.references import LocalRef, ProviderPublic, ProviderRef, ZoneDomain
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
-from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable, rule, validations
+from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable, list_map, rule, validations
 from libdnsapi.api.selectors import LabelSelector
 
 ZONES = ResourceType(GROUP, VERSION, "Zone", "zones")
+MAX_QUOTAS = 32
 
 
 class AllowedNamespaces(WireModel):
@@ -65,6 +66,21 @@ class AllowedRecordSetsRule(WireModel):
     """Names and types that those RecordSets may have; any entry suffices."""
 
 
+class Quota(WireModel):
+    """Limits the record sets of some namespaces. Those that are deleted but still published count too."""
+
+    name: str = Field(min_length=1, max_length=32, pattern=r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+    """The entry's name, which a refused RecordSet shows."""
+    namespaces: AllowedNamespaces
+    """The namespaces that it applies to; never the Zone's own."""
+    per_namespace: int | None = Field(default=None, ge=0, le=1_000_000)
+    """The most record sets of each selected namespace."""
+    total: int | None = Field(default=None, ge=0, le=1_000_000)
+    """The most record sets of all selected namespaces together."""
+    disposable: bool | None = None
+    """True: the deletion guard ignores the records that these namespaces create from now on."""
+
+
 class ZoneSpec(WireModel):
     """What the zone is and who may write into it."""
 
@@ -84,6 +100,8 @@ class ZoneSpec(WireModel):
     """Provider-specific instruction to take over an existing external zone; omitted: create one."""
     allowed_record_sets: tuple[AllowedRecordSetsRule, ...] | None = Field(default=None, max_length=1000)
     """Which RecordSets of other namespaces may attach; omitted: none. Those of the Zone's namespace always may."""
+    quotas: tuple[Quota, ...] | None = Field(default=None, max_length=MAX_QUOTAS, json_schema_extra=list_map("name"))
+    """Limits for new record sets of other namespaces. Every entry that selects a namespace applies."""
     protection: Protection | None = None
     """If present, even empty, records outlive their RecordSets for a while, so that a deletion can be taken back."""
     dnssec: DNSSEC | None = None

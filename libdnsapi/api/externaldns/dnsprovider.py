@@ -17,7 +17,7 @@ from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._protection import Protection
 from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef
-from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern
+from libdnsapi.api.dns.zone import MAX_QUOTAS, AllowedNamespaces, NamePattern, Quota
 from libdnsapi.api.externaldns._compatibility import MAX_OMITTED, Compatibility, OmittedName
 from libdnsapi.api.externaldns._described import (
     DESCRIBED,
@@ -28,7 +28,7 @@ from libdnsapi.api.externaldns._described import (
 )
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType, WireModel
-from libdnsapi.api.schema import CONDITIONS_LIST, rule, validations
+from libdnsapi.api.schema import CONDITIONS_LIST, list_map, rule, validations
 from libdnsapi.api.selectors import LabelSelector
 
 DNS_PROVIDERS = ResourceType(EXTERNALDNS_GROUP, EXTERNALDNS_VERSION, "DNSProvider", "dnsproviders")
@@ -442,6 +442,8 @@ class ClusterDNSProviderSpec(PipelineSpec):
     """Which namespaces may publish into the managed Zones; required without spec.zones."""
     allowed_records: PublishedRecords | None = None
     """Which records those namespaces may publish; required without spec.zones."""
+    quotas: tuple[Quota, ...] | None = Field(default=None, max_length=MAX_QUOTAS, json_schema_extra=list_map("name"))
+    """The quotas of the managed Zones; each Zone counts for itself. Not with spec.zones."""
 
 
 class PipelineZone(WireModel):

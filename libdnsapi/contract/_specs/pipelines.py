@@ -17,7 +17,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.contract._pipeline_config import config_problems
 from libdnsapi.contract._specs.references import reference_problems
 from libdnsapi.contract._specs.selectors import selector_problems
-from libdnsapi.contract._specs.zones import check_name_pattern, list_patterns
+from libdnsapi.contract._specs.zones import check_name_pattern, check_quotas, list_patterns
 from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
@@ -33,6 +33,8 @@ def pipeline_problems(
     yield from _common_problems(spec, namespace)
     if isinstance(spec, ClusterDNSProviderSpec):
         yield from _cluster_problems(spec, list_patterns(old))
+        if spec.quotas and not spec.is_managed:
+            yield Problem("spec.quotas", "has no effect beside spec.zones: set spec.quotas in those Zones")
     else:
         yield from _namespaced_problems(spec)
         yield from _prefix_problems(namespace, spec.registry)
@@ -96,6 +98,7 @@ def _cluster_problems(spec: ClusterDNSProviderSpec, stored: set[str]) -> Iterato
         yield from selector_problems(path, selector)
     if spec.allowed_records is not None:
         yield from _record_problems("spec.allowedRecords", spec.allowed_records, stored)
+    yield from check_quotas(spec.quotas or ())
 
 
 def _record_problems(path: str, records: PublishedRecords, stored: set[str]) -> Iterator[Problem]:

@@ -4,7 +4,7 @@ from collections.abc import Container, Iterator
 from typing import Any
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Zone
+from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Quota, Zone
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.contract._specs.payloads import payload_problems
 from libdnsapi.contract._specs.references import reference_problems
@@ -36,6 +36,7 @@ def zone_problems(
     yield from follows_problems(zone)
     yield from declared.problems
     yield from _allowed_record_sets_problems(zone.spec.allowed_record_sets or (), deadline, list_patterns(old))
+    yield from check_quotas(zone.spec.quotas or ())
     yield from payload_problems(declared.version, Target.ZONE, document, deadline)
 
 
@@ -53,6 +54,19 @@ def check_name_pattern(pattern: str, stored: Container[str]) -> str | None:
     """Return why a rule cannot have a pattern, or None. A stored one may be older than placeholders."""
     misplaced = parse_pattern(pattern).problem
     return pattern_problem(pattern) or (None if pattern in stored else misplaced)
+
+
+def check_quotas(quotas: tuple[Quota, ...]) -> Iterator[Problem]:
+    """Yield the problems of the quotas of a Zone or ClusterDNSProvider."""
+    for position, quota in enumerate(quotas):
+        path, selector = f"spec.quotas[{position}]", quota.namespaces.selector
+        if any(quota.name == earlier.name for earlier in quotas[:position]):
+            yield Problem(f"{path}.name", f'"{quota.name}" is the name of an earlier entry')
+        if selector.is_empty:
+            yield Problem(f"{path}.namespaces.selector", "must not be empty: select the namespaces by a label")
+        yield from selector_problems(f"{path}.namespaces.selector", selector)
+        if quota.per_namespace is None and quota.total is None and quota.disposable is None:
+            yield Problem(path, "has no effect: set perNamespace, total or disposable")
 
 
 def _domain_name_problems(domain: str) -> Iterator[Problem]:

@@ -44,7 +44,7 @@ ROWS: list[tuple[ReasonTable, str, str, str]] = [
         "Accepted",
         "False",
         "InvalidZoneRef InvalidProvider ProviderMismatch InvalidIdentityRef InvalidProviderPayload "
-        "ProviderConversionFailed NotAllowedByZone ZoneNotAccepted RecordSetConflict InvalidAdoption "
+        "ProviderConversionFailed NotAllowedByZone QuotaExceeded ZoneNotAccepted RecordSetConflict InvalidAdoption "
         "ManagedResourceMismatch DeniedByPolicy",
     ),
     (
