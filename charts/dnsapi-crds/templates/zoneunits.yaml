@@ -515,6 +515,13 @@ spec:
                       type: boolean
                       description: 'True: it has only ever served Challenges (tokens, a wildcard''s copy). No delay
                         or guard stops its deletion.'
+                    quotas:
+                      items:
+                        maxLength: 32
+                        type: string
+                      maxItems: 32
+                      type: array
+                      description: The Zone's quotas whose total counts this item, even after its namespace is gone.
                     disposable:
                       type: boolean
                       description: 'True: its namespace has been disposable since the record was created. The deletion

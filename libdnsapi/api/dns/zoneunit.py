@@ -16,6 +16,7 @@ from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordContent, RecordType, ResolvedNSBody, ResolvedRdataBody
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, StatusWarning
 from libdnsapi.api.dns.references import FullRef, ProviderOutput, ProviderRef, ZoneDomain
+from libdnsapi.api.dns.zone import MAX_QUOTAS
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
 from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable, immutable_field, list_map, rule, validations
@@ -125,6 +126,8 @@ class RecordSetItem(RecordContent):
     """True from the claim's return until it is programmed. Only the content that was published last is ours."""
     acme_tokens: bool | None = None
     """True: it has only ever served Challenges (tokens, a wildcard's copy). No delay or guard stops its deletion."""
+    quotas: tuple[Annotated[str, Field(max_length=32)], ...] | None = Field(default=None, max_length=MAX_QUOTAS)
+    """The Zone's quotas whose total counts this item, even after its namespace is gone."""
     disposable: bool | None = None
     """True: its namespace has been disposable since the record was created. The deletion guard ignores it."""
 

@@ -72,7 +72,7 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
 
 
 ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
-    (Zone, "spec"): {"protection", "dnssec", "follows"},
+    (Zone, "spec"): {"protection", "dnssec", "follows", "quotas"},
     (ZoneUnit, "spec.zone"): {"protection", "dnssec", "followed", "follows", "servingZones", "additionalNameServers"},
     (Zone, "status"): {
         "waitingDeletions",
@@ -120,6 +120,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "waitingSince",
         "skipsDelay",
         "acmeTokens",
+        "quotas",
         "disposable",
         "movedFrom",
         "recordSetUID",
