@@ -173,6 +173,7 @@ def _prepared(group: Group, view: View, subject: Subject) -> list[Explanation]:
             group.waiting_for(record),
             zone_facts.visibility(zone) if zone else "",
             paused=zone is not None and zone_facts.is_paused(zone),
+            zone_deleted=zone is not None and "deletionTimestamp" in zone["metadata"],
             zone_missing=is_zone_missing(claim, zone),
             webhook_unreachable=zone is not None and WarningReason.WEBHOOK_UNREACHABLE in zone_facts.warnings(zone),
             sources=authors,

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from kubectl_dns.explain.waits import QUEUE_ADVICE, WAIT_ADVICE
+from kubectl_dns.explain.waits import CONFIRM_PART, QUEUE_ADVICE, WAIT_ADVICE
 from kubectl_dns.objects import problems, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.claims import Document
@@ -69,6 +69,7 @@ class Explanation:
     answered: bool = False
     """True if a name server answers with the record set's values."""
     paused: bool = False
+    zone_deleted: bool = False
     zone_missing: bool = False
     """True if `ExternalResourceNotFound` can only mean the zone, and not a record to adopt."""
     webhook_unreachable: bool = False
@@ -118,9 +119,8 @@ class Explanation:
 
     def _before_the_takeover(self) -> Iterator[Action]:
         yield Action(NOBODY, "Wait. This RecordSet takes over when the old record is due.")
-        yield Action(
-            ZONE_OWNER, f"If deletions are held, review them: kubectl dns confirm {'/'.join(self.record.zone)}"
-        )
+        command = shlex.join(["kubectl", "dns", "confirm", "/".join(self.record.zone), "--only", self.record.name])
+        yield Action(ZONE_OWNER, f"If deletions are held, review this one: {command}")
 
     def _while_it_waits(self) -> Iterator[Action]:
         record = self.record
@@ -146,7 +146,9 @@ class Explanation:
             return [Action(ZONE_OWNER, self._after_an_edit if stopped.id == "answer" else _REPAIR_CHAIN)]
         if stopped is not None and stopped.id in {"deletion", "provider"}:
             if advice := WAIT_ADVICE.get(self.record.summary.waits_for):
-                return [Action(advice[0], advice[1].format(zone="/".join(self.record.zone)))]
+                has_parts = self.record.summary.waits_for == WaitCause.CONFIRMATION and not self.zone_deleted
+                text = advice[1] + CONFIRM_PART * has_parts
+                return [Action(advice[0], text.format(zone="/".join(self.record.zone), namespace=self.record.owner[0]))]
             if not stopped.reason and self.record.problem:  # a deletion that the provider cannot finish
                 stopped = next((one for one in self.steps if one.stops and one.id == "provider"), None)
         if stopped is None or stopped.reason not in set(Reason):

@@ -8,6 +8,7 @@ from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTAT
 
 _CONFIRM = ZONE_OWNER, "Delete the held records with `kubectl dns confirm {zone}`, or run `kubectl dns keep {zone}`."
 _MAKE_ROOM = ZONE_OWNER, "Delete records, or have the quota raised. The status of Zone {zone} names its largest users."
+CONFIRM_PART = " For this namespace alone, run `kubectl dns confirm {zone} --only {namespace}`."
 
 WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
     WaitCause.RESUME: (ZONE_OWNER, "To send all waiting changes and deletions: kubectl dns resume {zone}"),

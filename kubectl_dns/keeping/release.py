@@ -6,6 +6,7 @@ any later deletion.
 
 import time
 from collections.abc import Collection
+from collections.abc import Set as AbstractSet
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims
@@ -34,17 +35,23 @@ def release(cluster: Cluster, key: ZoneKey, uids: Collection[str], patience: flo
         if not left <= waiting:
             left, until = left & waiting, time.monotonic() + patience
         asked = listed & waiting if is_whole else listed - (set(uids) - left)
-        wanted = asked | set(sorted(left - asked)[: max(AT_ONCE - len(asked), 0)])
+        wanted = _fill_request(asked, left)
         is_written = (bool(left) and wanted <= listed) or wanted == listed or _annotate(cluster, zone, wanted)
         if (is_written and not left) or time.monotonic() > until:
             return len(left)
         time.sleep(max(PAUSE_SECONDS, time.monotonic() - began))  # long lists are expensive for the API server
 
 
-def add_to_request(cluster: Cluster, zone: Document, entries: frozenset[str]) -> None:
-    """Add missing entries to the `keep-records` annotation, unless the Zone has changed. `release` removes them."""
-    if not entries <= _listed(zone):
-        _annotate(cluster, zone, _listed(zone) | entries)
+def add_to_request(cluster: Cluster, zone: Document, left: AbstractSet[str], done: AbstractSet[str]) -> None:
+    """Replace finished entries of `keep-records` by the next, unless the Zone has changed. `release` cleans up."""
+    wanted = _fill_request(_listed(zone) - done, left)
+    if not wanted <= _listed(zone):
+        _annotate(cluster, zone, wanted)
+
+
+def _fill_request(asked: frozenset[str], left: AbstractSet[str]) -> frozenset[str]:
+    """Add entries up to the limit. One always fits, so that an interrupted run's entries cannot block this run."""
+    return asked.union(sorted(left - asked)[: max(AT_ONCE - len(asked), asked.isdisjoint(left))])
 
 
 def _listed(zone: Document) -> frozenset[str]:

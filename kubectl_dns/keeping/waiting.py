@@ -61,11 +61,14 @@ def find(cluster: Cluster, zone: Document, only: Only | None = None) -> Waiting:
 
 
 def keep(cluster: Cluster, key: ZoneKey, waiting: Waiting, patience: float) -> int:
-    """Ask core to keep these records. Return how many still wait after `patience` seconds."""
-    until = time.monotonic() + patience
+    """Ask core to keep these records. Return how many still wait after `patience` seconds without progress."""
+    asked, until = waiting.entries, time.monotonic() + patience
     while waiting.count and (zone := cluster.find("zones", key)) is not None:
-        add_to_request(cluster, zone, waiting.entries)
-        if not (left := _left(cluster, zone, waiting)) or time.monotonic() > until:
+        add_to_request(cluster, zone, asked, waiting.entries - asked)
+        if waiting.ids and (pending := _find_pending(cluster, key, asked)) != asked:
+            asked, until = pending, time.monotonic() + patience
+        left = len(asked) if waiting.ids else _left(cluster, zone, waiting)
+        if not left or time.monotonic() > until:
             return left
         time.sleep(PAUSE_SECONDS)
     return 0
@@ -89,11 +92,16 @@ def ended(cluster: Cluster, key: ZoneKey, waiting: Waiting) -> int:
     return max(waiting.count - (_left(cluster, zone, waiting) if zone else 0), 0)
 
 
+def _find_pending(cluster: Cluster, key: ZoneKey, ids: frozenset[str]) -> frozenset[str]:
+    ledger = _ledger(cluster, key)
+    return ids if ledger is None else ids.intersection(map(_identify, _waiting(ledger)))
+
+
 def _left(cluster: Cluster, zone: Document, waiting: Waiting) -> int:
+    if waiting.ids:
+        return len(_find_pending(cluster, claims.key_of(zone), waiting.ids))
     if (ledger := _ledger(cluster, claims.key_of(zone))) is None:
         return int(_status(zone).get("count", 0))
-    if waiting.ids:
-        return len(waiting.ids.intersection(map(_identify, _waiting(ledger))))
     asked = datetime.fromisoformat(waiting.since)
     return sum(delay.since <= asked for delay in map(delay_in, _waiting(ledger)) if delay)
 

@@ -1,11 +1,14 @@
 """`confirm` names every namespace, and refuses a choice that it cannot honour."""
 
 import json
+from datetime import datetime
 
 import pytest
 
 from kubectl_dns.confirmation import parts
-from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION, read_choices
+from kubectl_dns.keeping import release, waiting
+from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION, identify_deletion, read_choices
+from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import MemoryCluster
@@ -80,3 +83,28 @@ def test_the_request_for_a_thousand_namespaces_fits_and_an_old_core_is_reported(
     assert list(annotations) == [CHOSEN_DELETIONS_ANNOTATION]  # older releases act on the other ones
     assert [tuple(map(len, one)) for one in read_choices(annotations).values()] == [(2000, 950)]
     assert len(annotations[CHOSEN_DELETIONS_ANNOTATION]) / len(items) * 2 * parts.AT_ONCE < 128 * 1024
+
+
+def test_many_records_are_kept_in_bounded_requests(monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster, sizes = MemoryCluster(monkeypatch, HOLDING, ledger(*make_items("ci", 5), held=True)), []
+    monkeypatch.setattr(release, "AT_ONCE", 2)
+    monkeypatch.setattr(waiting, "PAUSE_SECONDS", 0)
+
+    def keep_listed() -> None:
+        asked = cluster.objects["zones", "dns", "public"]["metadata"]["annotations"].get(KEEP_RECORDS_ANNOTATION, "")
+        sizes.append(len(asked.replace(",", " ").split()))
+        for item in cluster.objects["zoneunits", "dns", "public"]["spec"]["recordSets"]:
+            if identify_deletion(("ci", item["recordSetName"]), datetime.fromisoformat(SINCE)) in asked:
+                del item["waitingSince"], item["deletionDueAt"]
+                item.update(kept=True, reserved=True)
+
+    cluster.settle = keep_listed
+    assert (called("keep", "dns/public", "--only=ci", "--yes").status, sizes) == (0, [2, 2, 1, 0])
+
+
+@pytest.mark.parametrize("is_deleted", [False, True])
+def test_explain_advises_a_part_unless_the_zone_is_deleted(is_deleted: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+    zone = changed(HOLDING, metadata__deletionTimestamp=SINCE) if is_deleted else HOLDING
+    MemoryCluster(monkeypatch, zone, ledger(held=True))
+    said = called("explain", "www.example.com", "-n=team-a", "--no-dns", "-o=json").out
+    assert ("kubectl dns confirm dns/public --only team-a" in said) is not is_deleted
