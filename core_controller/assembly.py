@@ -43,6 +43,7 @@ from libdnsapi.runtime._isolation import IsolatingReconciler
 from libdnsapi.runtime.conversion import HttpConversionClient
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Store
+from libdnsapi.runtime.workqueue import WorkQueue
 
 CONTROLLER = "zoneunit"
 STATUS_CONTROLLER = "recordset-status"
@@ -67,13 +68,8 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     caches = zoneunit_caches(manager, claims.store)
     queue = manager.queue(CONTROLLER, changes_first=True)
     dirty = DirtyNames()
-    status_queue = manager.queue(STATUS_CONTROLLER)
-    statuses = ClaimStatuses(
-        manager.client, caches.record_sets, caches.own_statuses, status_queue, manager.recorder, manager.clock
-    )
-    collector_queue, edit_queue, deletion_queue = map(manager.queue, (COLLECTOR, EDIT_COLLECTOR, DELETION_COLLECTOR))
-    mappers = Mappers(caches, dirty, queue.add, collector_queue.add, edit_queue.add, deletion_queue.add, manager.clock)
-    mappers.attach()
+    statuses = add_statuses(manager, caches, settings.status_workers)
+    mappers = add_collectors(manager, caches, dirty, queue)
     metrics = CoreMetrics(manager.metrics.registry)
     caches.record_sets.add_listener(metrics.record_set)
     probe = WebhookProbe(manager.client, caches.zones, manager.clock, mappers.delays.webhook_changed)
@@ -92,28 +88,11 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     barrier = Barrier[tuple[ObjectKey, str]](
         lambda: [claims], lambda at: mappers.queue_names(at[0], at[1:]), manager.clock
     )
+    resumed_at = manager._resumed_at  # noqa: SLF001 — no part of the library's interface
     reconciler = CoreReconciler(
-        gatherer,
-        applier,
-        dirty,
-        queue,
-        manager.clock,
-        manager.client,
-        probe,
-        barrier,
-        namespaces,
-        manager._resumed_at,  # noqa: SLF001 — no part of the library's interface
+        gatherer, applier, dirty, queue, manager.clock, manager.client, probe, barrier, namespaces, resumed_at
     )
     manager.controller(CONTROLLER, reconciler, queue, workers=settings.workers)
-    manager.controller(
-        STATUS_CONTROLLER,
-        IsolatingReconciler(statuses, status_queue.add, manager.clock, statuses.is_urgent),
-        status_queue,
-        workers=settings.status_workers,
-    )
-    manager.controller(COLLECTOR, mappers.collector, collector_queue)
-    manager.controller(EDIT_COLLECTOR, mappers.edits, edit_queue)
-    manager.controller(DELETION_COLLECTOR, mappers.deletions, deletion_queue)
     own = settings.lease_of(manager.name)
     manager.runnable("other-cores", lambda: warn_of_other_cores(manager.client, NAME, own, manager.clock), leading=True)
     for name, run in (
@@ -128,6 +107,26 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
         add_grants(manager, caches, settings.zone_grants_owner)
     if settings.followers:
         add_followers(manager, caches, payloads, mappers, metrics, settings.workers)
+
+
+def add_statuses(manager: Manager, caches: CoreCaches, workers: int) -> ClaimStatuses:
+    """Add the controller that writes the statuses of RecordSets."""
+    queue, clock = manager.queue(STATUS_CONTROLLER), manager.clock
+    statuses = ClaimStatuses(manager.client, caches.record_sets, caches.own_statuses, queue, manager.recorder, clock)
+    isolated = IsolatingReconciler(statuses, queue, clock, statuses.is_urgent)
+    manager.controller(STATUS_CONTROLLER, isolated, queue, workers=workers)
+    return statuses
+
+
+def add_collectors(manager: Manager, caches: CoreCaches, dirty: DirtyNames, units: WorkQueue[ObjectKey]) -> Mappers:
+    """Add the watches that queue units, and the controllers that collect many changes for one pass."""
+    new, edits, deletions = map(manager.queue, (COLLECTOR, EDIT_COLLECTOR, DELETION_COLLECTOR))
+    mappers = Mappers(caches, dirty, units.add, new.add, edits.add, deletions.add, manager.clock)
+    mappers.attach()
+    manager.controller(COLLECTOR, mappers.collector, new)
+    manager.controller(EDIT_COLLECTOR, mappers.edits, edits)
+    manager.controller(DELETION_COLLECTOR, mappers.deletions, deletions)
+    return mappers
 
 
 def add_followers(

@@ -253,7 +253,7 @@ class Assembly:
         self._pipeline_queue.add(TABLE)
         manager.controller(PIPELINES, pipelines, self._pipeline_queue)
         manager.controller(SOURCES, sources, self._source_queue)
-        isolated = IsolatingReconciler(hosts, self._host_queue.add, manager.clock, self._bulks.is_single)
+        isolated = IsolatingReconciler(hosts, self._host_queue, manager.clock, self._bulks.is_single)
         manager.controller(HOSTS, isolated, self._host_queue, workers=WORKERS)
 
     def complete(self) -> bool:

@@ -22,7 +22,7 @@ import structlog
 
 from core_controller.zoneunit.caches import OwnStatuses, observe_claim
 from core_controller.zoneunit.pacing.bulks import Bulks
-from core_controller.zoneunit.pacing.limits import BULK_END, IN_PROGRESS_DELAY, SLOW_WRITE, UNTOLD
+from core_controller.zoneunit.pacing.limits import BULK_END, IN_PROGRESS_DELAY, UNTOLD
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
 from libdnsapi.api.conditions import Condition, stands
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
@@ -125,9 +125,6 @@ class ClaimStatuses:
         self._recorder = recorder
         self._clock = clock
         self._bulks = Bulks()
-        self._slow: set[str] = set()
-        self._parked: dict[str, dict[ObjectKey, None]] = {}
-        """For each slow namespace, in order: the RecordSets whose status waits for another write to finish."""
         self._pending = PendingStatuses()
         self._writing: dict[ObjectKey, WriteRecordSetStatus] = {}
         self._due_at: dict[ObjectKey, float] = {}
@@ -199,22 +196,16 @@ class ClaimStatuses:
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Write a claim's pending status. If the write fails, raise its error and keep the status pending."""
-        if key.namespace in self._slow and any(other.namespace == key.namespace for other in self._writing):
-            self._parked.setdefault(key.namespace, {})[key] = None
-            return Result()
         write = self._pending.get(key)
         if write is not None and (delay := self._further_delay(write)) is not None:
-            self._wake(key.namespace)
             return Result(requeue_after=delay)
         self._pending.pop(key)
         if write is not None and write.under_way and self._is_replaced(write):
             self._leaves_bulk(write)
             write = None
         if write is None:
-            self._wake(key.namespace)
             return Result()
         self._writing[key] = write
-        started = self._clock.monotonic()
         try:
             await self._write(write)
         except NotFoundError as error:
@@ -227,27 +218,7 @@ class ClaimStatuses:
             raise
         finally:
             del self._writing[key]
-            self._note_time(key.namespace, self._clock.monotonic() - started)
-            self._wake(key.namespace)
         return Result()
-
-    def _note_time(self, namespace: str, seconds: float) -> None:
-        """Remember the namespaces whose writes hang, so that others do not wait behind them."""
-        if seconds > SLOW_WRITE.total_seconds():
-            self._slow.add(namespace)
-        else:
-            self._slow.discard(namespace)
-
-    def _wake(self, namespace: str) -> None:
-        """Queue the next waiting status of a namespace with slow writes, or all of them if it is no longer slow."""
-        parked = self._parked.pop(namespace, {})
-        while parked:
-            key = next(iter(parked))
-            del parked[key]
-            self._queue.add(key, urgent=self.is_urgent(key))
-            if namespace in self._slow and parked:
-                self._parked[namespace] = parked
-                return
 
     def _is_replaced(self, write: WriteRecordSetStatus) -> bool:
         """Return whether the claim of a status is gone, or another one has its name."""

@@ -2,8 +2,8 @@
 
 import asyncio
 from collections import OrderedDict
-from collections.abc import Callable, Collection, Hashable
-from contextlib import suppress
+from collections.abc import Awaitable, Callable, Collection, Hashable, Iterator
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 from itertools import islice
 from typing import Generic, Protocol, TypeVar
@@ -12,6 +12,7 @@ from libdnsapi.runtime._barrier import Deferred
 from libdnsapi.runtime.clock import Clock, bounded
 from libdnsapi.runtime.reconciler import Reconciler, Result
 from libdnsapi.runtime.workers import worker_released
+from libdnsapi.runtime.workqueue import WorkQueue
 
 
 class _Namespaced(Hashable, Protocol):
@@ -35,55 +36,89 @@ async def wait_briefly(clock: Clock, tasks: Collection[asyncio.Task[None]]) -> N
         await bounded(clock, SLOW_AFTER, asyncio.wait(tasks))
 
 
-class IsolatingReconciler(Generic[K]):
-    """Frees the worker of a slow reconcile. If a namespace has several, its other keys wait outside the queue."""
+class SlowNamespaces(Generic[K]):
+    """Limits the slow work of each namespace. Its other keys wait here, and `wake` gets each when its turn comes."""
 
     def __init__(
-        self,
-        inner: Reconciler[K],
-        enqueue: Callable[[K], None],
-        clock: Clock,
-        is_urgent: Callable[[K], bool] = lambda _: False,
+        self, wake: Callable[[K], None], clock: Clock, is_urgent: Callable[[K], bool] = lambda _: False
     ) -> None:
-        """Wrap a reconciler. `enqueue` adds a key to its queue. An urgent key waits first in its namespace."""
-        self._is_urgent = is_urgent
-        self._inner, self._enqueue, self._clock = inner, enqueue, clock
+        """Start without slow work. An urgent key waits first in its namespace."""
+        self._wake, self._clock, self._is_urgent = wake, clock, is_urgent
         self._slow: set[K] = set()
         self._waiting: dict[str, OrderedDict[K, None]] = {}
-        self._room = asyncio.Semaphore(SLOW_IN_ALL)
+        self._suspects: set[str] = set()
+        """The namespaces whose last work was slow. Their next work counts as slow from its start."""
+        self._forget_at = 0.0
 
-    async def reconcile(self, key: K) -> Result:
-        """Reconcile a key now, or when its namespace has room."""
-        if self._is_full(key.namespace):
-            self._waiting.setdefault(key.namespace, OrderedDict())[key] = None
-            if self._is_urgent(key):
-                self._waiting[key.namespace].move_to_end(key, last=False)
-            return Deferred()
-        alarm = asyncio.create_task(self._free_worker(key))
+    def admit_key(self, key: K) -> bool:
+        """Return True if work on a key may start. Otherwise the key waits."""
+        if not self._is_full(key.namespace):
+            return True
+        self._waiting.setdefault(key.namespace, OrderedDict())[key] = None
+        if self._is_urgent(key):
+            self._waiting[key.namespace].move_to_end(key, last=False)
+        return False
+
+    @contextmanager
+    def time_work(self, key: K, step_aside: Callable[[], Awaitable[None]]) -> Iterator[bool]:
+        """Run `step_aside` beside the block once it is slow. Yield True if it is expected to be."""
+        started = self._clock.monotonic()
+        if started > self._forget_at:
+            self._suspects.clear()
+        if key.namespace in self._suspects:
+            self._slow.add(key)
+        alarm = asyncio.create_task(self._await_slowness(key, step_aside))
         try:
-            return await self._inner.reconcile(key)
+            yield key in self._slow
         finally:
             alarm.cancel()
-            count = 1 if key in self._slow else 2  # quick answers bring the full pace back
             self._slow.discard(key)
-            self._wake_keys(key.namespace, count)
+            if self._clock.monotonic() - started < SLOW_AFTER.total_seconds():
+                self._suspects.discard(key.namespace)
+                self._wake_keys(key.namespace, 2)  # quick answers bring the full pace back
+            else:
+                self._suspects.add(key.namespace)
+                self._forget_at = self._clock.monotonic() + 2 * TRIAL_PERIOD.total_seconds()
+                self._wake_keys(key.namespace, 1)
+
+    async def _await_slowness(self, key: K, step_aside: Callable[[], Awaitable[None]]) -> None:
+        if key not in self._slow:
+            await self._clock.sleep(SLOW_AFTER)
+            self._slow.add(key)
+        await step_aside()
 
     def _is_full(self, namespace: str) -> bool:
-        return sum(key.namespace == namespace for key in self._slow) >= SLOW_IN_A_NAMESPACE
-
-    async def _free_worker(self, key: K) -> None:
-        await self._clock.sleep(SLOW_AFTER)
-        self._slow.add(key)
-        async with self._room, worker_released():
-            await asyncio.Future()
+        limit = SLOW_IN_A_NAMESPACE if len(self._slow) < SLOW_IN_ALL // 2 else 1
+        return sum(key.namespace == namespace for key in self._slow) >= limit
 
     def _wake_keys(self, namespace: str, count: int) -> None:
         if (waiting := self._waiting.get(namespace)) and not self._is_full(namespace):
             for key in list(islice(waiting, count)):
                 del waiting[key]
-                self._enqueue(key)
+                self._wake(key)
             if not waiting:
                 del self._waiting[namespace]
+
+
+class IsolatingReconciler(Generic[K]):
+    """Frees the worker of a slow reconcile. If a namespace has several, its other keys wait outside the queue."""
+
+    def __init__(self, inner: Reconciler[K], queue: WorkQueue[K], clock: Clock, is_urgent: Callable[[K], bool]) -> None:
+        """Wrap the reconciler of a queue."""
+        self._inner = inner
+        self._namespaces = SlowNamespaces[K](lambda key: queue.add(key, urgent=is_urgent(key)), clock, is_urgent)
+        self._room = asyncio.Semaphore(SLOW_IN_ALL)
+
+    async def reconcile(self, key: K) -> Result:
+        """Reconcile a key now, or when its namespace has room."""
+        if not self._namespaces.admit_key(key):
+            return Deferred()
+        with self._namespaces.time_work(key, self._free_worker):
+            return await self._inner.reconcile(key)
+
+    async def _free_worker(self) -> None:
+        async with self._room, worker_released():
+            await asyncio.Future()
 
 
 class Trials(Generic[K]):

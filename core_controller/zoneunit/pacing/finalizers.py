@@ -5,7 +5,6 @@ A slow write goes on in the background. Its name is decided again when it ends.
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
-from contextlib import nullcontext
 from functools import partial
 
 import structlog
@@ -16,7 +15,7 @@ from core_controller.zoneunit.unwritable import is_refusal
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime._admission import unreachable_webhook
-from libdnsapi.runtime._isolation import SLOW_AFTER, SLOW_IN_ALL, Trials, wait_briefly
+from libdnsapi.runtime._isolation import SLOW_IN_ALL, SlowNamespaces, Trials
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import ConflictError, DnsapiError, NotFoundError, describe
 from libdnsapi.runtime.store import Store
@@ -32,13 +31,13 @@ class FinalizerWrites:
         self, claims: Store[RecordSet], mark: Callable[[ObjectKey, Iterable[str]], None], clock: Clock
     ) -> None:
         """Start without writes. `mark` asks for a pass over names of a unit."""
-        self._claims, self._mark, self._clock = claims, mark, clock
+        self._claims, self._mark = claims, mark
         self._running: dict[ObjectKey, asyncio.Task[None]] = {}
         self._refused: dict[ObjectKey, str] = {}
         """The refused resource versions. An edit may be the remedy, so a new version is tried at once."""
-        self._slow: dict[str, asyncio.Semaphore] = {}
-        """The slots of each namespace whose writes start in the background, until one is quick."""
-        self._room = asyncio.Semaphore(2 * SLOW_IN_ALL + CONCURRENT_WRITES)
+        self._turns: dict[ObjectKey, asyncio.Event] = {}
+        self._namespaces = SlowNamespaces[ObjectKey](lambda key: self._turns.pop(key).set(), clock)
+        self._room = asyncio.Semaphore(SLOW_IN_ALL + CONCURRENT_WRITES)
         self._slow_room = asyncio.Semaphore(SLOW_IN_ALL)
         self.trials = Trials(self._retry, clock, self._running)
 
@@ -49,15 +48,13 @@ class FinalizerWrites:
 
     async def write(self, action: SetFinalizers, send: Callable[[], Awaitable[None]]) -> None:
         """Start a write. Raise its error if it fails quickly."""
-        namespace = action.key.namespace
-        slots = self._slow.get(namespace)
-        task = self._running[action.key] = asyncio.create_task(self._send(namespace, send, slots))
-        if slots is None:
-            await wait_briefly(self._clock, [task])
+        may_go_on = asyncio.Event()
+        task = self._running[action.key] = asyncio.create_task(self._send(action.key, send, may_go_on))
+        task.add_done_callback(lambda _: may_go_on.set())
+        await may_go_on.wait()
         if task.done():
             self._note_end(action, task)
             return task.result()
-        self._slow.setdefault(namespace, asyncio.Semaphore(CONCURRENT_WRITES))
         return task.add_done_callback(partial(self._note_late_end, action))
 
     async def run(self) -> None:
@@ -67,14 +64,16 @@ class FinalizerWrites:
         finally:
             await cancel(set(self._running.values()))
 
-    async def _send(self, namespace: str, send: Callable[[], Awaitable[None]], slots: asyncio.Semaphore | None) -> None:
-        async with slots or nullcontext(), self._slow_room if slots else nullcontext(), self._room:
-            started = self._clock.monotonic()
-            try:
+    async def _send(self, key: ObjectKey, send: Callable[[], Awaitable[None]], may_go_on: asyncio.Event) -> None:
+        async def release_pass() -> None:
+            may_go_on.set()
+
+        while not self._namespaces.admit_key(key):
+            may_go_on.set()
+            await self._turns.setdefault(key, asyncio.Event()).wait()
+        with self._namespaces.time_work(key, release_pass) as is_slow:
+            async with self._slow_room if is_slow else self._room:
                 await send()
-            finally:
-                if self._clock.monotonic() - started < SLOW_AFTER.total_seconds():
-                    self._slow.pop(namespace, None)
 
     def _note_end(self, action: SetFinalizers, task: asyncio.Task[None], *, is_late: bool = False) -> None:
         self._running.pop(action.key, None)
@@ -89,8 +88,6 @@ class FinalizerWrites:
 
     def _note_late_end(self, action: SetFinalizers, task: asyncio.Task[None]) -> None:
         self._note_end(action, task, is_late=True)
-        if not (self._running or self._refused):
-            self._slow.clear()
         self._queue_name(action.key)
 
     def _retry(self, key: ObjectKey) -> None:

@@ -70,7 +70,5 @@ LONGEST_RESULT_DELAY = timedelta(minutes=1)
 """The longest that a result waits for the end of a bulk."""
 PROGRESS_INTERVAL = timedelta(seconds=15)
 """The time between two Events about the progress of a bulk."""
-SLOW_WRITE = timedelta(seconds=3)
-"""A namespace whose last write took longer, such as one with a webhook that hangs, gets one write at a time."""
 BACKFILL_PAUSE = timedelta(seconds=0.2)
 """The pause between two status writes after an upgrade. 10,000 claims then take half an hour and cause little load."""

@@ -10,6 +10,7 @@ from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatu
 from core_controller.zoneunit.statuses import ClaimStatuses
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectReference, ResourceType
+from libdnsapi.runtime._isolation import SLOW_IN_A_NAMESPACE, SLOW_IN_ALL, IsolatingReconciler
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.errors import ConflictError, InvalidError, NotFoundError, UnavailableError
 from libdnsapi.runtime.reconciler import Result
@@ -35,6 +36,11 @@ class Desk:
         self.statuses = ClaimStatuses(self.api, self.store, OwnStatuses(), self.queue, self.recorder, self.clock)  # type: ignore[arg-type]
         resource, body = record_set("www")
         self.store.observe(self.api.seed(resource, body))
+
+    def isolate(self) -> tuple[WorkQueue[ObjectKey], IsolatingReconciler[ObjectKey]]:
+        queue = WorkQueue[ObjectKey]("statuses", self.clock)
+        self.statuses = ClaimStatuses(self.api, self.store, OwnStatuses(), queue, self.recorder, self.clock)  # type: ignore[arg-type]
+        return queue, IsolatingReconciler(self.statuses, queue, self.clock, self.statuses.is_urgent)
 
     @property
     def claim(self) -> RecordSet:
@@ -230,8 +236,7 @@ async def test_that_a_refusal_is_over_is_told_at_once() -> None:
 async def test_a_namespace_whose_writes_hang_does_not_keep_the_others_waiting() -> None:
     """As one does whose admission webhook does not answer: each write takes ten seconds and fails."""
     desk = Desk()
-    queue = WorkQueue[ObjectKey]("statuses", desk.clock)
-    desk.statuses = ClaimStatuses(desk.api, desk.store, OwnStatuses(), queue, desk.recorder, desk.clock)  # type: ignore[arg-type]
+    queue, isolated = desk.isolate()
     original = desk.api.json_patch
 
     async def patched(resource: ResourceType, key: ObjectKey, *arguments: object, **options: object) -> bytes:
@@ -241,16 +246,16 @@ async def test_a_namespace_whose_writes_hang_does_not_keep_the_others_waiting() 
         return await original(resource, key, *arguments, **options)  # type: ignore[arg-type]
 
     desk.api.json_patch = patched  # type: ignore[method-assign]
-    controller = Controller("statuses", desk.statuses, queue, desk.clock, workers=5)
+    controller = Controller("statuses", isolated, queue, desk.clock, workers=5)
     work = asyncio.create_task(controller.run())
     for number in range(100):
         status = RecordSetStatus(observed_generation=1)
         desk.statuses.put(WriteRecordSetStatus(ObjectKey("hangs", f"r{number}"), "uid", status, urgent=True))
     desk.write(1, urgent=True)
-    await desk.clock.advance(timedelta(seconds=11))
+    await desk.clock.advance(timedelta(seconds=0.6))
     assert desk.stored == 1
     desk.write(2)
-    await desk.clock.advance(timedelta(seconds=11))
+    await desk.clock.advance(timedelta(seconds=0.6))
     assert desk.stored == 2
     work.cancel()
     await asyncio.wait({work})
@@ -259,8 +264,7 @@ async def test_a_namespace_whose_writes_hang_does_not_keep_the_others_waiting() 
 async def test_what_waits_for_a_slow_namespace_is_looked_at_when_its_turn_comes_and_not_again_and_again() -> None:
     """Thousands of claims that were asked about every few seconds took a fifth of a processor, while nothing moved."""
     desk = Desk()
-    queue = WorkQueue[ObjectKey]("statuses", desk.clock)
-    desk.statuses = ClaimStatuses(desk.api, desk.store, OwnStatuses(), queue, desk.recorder, desk.clock)  # type: ignore[arg-type]
+    queue, isolated = desk.isolate()
     written: list[ObjectKey] = []
     seconds, looks = 4, 0
 
@@ -273,7 +277,7 @@ async def test_what_waits_for_a_slow_namespace_is_looked_at_when_its_turn_comes_
         async def reconcile(self, key: ObjectKey) -> Result:
             nonlocal looks
             looks += 1
-            return await desk.statuses.reconcile(key)
+            return await isolated.reconcile(key)
 
     desk.api.json_patch = patched  # type: ignore[method-assign]
     work = asyncio.create_task(Controller("statuses", Counting(), queue, desk.clock, workers=5).run())
@@ -282,7 +286,7 @@ async def test_what_waits_for_a_slow_namespace_is_looked_at_when_its_turn_comes_
         desk.statuses.put(WriteRecordSetStatus(ObjectKey("slow", f"r{number}"), "uid", status, urgent=True))
     for _ in range(41):
         await desk.clock.advance(timedelta(seconds=1))
-    assert len(written) == 14
+    assert len(written) == 8 + 9 * SLOW_IN_A_NAMESPACE
     assert looks < 200 + 2 * len(written)
     seconds = 1
     for _ in range(60):
@@ -294,8 +298,7 @@ async def test_what_waits_for_a_slow_namespace_is_looked_at_when_its_turn_comes_
 
 async def test_a_claim_that_waited_for_a_slow_namespace_is_as_urgent_as_before() -> None:
     desk = Desk()
-    queue = WorkQueue[ObjectKey]("statuses", desk.clock)
-    desk.statuses = ClaimStatuses(desk.api, desk.store, OwnStatuses(), queue, desk.recorder, desk.clock)  # type: ignore[arg-type]
+    queue, isolated = desk.isolate()
 
     async def patched(resource: ResourceType, key: ObjectKey, *_: object, **__: object) -> bytes:
         await desk.clock.sleep(timedelta(seconds=4))
@@ -305,17 +308,47 @@ async def test_a_claim_that_waited_for_a_slow_namespace_is_as_urgent_as_before()
         key = ObjectKey("slow", name)
         desk.statuses.put(WriteRecordSetStatus(key, "uid", RecordSetStatus(observed_generation=1), urgent=urgent))
         assert await queue.get() == key
-        work = asyncio.create_task(desk.statuses.reconcile(key))
+        work = asyncio.create_task(isolated.reconcile(key))
         await asyncio.sleep(0)
         queue.done(key)
         return work
 
     desk.api.json_patch = patched  # type: ignore[method-assign]
-    for name in ("first", "second"):
-        under_way = await begin(name)
-        if name == "second":
-            await begin("urgent", urgent=True)
-            queue.add(ObjectKey("other", "waits"))
-        await desk.clock.advance(timedelta(seconds=4))
-        await under_way
+    under_way = [await begin(f"r{number}") for number in range(SLOW_IN_A_NAMESPACE)]
+    await desk.clock.advance(timedelta(seconds=1))
+    await begin("urgent", urgent=True)
+    queue.add(ObjectKey("other", "waits"))
+    await desk.clock.advance(timedelta(seconds=3))
+    await asyncio.gather(*under_way)
     assert [(await queue.get()).name for _ in range(2)] == ["urgent", "waits"]
+
+
+@pytest.mark.parametrize(("namespaces", "longest_wait"), [(10, 0.01), (40, 2)])
+async def test_an_overloaded_server_gets_few_writes_and_a_single_one_first(
+    namespaces: int, longest_wait: float
+) -> None:
+    desk = Desk()
+    queue, isolated = desk.isolate()
+    running, counts = set[ObjectKey](), dict[ObjectKey, int]()
+
+    async def patched(_: ResourceType, key: ObjectKey, *__: object, **___: object) -> bytes:
+        running.add(key)
+        counts[key] = len(running)
+        await desk.clock.sleep(timedelta(seconds=2))
+        running.remove(key)
+        raise NotFoundError(404, "NotFound", "gone")
+
+    desk.api.json_patch = patched  # type: ignore[method-assign]
+    work = asyncio.create_task(Controller("statuses", isolated, queue, desk.clock, workers=5).run())
+    for number in range(200):
+        key = ObjectKey(f"n{number % namespaces}", f"r{number}")
+        desk.statuses.put(WriteRecordSetStatus(key, "uid", RecordSetStatus(), urgent=False))
+    await desk.clock.advance(timedelta(seconds=5))
+    desk.write(1, urgent=True)
+    await desk.clock.advance(timedelta(seconds=longest_wait))
+    assert KEY in counts
+    await desk.clock.advance(timedelta(seconds=60))
+    assert len(counts) == 201
+    assert max(counts.values()) <= 5 + SLOW_IN_ALL
+    work.cancel()
+    await asyncio.wait({work})
