@@ -10,6 +10,7 @@ from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, Summary
 from libdnsapi.dns import _shown_values
 from libdnsapi.dns._rdata import body_field
@@ -93,6 +94,13 @@ def accepted(claim: Document) -> bool:
     """Return whether the Zone has accepted any generation of a RecordSet."""
     conditions = (claim.get("status") or {}).get("conditions") or ()
     return any(one["type"] == ConditionType.ACCEPTED and one["status"] == ConditionStatus.TRUE for one in conditions)
+
+
+def waits_for_quota(claim: Document) -> bool:
+    """Return True if a quota has refused a RecordSet, even if it was edited since."""
+    return any(
+        one.get("reason") == Reason.QUOTA_EXCEEDED for one in (claim.get("status") or {}).get("conditions") or ()
+    )
 
 
 def is_preview(claim: Document) -> bool:

@@ -8,6 +8,7 @@ from typing import Any
 from kubectl_dns.scaffold import teams
 from kubectl_dns.scaffold.model import ZoneRequest
 from kubectl_dns.scaffold.providers.table import SETUPS
+from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.steps import Step, numbered, wrapped
 from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
 from libdnsapi.api.names import GROUP
@@ -48,6 +49,7 @@ def _publishers(request: ZoneRequest) -> Iterator[str]:
             f"below NAMESPACE.{request.subdomains}.{request.domain}. Whoever may create or label a namespace chooses "
             "its names."
         )
+        yield f"To keep one team from filling the zone, add spec.quotas: see {manual.page('how-to/many-teams.md')}."
     for team in request.owners:
         names = ", ".join(fqdn(name, request.domain) for name in team.patterns)
         yield f"The namespace {team.namespace} may publish {', '.join(teams.TYPES)} at {names}."

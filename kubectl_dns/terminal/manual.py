@@ -7,6 +7,7 @@ TITLES = {
     "how-to/dnssec.md": "Signed zones",
     "how-to/install.md": "Install",
     "how-to/kubectl-dns.md": "kubectl dns",
+    "how-to/many-teams.md": "Many teams in one Zone",
     "how-to/restore.md": "Back up and restore",
     "how-to/rollback.md": "Roll back",
     "how-to/migrate.md": "Migrate",

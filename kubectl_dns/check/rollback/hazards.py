@@ -12,6 +12,8 @@ class Hazard(Enum):
         "0.5.0 knows no placeholders, so this record would stay but get no edits or certificates. Add a rule without "
         "placeholders for it."
     )
+    WAITS_FOR_QUOTA = "0.5.0 knows no quotas, and would publish this record. Delete the RecordSet, or raise the quota."
+    QUOTAS = "0.5.0 ignores spec.quotas, so the limits end, and the deletions of disposable records can start a hold."
     MANY_RULES = "0.5.0 cannot read a Zone with more than 100 rules in spec.allowedRecordSets. Merge or remove some."
     ALIAS_COPIES = (
         "0.5.0 ignores spec.follows.aliases. The CNAMEs keep answering, but get no edit or deletion, and new aliases "
@@ -77,6 +79,7 @@ class Hazard(Enum):
 
 WARNINGS = frozenset(
     {
+        Hazard.QUOTAS,
         Hazard.ALIAS_COPIES,
         Hazard.RETIRED_KEYS,
         Hazard.WILDCARD_ANSWERS,
@@ -92,11 +95,11 @@ WARNINGS = frozenset(
     }
 )
 """A feature is lost, but the rollback itself changes no record."""
+_OF_MANY_TEAMS = Hazard.PLACEHOLDER, Hazard.MANY_RULES, Hazard.WAITS_FOR_QUOTA, Hazard.QUOTAS
 OF_RELEASE = {
     "0.3.0": tuple(Hazard),
     "0.4.0": (
-        Hazard.PLACEHOLDER,
-        Hazard.MANY_RULES,
+        *_OF_MANY_TEAMS,
         Hazard.DEFAULT_TARGETS,
         Hazard.LEVEL,
         Hazard.KEPT_ADDRESS,
@@ -109,6 +112,6 @@ OF_RELEASE = {
         Hazard.FOLLOWER,
         Hazard.DNSSEC,
     ),
-    "0.5.0": (Hazard.PLACEHOLDER, Hazard.MANY_RULES, Hazard.ALIAS_COPIES, Hazard.RETIRED_KEYS),
+    "0.5.0": (*_OF_MANY_TEAMS, Hazard.ALIAS_COPIES, Hazard.RETIRED_KEYS),
 }
 """The hazards of a rollback to each release."""

@@ -58,6 +58,7 @@ def of_zone(zone: Document) -> Hazards:
     still_serves = seen.get("nameServers") or seen.get("state") == FollowerState.LEAVING
     return {
         Hazard.MANY_RULES: len(zone["spec"].get("allowedRecordSets", ())) > _MOST_RULES,
+        Hazard.QUOTAS: zone["spec"].get("quotas"),
         Hazard.FOLLOWER: follows,
         Hazard.ALIAS_COPIES: follows.get("aliases") == "CNAME",
         Hazard.RETIRED_KEYS: (zone["spec"].get("dnssec") or {}).get("retiredKeys"),
@@ -73,6 +74,7 @@ def of_record_set(claim: Document) -> Hazards:
     """Return the rollback hazards of a RecordSet."""
     spec, noted = claim["spec"], annotations(claim)
     return {
+        Hazard.WAITS_FOR_QUOTA: claims.waits_for_quota(claim),
         Hazard.CERTIFICATES: names.ACME_CHALLENGE_LABEL in claim["metadata"].get("labels", {}),
         Hazard.DELETION: "deletionTimestamp" in claim["metadata"],
         Hazard.WILDCARD_COPY: is_wildcard_copy(claim["metadata"].get("labels", {})),

@@ -95,6 +95,9 @@ PLACEHOLDER = (
         claim("elsewhere", "other", spec__name="shop"),
     ],
 )
+QUOTAS = ("warn quotas", [changed(PUBLIC, spec__quotas=[{"name": "teams", "total": 1}])])
+REFUSED = claim("late", status__conditions=[{"type": "Accepted", "status": "False", "reason": "QuotaExceeded"}])
+WAITS_FOR_QUOTA = ("fail waits-for-quota", [REFUSED, claim("early")])
 RETIRED_KEYS = ("warn retired-keys", [changed(zone("signed"), spec__dnssec={"retiredKeys": [21167]})])
 IN_PIPELINE = "fail follower-in-pipeline, warn follower"
 SINCE_FOURTH += [
@@ -188,8 +191,16 @@ def test_copied_aliases_and_retired_keys_get_a_warning_before_a_rollback_to_0_5_
 
 
 @pytest.mark.parametrize("release", ["0.3.0", "0.4.0", "0.5.0"])
-@pytest.mark.parametrize(("case", "title"), [(MANY_RULES, "dns/public"), (PLACEHOLDER, "team-a/dependent")])
-def test_rules_for_many_teams_block_each_rollback(
+@pytest.mark.parametrize(
+    ("case", "title"),
+    [
+        (MANY_RULES, "dns/public"),
+        (PLACEHOLDER, "team-a/dependent"),
+        (WAITS_FOR_QUOTA, "team-a/late"),
+        (QUOTAS, "dns/public"),
+    ],
+)
+def test_rules_for_many_teams_concern_each_rollback(
     monkeypatch: pytest.MonkeyPatch, release: str, case: tuple, title: str
 ) -> None:
     ReadOnly(monkeypatch, *case[1])
@@ -197,12 +208,12 @@ def test_rules_for_many_teams_block_each_rollback(
     ended = check(f"--rollback-to={release}", "--output=json")
 
     found, _ = json.loads(ended.out)["findings"]
-    assert (ended.status, f"{found['result']} {found['id']}") == (1, case[0])
+    assert (ended.status, f"{found['result']} {found['id']}") == (case[0].startswith("fail"), case[0])
     assert title in ended.out
 
 
 def test_each_hazard_has_a_case() -> None:
-    cases = (MANY_RULES, PLACEHOLDER, ALIAS_COPIES, RETIRED_KEYS, SECOND_LEVEL, *CASES)
+    cases = (MANY_RULES, PLACEHOLDER, QUOTAS, WAITS_FOR_QUOTA, ALIAS_COPIES, RETIRED_KEYS, SECOND_LEVEL, *CASES)
     named = (said.split()[1].rstrip(",") for said, _ in cases if said)
     assert {Hazard[name.upper().replace("-", "_")] for name in named} == set(Hazard)
 

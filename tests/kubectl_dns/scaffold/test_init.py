@@ -359,6 +359,7 @@ def test_subdomains_prints_the_rule_of_the_guide_after_those_of_owners() -> None
     shown["records"][0]["types"] += ["MX", "SRV", "CAA", "HTTPS"]
 
     assert printed(f"{AWS} --subdomains apps --owner web")["Zone"]["spec"]["allowedRecordSets"][1:] == [shown]
+    assert "spec.quotas" in init(f"{AWS} --subdomains apps").err
 
 
 @pytest.mark.parametrize("name", ["", "@", "*.apps", "Apps", "apps.", "apps.example.com", "a|b"])
