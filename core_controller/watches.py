@@ -222,6 +222,9 @@ class Mappers:
         items, bare = changed_names(old, new, self._caches.own_items.get(ref))
         claims = map(self._caches.record_sets.fitting, bare)
         self.queue_names(unit, items | {claim.spec.name for claim in claims if claim is not None})
+        for follower in self._caches.followers_of(unit):
+            if names := old.find_disposable() - new.find_disposable():  # their copies lose the mark too
+                self.queue_names(follower, {name for _, name in names})
 
     def queue_names(self, unit: ObjectKey, names: Iterable[str]) -> None:
         """Queue these DNS names of a Zone. Without names, the pass checks only the Zone itself."""

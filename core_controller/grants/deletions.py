@@ -28,6 +28,7 @@ class Deletion(NamedTuple):
     left_at: datetime
     """A time at which the record's namespace still existed."""
     document: bytes
+    is_disposable: bool = False
 
 
 def deletions_in(ledger: ZoneUnit | ZoneUnitSlice) -> dict[str, tuple[Deletion, ...]]:
@@ -49,6 +50,7 @@ def shown(
     chosen_at: Container[datetime] = (),
     *,
     held: bool,
+    zone_stays: bool = True,
 ) -> GrantDeletions | None:
     """Return what a namespace may see of the deletions under its name, or None if that is nothing.
 
@@ -62,7 +64,8 @@ def shown(
     for one in sorted(own.values(), reverse=True)[:MAX_DELETIONS]:
         if len(one.document) <= room:
             room -= len(one.document)
-            records.append(_record(one, held=held and one.deleted_at not in chosen_at))
+            passes = one.deleted_at in chosen_at or (one.is_disposable and zone_stays)
+            records.append(_record(one, held=held and not passes))
     return GrantDeletions(provider=provider, records=tuple(records), omitted=len(own) - len(records)) if own else None
 
 
@@ -86,7 +89,8 @@ def _deletion(item: RecordSetItem, entry: RecordSetItemStatus | None, delay: Del
         **fields,
     )
     document = record.model_dump_json(by_alias=True, exclude_none=True, exclude_unset=True).encode()
-    return Deletion(since, (item.name, item.type.value, item.set_identifier or ""), _left_at(since, entry), document)
+    record_set = item.name, item.type.value, item.set_identifier or ""
+    return Deletion(since, record_set, _left_at(since, entry), document, bool(item.disposable))
 
 
 def _left_at(since: datetime, entry: RecordSetItemStatus | None) -> datetime:

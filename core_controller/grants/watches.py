@@ -50,9 +50,8 @@ class WantedGrants:
         offered, facts = _offered(self._offers.get(key.name), namespace), ledger.facts
         if namespace is not None and facts is not None:
             waiting = chain.from_iterable(some.get(key.namespace, ()) for some in ledger.deletions.values())
-            deletions = shown(
-                waiting, facts.zone.provider, namespace.creation_timestamp, facts.chosen_at, held=facts.holds_deletions
-            )
+            created, held, stays = namespace.creation_timestamp, facts.holds_deletions, key.name in self._offers
+            deletions = shown(waiting, facts.zone.provider, created, facts.chosen_at, held=held, zone_stays=stays)
             if deletions is not None:
                 return grant_of(*(offered or (facts.zone, [])), deletions)
         return None if offered is None else grant_of(*offered, None)

@@ -31,6 +31,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.contract.versions import Contract
+from libdnsapi.dns._quotas import is_disposable
 from libdnsapi.dns._serving import lacks_address
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.visibility import Visibility, visibility
@@ -78,7 +79,7 @@ class CoreGatherer:
         leader = zone.leader_key if zone is not None else None
         if leader is not None:
             originals = LedgerEntries(self._caches, leader)
-            groups = [_with_originals(group, originals) for group in groups]
+            groups = [_with_originals(_copy_disposable(group, originals), originals) for group in groups]
         return UnitSnapshot(
             key=key,
             now=now,
@@ -175,6 +176,7 @@ class CoreGatherer:
             child=self._child(claim, zone),
             has_lost_zone=view is not None and view.has_lost_zone(claim),
             has_wrong_ds=view is not None and view.has_wrong_ds(claim),
+            is_disposable=zone and namespace and is_disposable(zone, claim.key.namespace, namespace.metadata.labels),
             comes_back=claim.key.namespace in delayed,
             not_copied=self._caches.comparisons.warnings(claim, self._caches.followers_of(claim.zone_key)),
         )
@@ -255,6 +257,14 @@ class CoreGatherer:
         except UndecodableError:
             return True
         return False
+
+
+def _copy_disposable(group: NameGroup, leader: LedgerEntries) -> NameGroup:
+    """Tell the copies in a follower whether their originals are disposable."""
+    marks = {one.item.key: bool(one.item.disposable) for one in leader.of_name(group.name) if one.item}
+    pairs = ((facts, facts.claim.original_key) for facts in group.claims)
+    claims = (replace(facts, is_disposable=marks.get(key)) if key else facts for facts, key in pairs)
+    return replace(group, claims=tuple(claims))
 
 
 def _with_originals(group: NameGroup, leader: LedgerEntries) -> NameGroup:

@@ -118,6 +118,8 @@ class ClaimFacts:
     """For a team's RecordSet in a follower: the leader's RecordSets that have published a record at this name."""
     not_copied: tuple[Advice, ...] | None = ()
     """Why followers lack this RecordSet's record. None until they have been compared."""
+    is_disposable: bool | None = None
+    """Whether its namespace is disposable now, or for a copy its original. None if that or the Zone is missing."""
 
     @property
     def own_places(self) -> tuple[PlacedItem, ...]:
@@ -331,8 +333,11 @@ class UnitSnapshot:
         """The Zone's annotation `end-deletion-delay`."""
         return self.zone.metadata.annotations.get(END_DELAY_ANNOTATION, "") if self.zone is not None else ""
 
-    def holds_deletions(self) -> bool:
-        """Return True while deletions wait for a confirmation."""
+    def holds_deletions(self, item: RecordSetItem | None = None) -> bool:
+        """Return True while deletions wait for a confirmation, unless the guard ignores this item."""
+        is_ending = self.zone_deleting or (self.unit is not None and self.unit.metadata.deleting)
+        if item is not None and item.disposable and not (item.is_unconfirmed or is_ending):
+            return False
         target = self.unit.status.zone if self.unit is not None else None
         return target is not None and target.held_deletions is not None
 

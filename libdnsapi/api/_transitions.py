@@ -56,6 +56,11 @@ def protect(item: Item) -> Item:
     return _with(item, acme_tokens=None)
 
 
+def guard(item: Item) -> Item:
+    """Let the guard count an item that was disposable. There is no way back."""
+    return item.model_copy(update={"disposable": None})
+
+
 def permit_adoption(item: Item) -> Item:
     """Let an item adopt the record that its former owner has moved to it."""
     return _with(item, adoption_permitted=True)

@@ -34,6 +34,7 @@ class WaitCause(StrEnum):
     CACHED_DELEGATION = "CachedDelegation"
     DUPLICATE = "Duplicate"
     POLICY = "Policy"
+    GUARD = "Guard"
     ACCEPTANCE = "Acceptance"
     RESUME = "Resume"
     CONFIRMATION = "Confirmation"
@@ -148,6 +149,9 @@ WAITS: Mapping[WaitCause, WaitText] = {
     ),
     WaitCause.POLICY: WaitText(
         _DEFERRED, "Policy does not allow this record set now: it is neither created nor changed.", needs_person=True
+    ),
+    WaitCause.GUARD: WaitText(
+        _DEFERRED, "The record exists already, so it is not disposable. It is adopted once core has noted that."
     ),
     WaitCause.ACCEPTANCE: WaitText(_DEFERRED, "The edit is not sent until it is accepted.", needs_person=True),
     # `kubectl dns keep` of 0.3.0 looks for "paused" here, and for "unusually many" in both kinds of held deletion.

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from libdnsapi.api.dns.zone import Quota
+from libdnsapi.api.dns.zone import Quota, Zone
 
 
 def select_quotas(
@@ -13,6 +13,11 @@ def select_quotas(
         return []
     selectors = ((quota, quota.namespaces.selector) for quota in quotas or ())
     return [quota for quota, selector in selectors if not selector.is_empty and selector.matches(labels)]
+
+
+def is_disposable(zone: Zone, namespace: str, labels: Mapping[str, str]) -> bool:
+    """Return True if the records that a namespace with these labels creates are disposable."""
+    return any(one.disposable for one in select_quotas(zone.spec.quotas, zone.metadata.namespace, namespace, labels))
 
 
 def find_namespace_limit(selected: Iterable[Quota]) -> int | None:

@@ -128,7 +128,7 @@ def would_hold(
         return {
             record_hash(name, each.type.value, each.set_identifier or ""): each.waiting_since or now
             for name, each in named
-            if not (each.acme_tokens or is_acme_challenge(name, each.type.value))
+            if not (each.disposable or each.acme_tokens or is_acme_challenge(name, each.type.value))
         }
 
     lost = hashes(going)

@@ -57,6 +57,10 @@ class LedgerState:
         }
         return items | {key: (None, entry) for key, entry in statuses.items()}
 
+    def find_disposable(self) -> set[tuple[ObjectKey, str]]:
+        """Return the key and owner name of each disposable item."""
+        return {(claim_key(one), str(one["name"])) for one in entries(self._document, "spec") if one.get("disposable")}
+
     def zone(self) -> object:
         """Return the data that all record sets of a ZoneUnit need: its identity, and whether the zone is accepted."""
         conditions = object_at(object_at(self._document, "status"), "zone").get("conditions")

@@ -139,7 +139,9 @@ class ClusterLookup:
 
     async def _record_set_preview(self, review: Review) -> Snapshot:
         if review.operation is Operation.DELETE:
-            return Snapshot(zone=self._cached_zone(review), now=self._clock.now())
+            return Snapshot(
+                zone=self._cached_zone(review), now=self._clock.now(), labels=self._labels([review.namespace])
+            )
         if not review.changes("spec"):
             return Snapshot()
         zone = self._cached_zone(review) or await self._live_zone(zone_key(review))

@@ -17,6 +17,7 @@ from libdnsapi.api.names import (
     ZONE_FINALIZER,
 )
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.dns._quotas import is_disposable
 from webhook.answer import ALLOWED, AdmissionAnswer, in_use
 from webhook.documents import text_at, value_at
 from webhook.review import Review
@@ -143,6 +144,9 @@ def _delay(record_set: RecordSet, snapshot: Snapshot) -> Iterator[str]:
         until = f"until its owner runs `kubectl dns confirm {zone.key}`, because deletions are held"
         if policy == IMMEDIATE and spec.set_identifier:
             until += ". A member whose group still answers can go sooner"
+        namespace = record_set.key.namespace  # only the ledger knows whether this record is disposable
+        if not zone.metadata.deleting and is_disposable(zone, namespace, snapshot.labels.get(namespace, {})):
+            until += ". But this namespace is disposable: a record that was created since then only waits for its delay"
     elif delay := delay_for(zone.spec.protection.delay, annotations):
         until = f"until {snapshot.now + delay:%Y-%m-%dT%H:%M:%SZ}, unless another one replaces it"
     else:

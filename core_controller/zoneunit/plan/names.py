@@ -9,6 +9,7 @@ from core_controller.zoneunit.plan.deletion.cleanup import clean_up, evict_dupli
 from core_controller.zoneunit.plan.deletion.delayed_items import decide_delayed_items
 from core_controller.zoneunit.plan.deletion.delays import after_its_claim
 from core_controller.zoneunit.plan.deletion.deleted_claims import Deletion, decide_deleted
+from core_controller.zoneunit.plan.deletion.disposables import guard_ordinary_records
 from core_controller.zoneunit.plan.deletion.handovers import (
     hand_over_pipeline_records,
     offer_due_records,
@@ -122,5 +123,7 @@ STEPS: tuple[Callable[[NameState], None], ...] = (
     annotate_displaced_copies,
     # What happens to the records that wait?
     decide_delayed_items,
+    # Which records does the guard count from now on?
+    guard_ordinary_records,
 )
 """If two steps change the same item, the later one counts."""

@@ -55,6 +55,13 @@ class ItemPlacement:
         """Return the item that this pass writes into an object, or None."""
         return self.edits[ref].upserts.get(key) if ref in self.edits else None
 
+    def find_outcome(self, placed: PlacedItem) -> RecordSetItem | None:
+        """Return a stored item as this pass leaves it, or None if the pass removes it."""
+        item, edits = placed.item, self.edits.get(placed.ref)
+        if item is None or edits is None:
+            return item
+        return None if item.key in edits.removals else edits.upserts.get(item.key, item)
+
     def can_hold(self, item: RecordSetItem) -> bool:
         """Return whether an item fits into a ledger object of its own."""
         return item_bytes(item) + SLICE_OVERHEAD_BYTES <= self.limits.object_bytes

@@ -847,7 +847,7 @@
   provider: challenges
   story: test_the_permission_for_a_left_over_token_removes_no_later_one
 - rule: ACME tokens are not held in a Zone without protection
-  function: engine.plan.sending.holds:guarded
+  function: engine.plan.sending.unguarded:is_unguarded
   old: item.acme_tokens
   new: 'False'
   provider: challenges

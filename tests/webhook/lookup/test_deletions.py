@@ -141,6 +141,14 @@ async def test_who_deletes_a_record_set_learns_how_long_it_stays(
     assert told in "".join(found)
 
 
+@pytest.mark.parametrize(("its_zone", "passes"), [(HOLDING, True), (ENDING, False), (PROTECTED, False)])
+async def test_a_disposable_namespace_learns_that_a_hold_may_not_apply(its_zone: JsonObject, *, passes: bool) -> None:
+    quota = {"name": "previews", "namespaces": {"selector": {"matchLabels": {"dns": "yes"}}}, "disposable": True}
+    claim = changed(USER, metadata__namespace="team-a", spec__zoneRef__namespace="app")
+    (found,) = await warnings(cluster(zones=(changed(its_zone, spec__quotas=[quota]),)), deletion(claim))
+    assert ("disposable" in found) is passes
+
+
 async def test_a_record_set_that_may_be_coming_back_is_not_told_that_it_is_refused() -> None:
     assert not await warnings(cluster(zones=(ENDING,)), creation(record_set()))
     holds_kept = changed(ENDING, status={"heldDeletions": HOLDING["status"]["heldDeletions"]})

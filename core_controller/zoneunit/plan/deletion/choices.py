@@ -28,6 +28,6 @@ def apply_choice(snapshot: UnitSnapshot, item: RecordSetItem, uid: str = "") -> 
 
 def is_held(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if the Zone holds its deletions, and its owner has not confirmed or released this one."""
-    if snapshot.unit is None or not snapshot.holds_deletions():
+    if snapshot.unit is None or not snapshot.holds_deletions(item):
         return False
     return item.is_unconfirmed or item.waiting_since not in read_choices(snapshot.unit.metadata.annotations)

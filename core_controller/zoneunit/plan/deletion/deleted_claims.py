@@ -316,7 +316,7 @@ def _progress(snapshot: UnitSnapshot, place: PlacedItem) -> Verdict | None:
         return waiting(WaitCause.SUCCESSOR, ObjectKey(*successor))
     if is_paused(snapshot):
         return waiting(WaitCause.RESUME)
-    return waiting(WaitCause.CONFIRMATION if snapshot.holds_deletions() else WaitCause.CONTROLLER)
+    return waiting(WaitCause.CONFIRMATION if snapshot.holds_deletions(place.item) else WaitCause.CONTROLLER)
 
 
 def _may_wait(deletion: Deletion) -> bool:

@@ -63,7 +63,7 @@ def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem)
         return ()
     message = (
         f"The {claim.spec.type.value} record of {fqdn(claim.spec.name, zone.spec.domain_name)} stays "
-        f"{end_of_wait(snapshot, due_at)}. A RecordSet of this namespace can take it over at once."
+        f"{end_of_wait(snapshot, item, due_at)}. A RecordSet of this namespace can take it over at once."
     )
     return (EmitEvent(regarding, warning=False, reason=Reason.PROVIDER_CHANGE_DEFERRED, message=message),)
 

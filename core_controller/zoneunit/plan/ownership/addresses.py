@@ -49,5 +49,5 @@ def _counts(owner: RecordSetItem, new: RecordSetItem) -> bool:
 
 def _end(snapshot: UnitSnapshot, owner: ItemOwner) -> str:
     if (due := owner.item.deletion_due_at) is not None:
-        return f" That RecordSet was deleted. Its record stays {end_of_wait(snapshot, due)}."
+        return f" That RecordSet was deleted. Its record stays {end_of_wait(snapshot, owner.item, due)}."
     return " The name is free once that record is deleted." if owner.leaving else ""

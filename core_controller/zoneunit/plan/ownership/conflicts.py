@@ -141,7 +141,7 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
     elif owner.item.deletion_due_at is not None:
         message = (
             f"The record of the deleted RecordSet {owner.key.namespace}/{owner.item.moved_from or owner.key.name} "
-            f"stays {end_of_wait(snapshot, owner.item.deletion_due_at)}. This RecordSet can take over then."
+            f"stays {end_of_wait(snapshot, owner.item, owner.item.deletion_due_at)}. This RecordSet can take over then."
         )
     elif owner.leaving:
         message = f"{what} is still being deleted for RecordSet {owner.key}. The name is free after that."
@@ -176,9 +176,9 @@ def _rules(snapshot: UnitSnapshot) -> ZonePairRules:
     return ZonePairRules(storage, snapshot.zone)
 
 
-def end_of_wait(snapshot: UnitSnapshot, due_at: datetime) -> str:
+def end_of_wait(snapshot: UnitSnapshot, item: RecordSetItem | None, due_at: datetime) -> str:
     """Return text that says until when a deleted record stays. While deletions are held, `due_at` does not apply."""
-    if snapshot.holds_deletions():
+    if snapshot.holds_deletions(item):
         return "until the Zone's owner confirms the held deletions"
     if due_at <= snapshot.now and snapshot.protection is None:
         return "until it is replaced or deleted"

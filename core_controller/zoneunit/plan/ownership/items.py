@@ -38,9 +38,16 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
         name=spec.name,
         type=spec.type,
         set_identifier=spec.set_identifier,
+        disposable=_was_created_disposable(facts) or None,
         **content,
     )
     return transitions.for_challenges(item) if _has_only_had_tokens(facts) else item
+
+
+def _was_created_disposable(facts: ClaimFacts) -> bool:
+    if places := facts.own_places:
+        return all(place.item and place.item.disposable for place in places)
+    return bool(facts.is_disposable) and not is_preview(facts.claim.spec.adoption)
 
 
 def _has_only_had_tokens(facts: ClaimFacts) -> bool:

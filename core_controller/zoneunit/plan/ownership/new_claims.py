@@ -102,6 +102,8 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
         return ClaimDecision(facts, finalizer_refused(snapshot.unwritable[item.key]), finalizers=finalizers)
     if item.acme_tokens and any(one.leaving and not one.item.acme_tokens for one in name.owners):
         item = transitions.protect(item)  # a successor inherits the protection of the name
+    if item.disposable and any(not one.item.disposable for one in name.owners if one.leaving or one.type is item.type):
+        item = transitions.guard(item)
     name.owners.append(ItemOwner(item))
     if finalizers is not None or snapshot.unit is None:
         return ClaimDecision(facts, None, finalizers=finalizers)

@@ -4,8 +4,8 @@ They go into one batch. When a record type changes or another RecordSet takes ov
 answer.
 """
 
-from collections.abc import Iterable
-from dataclasses import dataclass, field
+from collections.abc import Container, Iterable
+from dataclasses import dataclass, field, replace
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._record_set_key import RecordSetKey
@@ -38,6 +38,8 @@ class Affected:
     """The markers that the change depends on. It is sent only if a read right before the call shows the same."""
     undoes: tuple[tuple[ObjectKey, str], ...] | None = field(default=None, kw_only=True)
     """If the change puts an old record set back: the items and digests that failed to replace it."""
+    unguarded: bool = field(default=False, kw_only=True, compare=False)
+    """True if the deletion guard ignores the item."""
 
     @property
     def set_key(self) -> RecordSetKey:
@@ -134,6 +136,22 @@ class ChangeGroup:
         last = signers if self.bound else signers | {key for key in going if key.type in self.shifts}
         keys = sorted(self.set_keys, key=lambda key: (self.bound and key not in going, key in last))
         return tuple(map(self._part, keys))
+
+    @property
+    def guarded_part(self) -> "ChangeGroup":
+        """The group without the deletions that the guard ignores."""
+        if not (keys := {each.set_key for each in self.affected if each.unguarded}):
+            return self
+        keys -= {each.set_key for each in self.affected if not each.unguarded}
+        return self.omit_keys(keys.intersection(each.key.set_key for each in self.gone))
+
+    def omit_keys(self, keys: Container[RecordSetKey]) -> "ChangeGroup":
+        """Return the group without the changes of these record sets."""
+        before, after = (
+            tuple(one for one in side if one.key.set_key not in keys) for side in (self.before, self.after)
+        )
+        affected = tuple(each for each in self.affected if each.set_key not in keys)
+        return replace(self, before=before, after=after, affected=affected)
 
     def join_parts(self, parts: Iterable["ChangeGroup"]) -> "ChangeGroup":
         """Return the group with only these of its parts."""

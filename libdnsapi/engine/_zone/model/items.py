@@ -171,6 +171,8 @@ class Item:
     """True if the item's RecordSet is made from cert-manager's Challenges."""
     copies_wildcard: bool = field(default=False, kw_only=True)
     """True if the item is made from Challenges but has no tokens: it repeats a wildcard that a token would end."""
+    disposable: bool = field(default=False, kw_only=True)
+    """True if the item's namespace has been disposable since the record was created."""
     zones_own: bool = False
     """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
     facts: ItemFacts = ItemFacts()
@@ -223,6 +225,11 @@ class Item:
     def is_challenge(self) -> bool:
         """True for the records of an ACME challenge."""
         return self.acme_tokens or is_acme_challenge(self.name, self.type)
+
+    @property
+    def is_transient(self) -> bool:
+        """True if the record set does not count toward the size of a protected Zone."""
+        return self.disposable or self.is_challenge
 
     def mark_in(self, zone_id: str) -> Mark:
         """Return the ownership mark that the item gets in this zone when it is programmed."""
@@ -295,8 +302,8 @@ class LedgerObject:
 
     @cached_property
     def published(self) -> frozenset[str]:
-        """The hashes of the record sets that are ours, without ACME challenges."""
-        return frozenset(item.record_hash for item in self.items if item.facts.mark and not item.is_challenge)
+        """The hashes of the record sets that are ours, without ACME challenges and disposable ones."""
+        return frozenset(item.record_hash for item in self.items if item.facts.mark and not item.is_transient)
 
     @cached_property
     def owned_by_namespace(self) -> Mapping[str, int]:
@@ -305,8 +312,8 @@ class LedgerObject:
 
     @cached_property
     def token_sets(self) -> frozenset[ObjectKey]:
-        """The keys of the items that are made from Challenges."""
-        return frozenset(item.key for item in self.items if item.acme_tokens)
+        """The keys of the items that are made from Challenges, or are disposable. They add to no Zone's size."""
+        return frozenset(item.key for item in self.items if item.acme_tokens or item.disposable)
 
     @cached_property
     def restless(self) -> tuple[ObjectKey, ...]:

@@ -245,6 +245,7 @@ def _item(
         returned=bool(item.returned),
         acme_tokens=bool(item.acme_tokens),
         copies_wildcard=bool(item.acme_tokens) and not (item.txt and all(map(ACME_TOKEN.fullmatch, item.txt.values))),
+        disposable=bool(item.disposable),
         zones_own=_is_zones_own(item),
         # The zone's own NS records are never ours. A mark on them is a mistake or a forgery.
         facts=replace(facts, mark=None) if _is_zones_own(item) else facts,

@@ -102,7 +102,7 @@ def _has_delay(item: Item) -> bool:
 
 
 def managed_count(snapshot: ZoneSnapshot) -> int:
-    """Count our record sets, except those made from Challenges. In a protected Zone, no ACME challenge counts."""
+    """Count our record sets, except disposable ones and our ACME tokens. With protection, no challenge counts."""
     if snapshot.unit.spec.zone.protection is not None:
         return sum(len(each.published) for each in snapshot.objects.values())
     unmarked = set[ObjectKey]().union(*summaries(snapshot.restless, _unmarked))

@@ -25,9 +25,10 @@ OWNER_SHOWN = 64
 def decide_foreign(state: RecordState, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> Decision:
     """Decide whether to adopt, overwrite or leave alone a record set that belongs to somebody else."""
     decision = _by_adoption(state, desired, observed, context)
-    if not isinstance(decision, Refuse):
-        return decision
-    return unless_confirmed(with_offer(decision, state, context), state, desired, observed, context)
+    if isinstance(decision, Refuse):
+        decision = unless_confirmed(with_offer(decision, state, context), state, desired, observed, context)
+    # Core takes the mark away first, so that no crash can leave an adopted record unguarded.
+    return Wait(WaitCause.GUARD) if state.item.disposable and isinstance(decision, Keep | Put) else decision
 
 
 def with_offer(refusal: Refuse, state: RecordState, context: ZoneContext) -> Refuse:

@@ -138,7 +138,8 @@ def due_at(guard: DeletionGuard, now: datetime) -> datetime:
 def unconfirmed(groups: Iterable[ChangeGroup], guard: DeletionGuard) -> int:
     """Return how many of these deletions count toward the limit. Confirmed deletions do not count."""
     confirmed = frozenset(guard.confirmed)
-    return sum(len(group.gone) for group in groups if not _hashes(group) <= confirmed)
+    parts = (group.guarded_part for group in groups)
+    return sum(len(group.gone) for group in parts if not _hashes(group) <= confirmed)
 
 
 def counted(guard: DeletionGuard, now: datetime, count: int, managed: int) -> DeletionGuard:

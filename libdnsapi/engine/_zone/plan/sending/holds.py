@@ -23,6 +23,7 @@ from libdnsapi.engine._zone.model.work import ZoneWork, is_deleted, is_protected
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine._zone.plan.sending import deletions
 from libdnsapi.engine._zone.plan.sending.protection import waiting_deletions, with_protection
+from libdnsapi.engine._zone.plan.sending.unguarded import find_unguarded, flag_unguarded, is_unguarded
 from libdnsapi.engine._zone.plan.sending.zone_size import without_ended_ages
 from libdnsapi.ledger._zone_size import short_hash
 
@@ -34,8 +35,8 @@ def guarded(
 
     The guard also counts deletions that wait for a later batch, so one confirmation covers all of them.
     """
-    removals = [removal for group in plan.groups if (removal := _removal(group, snapshot)) is not None]
-    later = [removal for group in plan.later if (removal := _removal(group, snapshot)) is not None]
+    groups = list(flag_unguarded(plan.groups, snapshot))
+    removals, later = _find_removals(groups, snapshot), _find_removals(flag_unguarded(plan.later, snapshot), snapshot)
     chosen = _confirm_chosen(snapshot, work)
     case, guard = _case(snapshot, work, exempt=exempt), work.state.deletion_guard
     if is_protected(snapshot):
@@ -43,9 +44,8 @@ def guarded(
         guard = without_ended_ages(snapshot, guard)
     else:
         guard = guard.model_copy(update={"young": (), "sizes": ()})
-        tokens = frozenset(item.short_hash for item in items_of((*removals, *later), snapshot) if item.acme_tokens)
-        case = replace(case, waiting=waiting_deletions(snapshot, work), uncounted=tokens - case.restored)
-    case = replace(case, uncounted=case.uncounted | chosen)
+        case = replace(case, waiting=waiting_deletions(snapshot, work))
+    case = replace(case, uncounted=chosen)
     removals = [part for removal in removals for part in _parts(removal, case)]
     verdict = deletions.judge((*removals, *later), guard, case, snapshot.settings)
     guard = verdict.guard
@@ -61,7 +61,7 @@ def guarded(
     held: dict[str, list[ChangeGroup]] = {}
     for group in (group for group in verdict.held if group not in later):
         held.setdefault(group.name, []).append(group)
-    rests = (reduce(_without, held.get(group.name, ()), group) for group in plan.groups)
+    rests = (reduce(_without, held.get(group.name, ()), group) for group in groups)
     return [group for group in rests if group.record_sets]
 
 
@@ -94,6 +94,7 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
     metadata, guard = snapshot.unit.metadata, work.state.deletion_guard
     confirmation = metadata.annotations.get(api_names.CONFIRM_DELETIONS_ANNOTATION, "")
     leaving = set(undeleted(snapshot, work, _is_asked).values() if guard.confirmed or guard.held_since else ())
+    leaving -= find_unguarded(snapshot) if leaving else set()
     if work.markers is not None and work.markers.report.removing and (guard.confirmed or guard.held_since):
         leaving.update(short_hash(marker_key(name)) for name in work.markers.due)
     if metadata.deleting and snapshot.unit.spec.zone.protection is not None:  # these may go with the zone
@@ -119,7 +120,7 @@ def _is_asked(item: Item) -> bool:
 
 def _doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
     """Return the items of terminating namespaces whose deletion was not sent yet."""
-    items = [snapshot.items[key] for key in snapshot.doomed if not snapshot.items[key].acme_tokens]
+    items = [snapshot.items[key] for key in snapshot.doomed if not is_unguarded(snapshot.items[key], snapshot)]
     sent = snapshot.state.deleting if items else ()
     published = (item for item in items if item.facts.mark is not None and not is_deleted(item, work))
     return frozenset(item.short_hash for item in published if not (item.leaving and item.hash in sent))
@@ -136,6 +137,11 @@ def _tell_of_held(snapshot: ZoneSnapshot, guard: DeletionGuard, message: str, wo
     )
     notified = guard.model_copy(update={"told_token": guard.token, "told_at": snapshot.now})
     work.state = work.state.model_copy(update={"deletion_guard": notified})
+
+
+def _find_removals(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[ChangeGroup]:
+    parts = (group.guarded_part for group in groups)
+    return [removal for part in parts if part.record_sets and (removal := _removal(part, snapshot)) is not None]
 
 
 def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
@@ -169,12 +175,7 @@ def _parts(removal: ChangeGroup, case: deletions.GuardCase) -> tuple[ChangeGroup
 
 def _without(group: ChangeGroup, removal: ChangeGroup) -> ChangeGroup:
     """Return the group without its held deletions."""
-    before, after = (
-        (each for each in side if each.key.set_key not in removal.set_keys) for side in (group.before, group.after)
-    )
-    affected = tuple(each for each in group.affected if each.set_key not in removal.set_keys)
-    beside = (*group.beside, *removal.before)
-    return replace(group, before=tuple(before), after=tuple(after), affected=affected, beside=beside)
+    return replace(group.omit_keys(removal.set_keys), beside=(*group.beside, *removal.before))
 
 
 def report_waiting(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork, cause: WaitCause) -> None:

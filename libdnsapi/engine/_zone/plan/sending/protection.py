@@ -16,6 +16,7 @@ from libdnsapi.engine._zone.model.state import DeletionGuard
 from libdnsapi.engine._zone.model.work import ZoneWork, undeleted
 from libdnsapi.engine._zone.plan.sending import zone_size
 from libdnsapi.engine._zone.plan.sending.deletions import GuardCase
+from libdnsapi.engine._zone.plan.sending.unguarded import find_unguarded
 from libdnsapi.ledger._zone_size import record_hash, short_hash
 
 
@@ -28,12 +29,12 @@ def with_protection(
     sent, confirmed = snapshot.state.deleting if ending else (), frozenset(guard.confirmed)
     only_waits = guard.held_since is not None and not any(item.skips_delay for item in (*ending, *removed))
     going = {} if only_waits else {item.short_hash: item for item in (*ending, *removed)}
-    unstoppable = (item for key, item in going.items() if item.skips_delay or _was_sent(item, sent) or key in confirmed)
+    unheld = confirmed | find_unguarded(snapshot) if going else confirmed
+    unstoppable = (item for key, item in going.items() if item.skips_delay or _was_sent(item, sent) or key in unheld)
     urgent = _hashes(_urgent(list(unstoppable), records))
-    challenges = _hashes(item for item in removed if item.is_challenge) - case.restored
-    asked = [] if only_waits else [going[key] for key in (waiting | _hashes(removed)) - confirmed - urgent - challenges]
+    asked = [] if only_waits else [going[key] for key in (waiting | _hashes(removed)) - confirmed - urgent]
     doomed = [snapshot.items[key] for key in snapshot.doomed if short_hash(key) in case.doomed]
-    doomed = [item for item in doomed if not (item.is_challenge or item.yields_to)]
+    doomed = [item for item in doomed if not item.yields_to]
     return replace(
         case,
         exempt=False,
@@ -41,7 +42,6 @@ def with_protection(
         doomed=_hashes(doomed),
         waiting=waiting,
         urgent=urgent,
-        uncounted=challenges,
         endangered=guard.held_since is None and _is_endangered(asked, (*going.values(), *doomed), snapshot, guard),
     )
 
@@ -53,7 +53,7 @@ def waiting_deletions(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
     for item in matching(snapshot.restless, _ends_later):
         if _was_sent(item, sent) or (item.moved_from and _is_copy(item, snapshot)):
             found.pop(item.key, None)
-    return frozenset(found.values())
+    return frozenset(found.values()).difference(find_unguarded(snapshot) if found else ())
 
 
 def _was_sent(item: Item, deleting: Collection[bytes]) -> bool:

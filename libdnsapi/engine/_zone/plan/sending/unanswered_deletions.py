@@ -46,5 +46,6 @@ def _counted(guard: DeletionGuard, batch: Iterable[ChangeGroup]) -> set[str]:
     Only these count for the deletion guard, so only these can replace its earlier entries.
     """
     confirmed = frozenset(guard.confirmed)
-    groups = (group for group in batch if any(short_hash(each.key) not in confirmed for each in group.affected))
+    parts = (group.guarded_part for group in batch)
+    groups = (group for group in parts if any(short_hash(each.key) not in confirmed for each in group.affected))
     return {record_hash(group.name, *each.key.set_key) for group in groups for each in group.gone}

@@ -15,7 +15,7 @@ from libdnsapi.ledger._zone_size import DAY, STEP, record_hash, zone_age
 
 def counted(snapshot: ZoneSnapshot, guard: DeletionGuard, unmarked: Iterable[Item] = ()) -> set[str]:
     """Return the record sets that make up the Zone's size. `unmarked` are items whose marks may not be stored yet."""
-    found = _published(snapshot).union(item.record_hash for item in unmarked)
+    found = _published(snapshot).union(item.record_hash for item in unmarked if not item.disposable)
     if confirmed := frozenset(guard.confirmed):
         found -= {item.record_hash for item in snapshot.restless.values() if item.short_hash in confirmed}
     return found if zone_age(snapshot.unit, snapshot.now) < DAY else found.difference(_young(snapshot, guard))
@@ -68,7 +68,7 @@ def _creations(
     for group in (group for group in batch if not group.puts_back):
         existing = {each.key.set_key for each in group.before}
         written = (snapshot.items[each.key] for each in group.affected if each.digest and each.set_key not in existing)
-        for new in (item for item in written if item.facts.mark is None and not item.is_challenge):
+        for new in (item for item in written if item.facts.mark is None and not item.is_transient):
             earlier = [old.record_hash for old in items[group.name] if _precedes(old, new, snapshot)]
             if all(each in young for each in earlier):
                 yield new.record_hash, min((young[each] for each in earlier), default=snapshot.now)
