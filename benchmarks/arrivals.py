@@ -44,6 +44,10 @@ class Arrivals:
         eventually(look, lambda count: count == 0, within=limit, what="all record sets in Route 53 (so many miss)")
         return [self._at[version] for version in wanted]
 
+    def first_of(self, versions: Iterable[Version]) -> float:
+        """Return when the first of these was applied. `of` must have seen one of them."""
+        return min(self._at[version] for version in versions if version in self._at)
+
     def _read(self) -> None:
         for batch in self._emulator.log(self._sequence):
             self._sequence = batch.sequence

@@ -81,7 +81,7 @@ def run(shape: Shape, runs: int, binary: Path | None) -> None:
         if binary:
             for name in services:
                 daemons.stop_recorded(name, found.layout.pids)
-            _remove_addresses(found.emulator)
+            remove_addresses(found.emulator)
             start_peer(found, binary, [SOURCE])
             failover.publish()
             _report(failover, Program(THEIRS, [THEIRS], lambda: None), shape, runs)
@@ -121,8 +121,8 @@ def _settle(kube: Kube) -> None:
             return
 
 
-def _remove_addresses(emulator: Remote) -> None:
-    """ExternalDNS changes only records that it has created."""
+def remove_addresses(emulator: Remote) -> None:
+    """Delete all A records, because ExternalDNS changes only records that it has created."""
     for zone in emulator.zones():
         keys = [RecordKey(name=one.name, type="A") for one in emulator.records(str(zone["id"])) if one.type == "A"]
         emulator.edit(RecordEdits(hosted_zone_id=str(zone["id"]), delete=tuple(keys)))

@@ -52,7 +52,7 @@ class Failover:
         """Fail over. Calls count until Route 53 has the last change; writes and CPU until all has settled."""
         emulator = self.found.emulator
         address, arrivals = next(self._addresses), Arrivals(emulator)
-        writes, earlier, before = object_writes(self.kube), traffic(self.kube), self._usages(program)
+        writes, earlier, before = object_writes(self.kube), traffic(self.kube), self.usages(program.processes)
         emulator.reset_counters()
 
         started = time.time()
@@ -66,7 +66,7 @@ class Failover:
         time.sleep(PROFILES[AWS].insync_delay_seconds)  # which also refills the budgets for the next run
         program.settle()
 
-        after, written = self._usages(program), object_writes(self.kube) - writes
+        after, written = self.usages(program.processes), object_writes(self.kube) - writes
         passed = traffic(self.kube) - earlier
         cpu = {name: round(after[name].cpu_seconds - before[name].cpu_seconds, 1) for name in after}
         return {
@@ -86,7 +86,8 @@ class Failover:
             "rss_mib_by_process": {name: round(after[name].rss_mib) for name in program.processes},
         }
 
-    def _usages(self, program: Program) -> dict[str, Usage]:
+    def usages(self, processes: Sequence[str]) -> dict[str, Usage]:
+        """Return the figures of these processes and of the control plane."""
         layout = self.found.layout
-        own = {name: usage(name, layout.pids) for name in program.processes}
+        own = {name: usage(name, layout.pids) for name in processes}
         return own | {name: usage(name, layout.control_plane) for name in CONTROL_PLANE}

@@ -53,9 +53,9 @@ def add_route(kube: Kube, name: str, parent: str, host: str) -> None:
     _set_status(kube, "HTTPRoute", name, accepted_by(parent))
 
 
-def set_address(kube: Kube, name: str, address: str) -> None:
-    """Write a Gateway's address into its status."""
-    _set_status(kube, "Gateway", name, {"addresses": [{"type": "IPAddress", "value": address}]})
+def set_address(kube: Kube, name: str, address: str | None) -> None:
+    """Write a Gateway's address into its status, or remove it."""
+    _set_status(kube, "Gateway", name, {"addresses": [{"type": "IPAddress", "value": address}] if address else []})
 
 
 def _set_status(kube: Kube, kind: str, name: str, status: Document) -> None:

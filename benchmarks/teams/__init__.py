@@ -1,0 +1,1 @@
+"""Many teams in one Zone: how long a quiet team waits for an edit while a neighbour misbehaves."""

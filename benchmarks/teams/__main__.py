@@ -1,0 +1,131 @@
+"""A quiet team edits a record while a neighbour in its Zone misbehaves; a JSON line for each kind of neighbour.
+
+The emulator has the profile `aws`, and the controllers have their defaults. If ExternalDNS is named, it gets the same
+records and the same flood afterwards. Numbers are medians of the runs.
+"""
+
+import argparse
+import time
+from collections import defaultdict
+from contextlib import closing
+from pathlib import Path
+
+from benchmarks import rig
+from benchmarks.arrivals import LIMIT, Arrivals
+from benchmarks.machine import facts
+from benchmarks.peer import OURS, THEIRS, peer_binary, start_peer
+from benchmarks.runs import summary
+from benchmarks.teams import shared_zone
+from benchmarks.teams.neighbour import Neighbour
+from benchmarks.teams.shared_zone import APART, PEER, SHARED, TeamRecord
+from e2e.emulators.route53.profiles import AWS, QUICK
+from e2e.kube import Kube
+from e2e.polling import eventually
+from e2e.stack import installation
+from e2e.stack.services import SERVICES
+from e2e.stack.stack import Stack
+from e2e.toolchain import daemons, externaldns
+from e2e.toolchain.endings import make_orderly
+from libdnsapi.api.meta import JsonObject
+
+NEWCOMERS = 5
+CALM_SECONDS = 15.0
+"""Long enough to refill the account's budgets."""
+
+
+def add_teams(found: Stack, kube: Kube, teams: range) -> None:
+    """Create ordinary teams, and wait until their records are Programmed."""
+    rig.progress(f"teams: {teams.stop:,}")
+    for team in teams:
+        shared_zone.add_namespace(kube, f"team-{team}")
+    shared_zone.publish_records(found, shared_zone.list_records(teams))
+    shared_zone.await_statuses(kube)
+
+
+def measure_newcomers(found: Stack, kube: Kube, prefix: str) -> JsonObject:
+    """Return our services' CPU for a new namespace and its first record, until that is Programmed."""
+    before = rig.usages(found)
+    for number in range(NEWCOMERS):
+        shared_zone.add_namespace(kube, namespace := f"{prefix}-{number}")
+        kube.create(TeamRecord(namespace, 0).build_manifest())
+        shared_zone.await_statuses(kube, namespace)
+    after = rig.usages(found)
+    seconds = sum(after[one.component].cpu_seconds - before[one.component].cpu_seconds for one in SERVICES)
+    return {"cpu_ms": round(1000 * seconds / NEWCOMERS)}
+
+
+def grow_zone(found: Stack, kube: Kube, teams: int, runs: int) -> None:
+    """Create a tenth of the teams and then the rest. Print what a new team costs at both sizes."""
+    shared_zone.add_zones(kube)
+    for added in (range(teams // 10), range(teams // 10, teams)):
+        add_teams(found, kube, added)
+        time.sleep(CALM_SECONDS)
+        rows = [measure_newcomers(found, kube, f"new-{added.stop}-{run}") for run in range(runs)]
+        rig.emit({"bench": "teams", "figure": "a new team", "teams": added.stop, **summary(rows)})
+    shared_zone.publish_records(found, shared_zone.list_records([0], APART))
+
+
+def measure_neighbours(found: Stack, kube: Kube, flood: int, runs: int) -> None:
+    """Print the quiet team's waits beside each act of a neighbour."""
+    rig.with_defaults(found)
+    found.emulator.profile(AWS)
+    Arrivals(found.emulator).of([TeamRecord(shared_zone.QUIET, 0).edit_ttl(kube)])
+    rows = defaultdict(list)
+    for _ in range(runs):
+        eventually(lambda: kube.find("v1", "Namespace", "", "loud") is None, within=LIMIT, pause=1, what="its end")
+        shared_zone.add_namespace(kube, "loud")
+        time.sleep(CALM_SECONDS)
+        with closing(found.kube()) as own:
+            for name, act in Neighbour(found, own, "loud", flood).list_acts().items():
+                rows[name].append(shared_zone.time_edits(found, kube, (SHARED, APART), act))
+                rig.progress(f"the neighbour {name}: {rows[name][-1]}")
+    for name, measured in rows.items():
+        rig.emit({"bench": "teams", "program": OURS, "neighbour": name, **summary(measured)})
+
+
+def measure_peer(found: Stack, kube: Kube, binary: Path, options: argparse.Namespace) -> None:
+    """Stop our services, and print the quiet team's waits beside a flood at ExternalDNS."""
+    for service in SERVICES:
+        daemons.stop_recorded(service.name, found.layout.pids)
+    installation.definitions(kube, externaldns.definitions())
+    found.emulator.profile(QUICK)
+    records, arrivals = shared_zone.list_records(range(options.teams), PEER), Arrivals(found.emulator)
+    shared_zone.create_records(found, records)
+    start_peer(found, binary, ["--source=crd", f"--domain-filter={PEER}.example.com"])
+    arrivals.of((record.host, 300) for record in records)
+    rows = []
+    for run in range(options.runs):
+        found.emulator.profile(AWS)
+        shared_zone.add_namespace(kube, namespace := f"loud-{run}")
+        time.sleep(CALM_SECONDS)
+        neighbour = Neighbour(found, kube, namespace, options.flood, PEER)
+        rows.append(shared_zone.time_edits(found, kube, (PEER,), neighbour.flood_zone))
+        rig.progress(f"{THEIRS}: {rows[-1]}")
+        if run + 1 < options.runs:
+            found.emulator.profile(QUICK)
+            neighbour.delete_namespace()
+    rig.emit({"bench": "teams", "program": THEIRS, "neighbour": "floods", **summary(rows)})
+
+
+def main() -> None:
+    """Read the options and run."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--teams", type=int, default=1000, help="namespaces with ten records each")
+    parser.add_argument("--flood", type=int, default=2000, help="the neighbour's records")
+    parser.add_argument("--external-dns", type=peer_binary, help="the binary; without it, only dnsapi is measured")
+    parser.add_argument("--runs", type=int, choices=range(1, 10), default=3)
+    parser.add_argument("--minutes", type=float, default=90, help="after so many, all is ended")
+    options = parser.parse_args()
+    if not 100 <= options.flood <= min(4 * options.teams, 4000):
+        parser.error("--flood: from 100 to 4,000, and at most four for each team. The Zone would stop a larger one")
+    make_orderly()
+    rig.emit(facts())
+    with rig.deadline(60 * options.minutes), rig.stack({}) as found, closing(found.kube()) as kube:
+        grow_zone(found, kube, options.teams, options.runs)
+        measure_neighbours(found, kube, options.flood, options.runs)
+        if options.external_dns:
+            measure_peer(found, kube, options.external_dns, options)
+
+
+if __name__ == "__main__":
+    main()
