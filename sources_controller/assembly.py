@@ -213,7 +213,9 @@ class Assembly:
         outages = Outages(manager.client, manager.clock, self._host_queue.add, self._pipeline_queue.add)
         manager.runnable("sources-outages", outages.run)
         manager.runnable("sources-trials", outages.trials.run)
-        publication = Publication(manager.client, self._record_sets, self._events, self._metrics, self._bulks, outages)
+        publication = Publication(
+            manager.client, self._record_sets, self._events, self._metrics, self._bulks, outages, self.policies
+        )
         kept_names = KeptNames(self._publications.status_changed)
         barrier = Barrier[HostKey](lambda: list_caches(self._sources.watches), self._host_queue.add, manager.clock)
         manager.runnable("sources-barrier", barrier.run, leading=True)

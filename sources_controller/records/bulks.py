@@ -56,6 +56,10 @@ class Bulks:
                 for host in hosts:
                     self._queue.add(host, urgent=True)
 
+    def has_backlog(self) -> bool:
+        """Return True while many names wait."""
+        return len(self._queue) > AT_ONCE
+
     def is_single(self, host: HostKey) -> bool:
         """Return True if a name's last change was no part of a bulk."""
         return host in self._singles

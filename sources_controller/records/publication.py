@@ -1,5 +1,8 @@
 """Executes the plan of a host name, with one write for each action, in order."""
 
+from dataclasses import replace
+
+from libdnsapi._acme.caches import PolicyCaches
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import HostKey, SourceKey
 from libdnsapi._sources.pipelines.model import Pipeline
@@ -17,7 +20,7 @@ from libdnsapi.api.externaldns.names import (
     YIELDS_TO_ANNOTATION,
 )
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.runtime._admission import find_obstacle, unreachable_webhook
 from libdnsapi.runtime.errors import (
@@ -36,6 +39,7 @@ from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.records.bulks import Bulks
 from sources_controller.records.field_owners import has_only_our_fields
+from sources_controller.records.finalizers import expects_admission
 from sources_controller.records.mutations import Mutations
 from sources_controller.records.outages import Blocked, Outages
 
@@ -45,7 +49,7 @@ Refusals = list[tuple[SourceKey, SourceFinding]]
 class Publication:
     """Writes RecordSets."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913, PLR0917 — the parts of the controller
         self,
         client: Kubernetes,
         record_sets: Store[RecordSet],
@@ -53,6 +57,7 @@ class Publication:
         metrics: SourcesMetrics,
         bulks: Bulks,
         outages: Outages,
+        policies: PolicyCaches,
     ) -> None:
         """Store the client that writes RecordSets, and the cache into which each written RecordSet is put."""
         self._client = client
@@ -61,6 +66,7 @@ class Publication:
         self._metrics = metrics
         self._bulks = bulks
         self._outages = outages
+        self._policies = policies
         self._mutations = Mutations()
         record_sets.add_listener(self._mutations.forget_outdated)
 
@@ -71,6 +77,12 @@ class Publication:
                 plan.actions.remove(action)
                 note = f"an admission policy changes {', '.join(fields)} of {action.desired.shown}; its values stay"
                 plan.findings += _for_all(action.desired, "RecordSetMutated", note) if "spec" in action.patch else []
+
+    def add_finalizers(self, plan: HostPlan) -> None:
+        """Let the first RecordSets of a name begin with core's finalizer, if many names wait."""
+        for place, action in enumerate(plan.actions if self._bulks.has_backlog() else ()):
+            if isinstance(action, Create) and expects_admission(self._policies, self._record_sets, action.desired):
+                plan.actions[place] = replace(action, finalizers=(RECORDSET_FINALIZER,))
 
     async def carry_out(self, host: HostKey, plan: HostPlan) -> Refusals:
         """Execute the plan and return what the API server refused. Other failures are raised for a retry.
@@ -128,7 +140,7 @@ class Publication:
     async def _do(self, action: Action) -> Refusals:
         match action:
             case Create():
-                return await self._create(action.desired)
+                return await self._create(action.desired, action.finalizers)
             case Update():
                 await self._update(action)
             case Orphan():
@@ -140,9 +152,10 @@ class Publication:
                     await self._delete(action)
         return []
 
-    async def _create(self, desired: DesiredRecordSet) -> Refusals:
+    async def _create(self, desired: DesiredRecordSet, finalizers: tuple[str, ...]) -> Refusals:
+        body = _with_metadata(desired.body(), {"finalizers": [*finalizers]} if finalizers else {})
         try:
-            raw = await self._client.create(RECORD_SETS, desired.key.namespace, _with_mark(desired.body(), desired.key))
+            raw = await self._client.create(RECORD_SETS, desired.key.namespace, _with_mark(body, desired.key))
         except AlreadyExistsError:
             return await self._meet(desired)
         self._record_sets.observe(raw)

@@ -97,6 +97,8 @@ class HostReconciler:
         snapshot = replace(snapshot, deleted=self._deleted.waiting(snapshot))
         plan, ends = self._plan(snapshot)
         self._publication.drop_futile_updates(plan)
+        if not snapshot.existing:
+            self._publication.add_finalizers(plan)
         self._frozen.pop(key, None)
         if plan.frozen:
             self._frozen[key] = plan.frozen

@@ -84,6 +84,7 @@ class Create:
     """Create a RecordSet."""
 
     desired: DesiredRecordSet
+    finalizers: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -187,3 +187,11 @@ class ChildAuthor(SourcesAuthor):
             (4, step("stranger.delegate_child")),
             (1, step("stranger.write", "delete", "sub", "NS")),
         ]
+
+
+class SourcesBulksAuthor(SourcesAuthor):
+    """Every name counts as part of a bulk, so most RecordSets begin with core's finalizer."""
+
+    def __init__(self, seed: int) -> None:
+        super().__init__(seed)
+        self.options["bulks"] = True

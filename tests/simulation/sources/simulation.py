@@ -36,8 +36,10 @@ class Neighbour(Stranger):
 class SourcesSimulation(Simulation):
     """Begins with one pipeline, in one of the forms that `Pipeline` names."""
 
-    def __init__(self, provider: str, *, pipeline: str, policy: str = "sync", protected: bool = False) -> None:
-        self.time = Stage(PROVIDERS[provider])
+    def __init__(
+        self, provider: str, *, pipeline: str, policy: str = "sync", protected: bool = False, bulks: bool = False
+    ) -> None:
+        self.time = Stage(PROVIDERS[provider], bulks=bulks)
         self.world = world = SourcesWorld(self.time)
         self.platform, self.teams = Platform(world), Teams(world)
         self.pipeline = Pipeline(world, pipeline, policy, protected=protected)

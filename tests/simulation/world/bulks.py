@@ -1,4 +1,4 @@
-"""Lowers core's thresholds, so that a story's few RecordSets are treated like thousands."""
+"""Lowers thresholds, so that a story's few RecordSets are treated like thousands."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -7,6 +7,7 @@ from unittest.mock import patch
 from core_controller import watches
 from core_controller.zoneunit import apply, reconciler
 from core_controller.zoneunit.pacing import collector, edits
+from sources_controller.records.bulks import Bulks
 
 
 @contextmanager
@@ -18,5 +19,6 @@ def small_bulks() -> Iterator[None]:
         patch.multiple(edits, AT_ONCE=1),
         patch.multiple(reconciler, NAMES_A_PASS=3),
         patch.multiple(apply, FINALIZERS_IN_A_ROW=1),
+        patch.object(Bulks, "has_backlog", lambda _: True),
     ):
         yield
