@@ -89,6 +89,7 @@ nav:
       - Differences from ExternalDNS: reference/differences.md
       - Certificates: reference/certificates.md
       - Protected Zones: reference/protection.md
+      - Quotas: reference/quotas.md
       - DNSSEC: reference/dnssec.md
       - Followers: reference/followers.md
       - Rules of a restore: reference/restore.md

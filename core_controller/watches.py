@@ -21,6 +21,7 @@ from core_controller.zoneunit.neighbours import Neighbours
 from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.pacing.edits import EditCollector
 from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES
+from core_controller.zoneunit.quota_counts import QuotaCounts
 from core_controller.zoneunit.reconciler import DirtyNames
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import IMMEDIATE
@@ -160,6 +161,10 @@ class Mappers:
     def zone(self, change: Change[Zone]) -> None:
         """Queue a changed Zone, with all its DNS names if the change affects its RecordSets."""
         old, new = change.old, change.new
+        counts = self._caches.quotas.pop(change.key, None)
+        if new is not None and new.spec.quotas:
+            same = counts if counts is not None and counts.quotas == new.spec.quotas else None
+            self._caches.quotas[new.key] = same or QuotaCounts(new, self._caches.namespaces)
         if old is not None and new is not None and _record_sets_see_the_same(old, new):
             self.queue_names(change.key, ())
         else:
@@ -210,6 +215,9 @@ class Mappers:
         if old is not None and new is not None and _namespace_says(old) == _namespace_says(new):
             return
         name = change.key.name
+        for key, counts in self._caches.quotas.items():
+            if counts.forget_namespace(name):
+                self.queue_names(key, ())
         for key in self._caches.zones.by_index(BY_NAMESPACE, name):
             self.queue_names(key, ())
         for claim_key in self._caches.record_sets.by_index(BY_NAMESPACE, name):

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from core_controller.settings import CoreSettings
 from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONG_SERIES, LONGEST_COLLECTING
+from core_controller.zoneunit.quota_room import MAX_CHALLENGE_RECORDS
 from kubectl_dns.inputs import limits as files
 from libdnsapi._sources.pipelines.status import MAX_ZONES
 from libdnsapi._sources.templates import lexer, parser, values
@@ -12,6 +13,7 @@ from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api.dns import _zoneinventory as inventory
 from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_GRANTS
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
+from libdnsapi.api.dns.zone import MAX_QUOTAS
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
 from libdnsapi.contract import nesting
 from libdnsapi.contract._specs import payloads, zones
@@ -85,6 +87,8 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         Limit("names in an Order for an ACME account with dnsapi's solver", f"{orders.MAX_NAMES:,}", "refused"),
         Limit("entries of `records` in all rules of a Zone's `allowedRecordSets`", f"{zones.MAX_ENTRIES:,}", "refused"),
         Limit("rules in a Zone's `allowedRecordSets`", f"{zones.MAX_ENTRIES:,}", "refused; use a placeholder"),
+        Limit("entries in a Zone's [`quotas`](quotas.md)", str(MAX_QUOTAS), "refused"),
+        Limit("ACME record sets of a namespace that a quota limits", str(MAX_CHALLENGE_RECORDS), "further ones wait"),
         Limit("compiled RE2 patterns in the cache", f"{patterns.CACHED_PATTERNS:,}", "others are compiled again"),
         Limit("one RE2 pattern, compiled", _mebibytes(patterns.MAX_MEMORY), "refused: not a valid expression"),
         Limit(

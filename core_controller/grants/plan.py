@@ -1,7 +1,7 @@
 """Computes the ZoneGrant that a Zone gives a namespace. Pure."""
 
 import hashlib
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Literal
 
@@ -9,15 +9,16 @@ from libdnsapi.api._chosen_deletions import read_choices
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._zonegrant import GrantDeletions, GrantFollows, ZoneGrantSpec
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, FullRef, ProviderRef
-from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Zone, ZoneStatus
+from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Quota, Zone, ZoneStatus
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey, ObjectMeta
+from libdnsapi.dns._quotas import find_namespace_limit, select_quotas
 from libdnsapi.dns.policy import allowed_records
 
 
 @dataclass(frozen=True, slots=True)
 class ZoneFacts:
-    """What every grant of a Zone says about it."""
+    """What a grant of a Zone says about it."""
 
     key: ObjectKey
     domain: str
@@ -25,6 +26,7 @@ class ZoneFacts:
     visibility: Literal["Public", "Private"] | None
     follows: GrantFollows | None = None
     name_servers: tuple[str, ...] | None = None
+    record_set_limit: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,6 +35,12 @@ class Offer:
 
     zone: ZoneFacts
     rules: tuple[AllowedRecordSetsRule, ...]
+    quotas: tuple[Quota, ...] | None = None
+
+    def describe_zone(self, namespace: ObjectMeta) -> ZoneFacts:
+        """Return the Zone's facts with a namespace's own limit. It learns nothing about totals."""
+        selected = select_quotas(self.quotas, self.zone.key.namespace, namespace.name, namespace.labels)
+        return replace(self.zone, record_set_limit=find_namespace_limit(selected)) if selected else self.zone
 
     def to(self, namespace: ObjectMeta) -> list[AllowedRecords]:
         """Return the entries that apply to a namespace. The Zone's own namespace reads the Zone itself."""
@@ -61,7 +69,7 @@ def offer_of(zone: Zone | None) -> Offer | None:
     follows = GrantFollows(name=asked.name, aliases=asked.aliases) if asked else None
     servers = None if zone.status.visibility else zone.status.name_servers
     facts = ZoneFacts(zone.key, zone.spec.domain_name, zone.spec.provider, _visibility(zone.status), follows, servers)
-    return Offer(facts, zone.spec.allowed_record_sets)
+    return Offer(facts, zone.spec.allowed_record_sets, zone.spec.quotas)
 
 
 def facts_of(unit: ZoneUnit) -> LedgerFacts:
@@ -82,6 +90,7 @@ def grant_of(zone: ZoneFacts, records: list[AllowedRecords], deletions: GrantDel
         name_servers=zone.name_servers,
         follows=zone.follows,
         records=tuple(records),
+        record_set_limit=zone.record_set_limit,
         deletions=deletions,
     )
 

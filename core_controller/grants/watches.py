@@ -121,4 +121,4 @@ def _offered(offer: Offer | None, namespace: ObjectMeta | None) -> tuple[ZoneFac
     """Return what a Zone offers a namespace, or None if no rule applies."""
     if offer is None or namespace is None or not (records := offer.to(namespace)):
         return None
-    return offer.zone, records
+    return offer.describe_zone(namespace), records

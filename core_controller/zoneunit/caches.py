@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 
 from core_controller.zoneunit.comparisons import Comparisons
 from core_controller.zoneunit.late_finalizers import LateFinalizers
+from core_controller.zoneunit.quota_counts import QuotaCounts
 from core_controller.zoneunit.unwritable import UnwritableClaims
 from core_controller.zoneunit.usage import Rooms
 from libdnsapi.api.dns.provider import Provider
@@ -158,6 +159,8 @@ class CoreCaches:
     """The final items (`plan.final_items`) that core is writing right now."""
     published: PublishedNames = field(default_factory=PublishedNames)
     comparisons: Comparisons = field(default_factory=Comparisons)
+    quotas: dict[ObjectKey, QuotaCounts] = field(default_factory=dict)
+    """Only for the Zones that have quotas."""
 
     def followers_of(self, zone: ObjectKey) -> list[ObjectKey]:
         """Return the keys of the Zones that follow a Zone."""

@@ -14,6 +14,8 @@ from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values, is_ds, placed_values
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
 from core_controller.zoneunit.plan.acceptance.zones import keeps
+from core_controller.zoneunit.quota_counts import QuotaCounts
+from core_controller.zoneunit.quota_room import QuotaFacts
 from core_controller.zoneunit.snapshot import (
     ChildZone,
     ClaimFacts,
@@ -34,7 +36,9 @@ from libdnsapi.contract.versions import Contract
 from libdnsapi.dns._quotas import is_disposable
 from libdnsapi.dns._serving import lacks_address
 from libdnsapi.dns.names import fqdn
+from libdnsapi.dns.ownership import seniority
 from libdnsapi.dns.visibility import Visibility, visibility
+from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.ledger.ledgers import require_whole_ledger
 from libdnsapi.runtime.errors import UndecodableError
 
@@ -57,9 +61,24 @@ class CoreGatherer:
 
     def all_names(self, key: ObjectKey) -> tuple[str, ...]:
         """Return every owner name that a claim asks for or a ledger object has, for a full pass."""
-        claims = map(self._caches.record_sets.fitting, self._claim_keys(key))
-        asked = {claim.spec.name for claim in claims if claim is not None}
-        return tuple(sorted(asked | LedgerEntries(self._caches, key).names()))
+        names, outside = set(LedgerEntries(self._caches, key).names()), []
+        has_quotas = self.count_quotas(key) is not None
+        for claim in filter(None, map(self._caches.record_sets.fitting, self._claim_keys(key))):
+            names.add(claim.spec.name)
+            if has_quotas and not claim.shows_item:
+                outside.append((seniority(claim.metadata.creation_timestamp, claim.key), claim.spec.name))
+        by_age = dict.fromkeys(name for _, name in sorted(outside))  # several passes must admit the oldest, too
+        return (*sorted(names - by_age.keys()), *by_age)
+
+    def count_quotas(self, key: ObjectKey) -> QuotaCounts | None:
+        """Return the current counts of a Zone's quotas, or None if it has none."""
+        if (counts := self._caches.quotas.get(key)) is not None:
+            counts.count(self._caches.usages.of(key), self._read_items)
+        return counts
+
+    def _read_items(self, ref: LedgerRef) -> tuple[RecordSetItem, ...]:
+        ledger = self._caches.slices.fitting(ref.key) if ref.is_slice else self._caches.units.fitting(ref.key)
+        return ledger.spec.record_sets if ledger is not None else ()
 
     async def snapshot(self, key: ObjectKey, names: Iterable[str], now: datetime) -> UnitSnapshot:
         """Return the input of one pass over these owner names.
@@ -96,6 +115,7 @@ class CoreGatherer:
             parents=tuple(parent_claims(self._caches, zone)) if zone and (zone.metadata.deleting or leaves) else (),
             same_domain=same_domain(self._caches, zone) if zone else (),
             twins=twins,
+            quotas=counts.gather(groups) if (counts := self.count_quotas(key)) else QuotaFacts(),
             unaddressed_servers=self._find_unaddressed(twins, key.name),
             zones_above=tuple(above for above, _ in parent_zones(self._caches, zone)) if zone is not None else (),
             limits=self._limits,

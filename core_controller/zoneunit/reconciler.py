@@ -20,6 +20,7 @@ from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from core_controller.zoneunit.timers import NameTimers
 from core_controller.zoneunit.webhook_probe import WebhookProbe
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.ledger.edits import EditLedger
 from libdnsapi.runtime._barrier import Barrier, Deferred
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -136,6 +137,7 @@ class CoreReconciler:
         except BaseException:
             self._dirty.mark(key, now)
             raise
+        self._queue_for_quotas(snapshot, decided, failed)
         if decided.requeue_after is not None:
             self._dirty.mark_waiting(key, now)
         again = () if decided.requeue_after is not None else decided.awaiting
@@ -146,6 +148,19 @@ class CoreReconciler:
             raise failed.cause from failed
         delay = decided.requeue_after or (NEXT_LOOK if self._dirty.has_waiting(key) else None)
         return Deferred(delay) if is_deferred else Result(delay)
+
+    def _queue_for_quotas(self, snapshot: UnitSnapshot, decided: UnitPlan, failed: PartlyFailedError | None) -> None:
+        """Remember who still needs room in a quota, and queue only as many names as there is room for."""
+        if (counts := self._gatherer.count_quotas(snapshot.key)) is None:
+            return
+        edits = (action for action in decided.actions if isinstance(action, EditLedger))
+        stored = {item.key for edit in edits for item in edit.upserts}.difference(failed.concerned if failed else ())
+        left = {one: granted for one, granted in decided.requests.items() if not (granted and one.key in stored)}
+        counts.remember((group.name for group in snapshot.groups), left)
+        if names := counts.list_next_names():
+            self._dirty.mark(snapshot.key, names)
+            if failed is None:  # a failed pass is repeated after its backoff
+                self._queue.add(snapshot.key)
 
     async def _snapshot(self, key: ObjectKey, names: tuple[str, ...]) -> tuple[UnitSnapshot, bool]:
         """Read the caches, and say whether a deletion waits at the barrier. If one passes, read its Zone again.

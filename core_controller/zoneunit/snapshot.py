@@ -6,6 +6,7 @@ from datetime import datetime
 from enum import Enum
 
 from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.quota_room import QuotaFacts
 from core_controller.zoneunit.twins import Twin, Twins
 from libdnsapi.api._chosen_deletions import read_choices
 from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
@@ -294,6 +295,7 @@ class UnitSnapshot:
     same_domain: tuple[Zone, ...] = ()
     """The other Zones of this domain, in any namespace."""
     twins: Twins = field(default_factory=Twins)
+    quotas: QuotaFacts = field(default_factory=QuotaFacts)
     lacks_record_sets: bool = False
     """True if a successor has gone while the CRD of RecordSets is being removed."""
     unaddressed_servers: tuple[str, ...] = ()

@@ -16,6 +16,7 @@ from tests.simulation.actors.external_dns import ExternalDns
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.gitops import GitOps
 from tests.simulation.actors.owner import Owner
+from tests.simulation.actors.quotas import Quotas
 from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
 from tests.simulation.judge.history import UNSTORED
@@ -38,6 +39,7 @@ class Cluster:
         self.gitops, self.time = GitOps(world, self.tenants), stage
         self.backups = Backups(world, stage)
         self.account, self.admin = AccountHolder(world), Admin(world)
+        self.quotas = Quotas(world)
 
     @property
     def claims(self) -> list[str]:

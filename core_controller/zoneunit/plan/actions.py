@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
 
+from core_controller.zoneunit.quota_room import Request
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns.recordset import RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
@@ -112,3 +113,5 @@ class UnitPlan:
     """The delayed items whose claims this pass releases. The live ledger is checked first."""
     final: frozenset[ObjectKey] = frozenset()
     """The claims that need no new decision when the ledger shows their item from this pass."""
+    requests: Mapping[Request, bool] = field(default_factory=dict)
+    """Who has asked for room in a quota, and whether it was granted."""

@@ -9,6 +9,7 @@ from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup
+from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.visibility import Visibility
 
@@ -20,8 +21,13 @@ def final_items(decided: Iterable[tuple[NameGroup, ClaimDecision]], placement: I
     for group, decision in decided:
         facts, place = decision.facts, decision.place
         item = placement.planned(place.ref, facts.claim.key) if place is not None else None
-        if item is not None and _is_alone(group, facts) and _is_new_or_edited(facts) and item == desired_item(facts):
+        if item is not None and _is_alone(group, facts) and _is_new_or_edited(facts) and _is_as_asked(item, facts):
             yield item.key
+
+
+def _is_as_asked(item: RecordSetItem, facts: ClaimFacts) -> bool:
+    wanted = desired_item(facts)
+    return item == (wanted.model_copy(update={"quotas": item.quotas}) if item.quotas else wanted)
 
 
 def _is_alone(group: NameGroup, facts: ClaimFacts) -> bool:

@@ -28,8 +28,10 @@ from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership.orphans import note_orphans
 from core_controller.zoneunit.plan.ownership.overrides import annotate_displaced_copies
+from core_controller.zoneunit.plan.ownership.quotas import store_totals
 from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER, returns_to
 from core_controller.zoneunit.plan.placement import ItemPlacement
+from core_controller.zoneunit.quota_room import QuotaRoom
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.dns.recordset import RecordSet
@@ -47,10 +49,10 @@ class Presence(Enum):
 
 
 def decide_name(
-    snapshot: UnitSnapshot, zone: ZoneVerdicts, group: NameGroup, placement: ItemPlacement
+    snapshot: UnitSnapshot, zone: ZoneVerdicts, group: NameGroup, placement: ItemPlacement, room: QuotaRoom
 ) -> list[ClaimDecision]:
     """Decide about every claim of one owner name, and put the changes of its items into `placement`."""
-    name = NameState(snapshot, zone, group, placement)
+    name = NameState(snapshot, zone, group, placement, room)
     for step in STEPS:
         step(name)
     return list(name.decisions.values())
@@ -123,7 +125,8 @@ STEPS: tuple[Callable[[NameState], None], ...] = (
     annotate_displaced_copies,
     # What happens to the records that wait?
     decide_delayed_items,
-    # Which records does the guard count from now on?
+    # Which records do the guard and the quotas count from now on?
     guard_ordinary_records,
+    store_totals,
 )
 """If two steps change the same item, the later one counts."""

@@ -18,6 +18,7 @@ from core_controller.zoneunit.plan.removed_kinds import releases, without_remove
 from core_controller.zoneunit.plan.status.projection import composed_zone, item_result
 from core_controller.zoneunit.plan.status.writes import status_writes
 from core_controller.zoneunit.plan.unit import create_unit, deletion_actions, object_edits, unit_edits
+from core_controller.zoneunit.quota_room import QuotaRoom
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -35,10 +36,13 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
     released, snapshot = tuple(releases(snapshot)), without_removed(snapshot)
     core = _core_verdict(snapshot)
     verdicts = _zone_verdicts(snapshot, core)
-    placement = ItemPlacement(snapshot.key, snapshot.limits, {usage.ref: usage for usage in snapshot.usages})
-    decided = [
-        (group, decision) for group in snapshot.groups for decision in decide_name(snapshot, verdicts, group, placement)
-    ]
+    room = QuotaRoom(snapshot.quotas.used, snapshot.quotas.queued)
+    placement, decided = _decide_names(snapshot, verdicts, room)
+    # Only the decisions show who needs room. If the order of the names has favoured newer ones, decide again.
+    by_age = QuotaRoom(snapshot.quotas.used, (*snapshot.quotas.queued, *room.asked))
+    if by_age.granted != room.granted:
+        room = by_age
+        placement, decided = _decide_names(snapshot, verdicts, room)
     edits = _merged((*unit_edits(snapshot, core), *placement.actions()))
     actions: tuple[Action, ...] = (
         *released,
@@ -62,7 +66,14 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
         namespaces=assumed_namespaces(snapshot.groups),
         left_waiting=_left_waiting(decided),
         final=frozenset(final_items(decided, placement)),
+        requests={request: request in room.granted for request in room.asked},
     )
+
+
+def _decide_names(snapshot: UnitSnapshot, zone: ZoneVerdicts, room: QuotaRoom) -> tuple[ItemPlacement, Decided]:
+    placement = ItemPlacement(snapshot.key, snapshot.limits, {usage.ref: usage for usage in snapshot.usages})
+    decided = [(group, one) for group in snapshot.groups for one in decide_name(snapshot, zone, group, placement, room)]
+    return placement, decided
 
 
 def _left_waiting(decided: Decided) -> dict[LedgerRef, set[ObjectKey]]:

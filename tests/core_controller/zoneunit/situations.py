@@ -8,6 +8,7 @@ from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
 from core_controller.zoneunit.plan.names import decide_name
 from core_controller.zoneunit.plan.placement import ItemPlacement
+from core_controller.zoneunit.quota_room import QuotaRoom
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
 from kubectl_dns.restores.finishing import finished
 from libdnsapi.api.dns.recordset import RecordSet
@@ -63,7 +64,7 @@ def after(base: UnitSnapshot, item: RecordSetItem | None, situation: str) -> dic
     now = base.now + timedelta(hours="later" in words)
     snapshot = replace(base, zone=_zone(words & ZONE_WORDS), now=now, compared=frozenset({WWW}))
     placement = ItemPlacement(ZONE, base.limits, {usage.ref: usage for usage in base.usages})
-    decide_name(snapshot, ZoneVerdicts(accepted(""), accepted("")), _group(item, words), placement)
+    decide_name(snapshot, ZoneVerdicts(accepted(""), accepted("")), _group(item, words), placement, QuotaRoom({}))
     items = {WWW: item} if item else {}
     for edit in placement.actions():
         items = {one.key: one for one in (*items.values(), *edit.upserts) if one.key not in edit.removals}

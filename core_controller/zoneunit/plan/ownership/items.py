@@ -39,6 +39,7 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
         type=spec.type,
         set_identifier=spec.set_identifier,
         disposable=_was_created_disposable(facts) or None,
+        quotas=place.item.quotas if (place := newest_place(facts)) and place.item else None,
         **content,
     )
     return transitions.for_challenges(item) if _has_only_had_tokens(facts) else item

@@ -19,6 +19,7 @@ from core_controller.zoneunit.plan.ownership.decisions import (
 from core_controller.zoneunit.plan.ownership.items import desired_item, has_same_content
 from core_controller.zoneunit.plan.ownership.moves import still_permitted
 from core_controller.zoneunit.plan.ownership.name_state import NameState
+from core_controller.zoneunit.plan.ownership.quotas import AWAITS_COMPARISON, build_comparison, take_room
 from core_controller.zoneunit.plan.ownership.restores import after_restore
 from core_controller.zoneunit.plan.ownership.returns import until_proven
 from core_controller.zoneunit.snapshot import ClaimFacts
@@ -95,7 +96,17 @@ def _update(
         return lost.verdict, lost.owner
     if wanted.key in name.snapshot.refusals.claims:
         return unwritable_item(name.snapshot, facts), None
+    if (full := take_room(name, facts, wanted)) is not None:
+        return _wait_for_room(name, facts, place, wanted) or full, None
     return (None if name.placement.update(place, wanted) is not None else too_large()), None
+
+
+def _wait_for_room(name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: RecordSetItem) -> Verdict | None:
+    """Leave an item what it is, and keep an adoption's preview up to date. Say if its first result is to come."""
+    name.owners = [one for one in name.owners if one.item is not wanted]  # see `_lost_by_preview`
+    if (preview := build_comparison(name, facts, wanted)) is not None and preview != place.item:
+        name.placement.update(place, preview)
+    return AWAITS_COMPARISON if preview is not None and place.reason in ("", Reason.RECONCILING) else None
 
 
 def _is_duplicate(one: RecordSetItem, other: RecordSetItem) -> bool:

@@ -8,6 +8,7 @@ from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
+from core_controller.zoneunit.quota_room import QuotaRoom
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -40,6 +41,7 @@ class NameState:
     zone: ZoneVerdicts
     group: NameGroup
     placement: ItemPlacement
+    room: QuotaRoom
     evicted: set[ObjectKey] = field(default_factory=set)
     """The claims that lose their item to a duplicate."""
     owners: list[ItemOwner] = field(default_factory=list)

@@ -1,5 +1,7 @@
 """Admits or refuses the live claims that have no item. The oldest that conflicts with no owner gets the name."""
 
+from dataclasses import replace
+
 from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict, as_permitted
 from core_controller.zoneunit.plan.acceptance.child_zones import child_verdict, needs_no_ds, own_report
@@ -21,6 +23,7 @@ from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.ownership.moves import owners_for, with_permission
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.overrides import displace_copies, removal_verdict
+from core_controller.zoneunit.plan.ownership.quotas import AWAITS_COMPARISON, build_comparison, take_room, with_totals
 from core_controller.zoneunit.plan.ownership.returns import returns_to, take_back, waits_in
 from core_controller.zoneunit.plan.ownership.wildcard_copies import copy_verdict
 from core_controller.zoneunit.plan.waits import waiting
@@ -104,10 +107,20 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
         item = transitions.protect(item)  # a successor inherits the protection of the name
     if item.disposable and any(not one.item.disposable for one in name.owners if one.leaving or one.type is item.type):
         item = transitions.guard(item)
+    return _enter(name, facts, item, ref)
+
+
+def _enter(name: NameState, facts: ClaimFacts, item: RecordSetItem, ref: LedgerRef | None) -> ClaimDecision:
+    """Make a claim an owner of the name, if the quotas have room for it."""
+    if full := None if had_item(name.snapshot, facts) else take_room(name, facts, item):
+        if (preview := build_comparison(name, facts, item)) is None:
+            return ClaimDecision(facts, full, finalizers=without_finalizer(facts))
+        item = preview
     name.owners.append(ItemOwner(item))
-    if finalizers is not None or snapshot.unit is None:
+    if (finalizers := with_finalizer(facts)) is not None or name.snapshot.unit is None:
         return ClaimDecision(facts, None, finalizers=finalizers)
-    return _place(name, facts, item, ref)
+    decision = _place(name, facts, with_totals(name, item), ref)
+    return replace(decision, verdict=AWAITS_COMPARISON) if full and decision.place else decision
 
 
 def _place(name: NameState, facts: ClaimFacts, item: RecordSetItem, ref: LedgerRef | None) -> ClaimDecision:
@@ -134,7 +147,7 @@ def had_item(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
 def _over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:
     """Return why a new DNS name must wait if its namespace has too many delayed deletions, or None.
 
-    The limit exists because no quota counts the records of deleted RecordSets.
+    The limit exists because no ResourceQuota counts the records of deleted RecordSets.
     """
     snapshot, namespace = name.snapshot, item.key.namespace
     if not gets_delay(snapshot, item) or any(

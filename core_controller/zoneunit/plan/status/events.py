@@ -55,6 +55,7 @@ _ZONE_RELATED = frozenset(
         Reason.INVALID_ZONE_REF,
         Reason.PROVIDER_MISMATCH,
         Reason.NOT_ALLOWED_BY_ZONE,
+        Reason.QUOTA_EXCEEDED,
         Reason.ZONE_NOT_ACCEPTED,
         Reason.DENIED_BY_POLICY,
         Reason.PROVIDER_CHANGE_PENDING,
