@@ -45,7 +45,7 @@ def problems(
     for key, rejection in (observation.rejections or {}).items():  # the status says "pending" during each new try
         if _applies(rejection, snapshot.restless.get(key)):
             reasons[key] = QUOTA_REACHED if rejection.over_quota else rejection.reason
-    without_room = find_waiting_for_room(snapshot, plan.status.items)
+    without_room = [*find_waiting_for_room(snapshot, plan.status.items)]
     reasons.update(dict.fromkeys(without_room, QUOTA_REACHED))
     found = Counter(Problem(str(reason), key.namespace) for key, reason in reasons.items() if reason != of_zone)
     if of_zone:

@@ -1,6 +1,6 @@
 """What is known about the room in a zone that was full. A refusal does not say how much is left. Pure."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -65,8 +65,8 @@ def waits_for_room(item: Item) -> bool:
     return said is not None and said.cause == WaitCause.ROOM and said.generation == item.generation
 
 
-def find_waiting_for_room(snapshot: ZoneSnapshot, results: Mapping[ObjectKey, RecordOutcome]) -> set[ObjectKey]:
-    """Return the items that wait for room once these results are stored."""
+def find_waiting_for_room(snapshot: ZoneSnapshot, results: Mapping[ObjectKey, RecordOutcome]) -> Iterator[ObjectKey]:
+    """Yield the items that wait for room once these results are stored."""
     causes = {key: result.programmed.cause for key, result in results.items() if result.programmed}
-    unchanged = {item.key for item in matching(snapshot.restless, waits_for_room) if item.key not in causes}
-    return unchanged.union(key for key, cause in causes.items() if cause == WaitCause.ROOM)
+    yield from (item.key for item in matching(snapshot.restless, waits_for_room) if item.key not in causes)
+    yield from (key for key, cause in causes.items() if cause == WaitCause.ROOM)

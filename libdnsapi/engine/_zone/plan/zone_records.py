@@ -31,6 +31,7 @@ from libdnsapi.engine._zone.plan.names.previews import decide_previews, is_decid
 from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
 from libdnsapi.engine._zone.plan.names.restores import covered_by_restore, with_restore, without_saved_consent
 from libdnsapi.engine._zone.plan.sending.choice import send
+from libdnsapi.engine._zone.plan.sending.full_zone import find_resting_names, wake_names
 from libdnsapi.engine._zone.plan.sending.pacing import unreported
 from libdnsapi.engine._zone.plan.sending.replaced import drop_replaced, usable_replaced
 from libdnsapi.engine._zone.plan.warnings.neighbours import note_neighbours
@@ -63,7 +64,7 @@ def work_on_records(
     work.state = without_saved_consent(snapshot, work.state)
     work.state = with_restore(snapshot, work)
     work.in_bulk, due = unreported(snapshot, observation)
-    names = _open_names(snapshot, observation, leaving, due)
+    names = _open_names(snapshot, observation, leaving, due | wake_names(snapshot, observation, work, serving=serving))
     found, previews = without_previews(at_names(names, snapshot.objects, snapshot.items))
     items = [item for at_name in found.values() for item in at_name]
     changes = confirm_by_reads(snapshot, observation, items)
@@ -80,7 +81,6 @@ def work_on_records(
     plan.open_names -= (plan.open_names & observation.doubtful) - active
     drop_settled(snapshot, observation, work, _needs_changes(with_writes, plan))
     drop_replaced(snapshot, context, work)
-    work.open_names = frozenset(plan.open_names).union(each.item.name for each in with_writes if each.evidence.unseen)
     work.items.update(plan.outcomes)
     work.wake_at = earliest(plan.retry_at, work.rest_at)
     note_adoptions(snapshot, context, work)
@@ -95,6 +95,7 @@ def work_on_records(
     sent.update(each.key for group in plan.groups for each in group.affected)
     note_own_markers(snapshot, items, sent, observation.records, work)
     note_neighbours(snapshot, observation, (*items, *previews), work.items)
+    work.open_names = _keep_open(plan, with_writes, set(find_resting_names(found, work)) - {x.name for x in previews})
     work.unowned = find_unowned(snapshot, observation, work, names, items)
 
 
@@ -109,6 +110,12 @@ def _open_names(
     if len(snapshot.items) == sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
         return names
     return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
+
+
+def _keep_open(plan: RecordPlan, with_writes: Collection[RecordState], resting: set[str]) -> frozenset[str]:
+    """Return the names that the next round plans even if nothing changes."""
+    names = plan.open_names - resting.difference(plan.unsure, (each.item.name for each in with_writes))
+    return frozenset(names).union(each.item.name for each in with_writes if each.evidence.unseen)
 
 
 def _only_awaits_read(item: Item, plan: RecordPlan, context: ZoneContext) -> bool:

@@ -2,12 +2,16 @@
 
 from collections.abc import Sequence
 from datetime import timedelta
+from unittest.mock import patch
 
 import pytest
 
+from libdnsapi.engine._zone import reconciler
+from libdnsapi.engine._zone.plan import planner
+from libdnsapi.engine._zone.plan.names import records
 from route53_controller.aws.api import ChangeAction, ChangeInfo, RecordSetChange
 from tests.libdnsapi.engine.zoneunit.test_isolation import alias
-from tests.libdnsapi.engine.zoneunit.world import World, a
+from tests.libdnsapi.engine.zoneunit.world import DOMAIN, World, a
 from tests.simulation.world.quota import FULL_ZONE
 
 
@@ -44,3 +48,42 @@ async def test_an_edit_into_an_alias_waits_with_its_new_target() -> None:
     await world.set_items(alias("www", "A", "lb", world.zone_id, "www") | {"observedGeneration": 2}, a("lb"))
     await world.run()
     assert "the zone is full" in world.message("www")
+
+
+async def test_an_edit_into_an_alias_waits_with_a_target_that_has_waited_before() -> None:
+    world, _ = await open_zone(0)
+    await world.set_items(a("www"), a("lb"))
+    await world.run()
+    await world.set_items(alias("www", "A", "lb", world.zone_id, "www") | {"observedGeneration": 2}, a("lb"))
+    await world.run(settled=timedelta(seconds=3))
+    assert "the zone is full" in world.message("www")
+
+
+async def test_an_edit_is_sent_at_once_and_plans_no_name_that_waits_for_room() -> None:
+    world, refused_at = await open_zone(0)
+    flood = [a(f"n{number}") for number in range(30)]
+    await world.set_items(a("www"), *flood)
+    await world.run(settled=timedelta(seconds=10))
+    with (
+        patch.object(reconciler, "make_plan", planner.make_plan),  # the fixture's comparison plans all names
+        patch.object(records, "decide_name", wraps=records.decide_name) as decide,
+    ):
+        await world.set_items(a("www", "192.0.2.77") | {"observedGeneration": 2}, *flood)
+        world.clock.jump(timedelta(seconds=0.1))
+        await world.step()
+    assert world.values(f"www.{DOMAIN}") == ("192.0.2.77",)
+    assert len({call.args[1].name for call in decide.call_args_list}) == 1
+
+    trials = len(refused_at)
+    world.clock.jump(timedelta(seconds=30))
+    await world.step()
+    assert len(refused_at) == trials + 1
+
+
+async def test_a_name_that_waits_for_room_reports_a_pause_at_once() -> None:
+    world, _ = await open_zone(0)
+    await world.set_items(a("www"), a("lb"))
+    await world.run()
+    await world.annotate(paused="true")
+    await world.step()
+    assert "paused" in world.message("lb")

@@ -84,7 +84,7 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
     collected = collected_shifts(groups, observation, snapshot.now) | collected_copies(groups, snapshot, observation)
     work.wake_at = earliest(work.wake_at, *collected.values())
     ready = copies_in_pairs([group for group in groups if group.name not in collected], snapshot)
-    queue = fit_into_room(in_order(ready, snapshot.dialect), observation.room, snapshot, work)
+    queue = fit_into_room(in_order(ready, snapshot.dialect), observation, snapshot, work)
     queue = [group for group in queue if group.puts_back] or queue
     together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
     batch = pack(together, _room(snapshot, work), snapshot.dialect)

@@ -7,21 +7,47 @@ from heapq import nsmallest
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.changes import ChangeGroup
-from libdnsapi.engine._zone.model.items import ConditionValue
-from libdnsapi.engine._zone.model.outcomes import RecordOutcome
-from libdnsapi.engine._zone.model.room import Room, count_growth, find_waiting_for_room, needs_room
+from libdnsapi.engine._zone.model.items import ConditionValue, Item
+from libdnsapi.engine._zone.model.ledger import at_names
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, says_nothing_new
+from libdnsapi.engine._zone.model.restless import is_served, matching
+from libdnsapi.engine._zone.model.room import Room, count_growth, find_waiting_for_room, needs_room, waits_for_room
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
-from libdnsapi.engine._zone.model.work import ZoneWork
+from libdnsapi.engine._zone.model.work import ZoneWork, paused
 from libdnsapi.engine._zone.plan.sending.holds import report_waiting
 from libdnsapi.engine.adapter import Dialect
 
 LARGEST_USERS = 3
 
 
+def find_resting_names(found: Mapping[str, Sequence[Item]], work: ZoneWork) -> Iterator[str]:
+    """Yield the names that only wait for room, and say so. Until they change, only `wake_names` plans them again."""
+    for name, items in found.items():
+        only_waits = any(map(waits_for_room, items)) and all(item.calm or _can_rest(item) for item in items)
+        if only_waits and all(says_nothing_new(item, work.items[item.key]) for item in items if item.key in work.items):
+            yield name
+
+
+def _can_rest(item: Item) -> bool:
+    return waits_for_room(item) and is_served(item)
+
+
+def wake_names(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, *, serving: bool) -> frozenset[str]:
+    """Return the names that wait for room, unless their next trial is still to come and nothing else stops them."""
+    room, waiting = observation.room, matching(snapshot.restless, _can_rest)
+    may_send = serving and observation.writing is None and not paused(snapshot)
+    if may_send and room is not None and room.refused_at <= snapshot.now < room.opens_at and any(waiting):
+        work.rest_at = earliest(work.rest_at, room.opens_at)
+        return frozenset()
+    return frozenset(item.name for item in waiting)
+
+
 def fit_into_room(
-    queue: list[ChangeGroup], room: Room | None, snapshot: ZoneSnapshot, work: ZoneWork
+    queue: list[ChangeGroup], observation: Observation, snapshot: ZoneSnapshot, work: ZoneWork
 ) -> list[ChangeGroup]:
     """Return the changes that may be sent, in their order. Report that the others wait."""
+    room = observation.room
     if room is None or not room.refused_at <= snapshot.now < room.ends_at:
         return queue
     dialect = snapshot.dialect
@@ -29,6 +55,11 @@ def fit_into_room(
     every = [part for at_name in parts.values() for part in at_name]
     growing = [part for part in every if needs_room(part, work.state, dialect)]
     missing = {(part.name, type_) for part in growing for type_ in _find_new_types(part)}
+    needed = {name for part in every for name, _ in _find_needs(part, dialect)}
+    for name, items in at_names(needed, snapshot.objects, snapshot.items).items():  # resting names have no change here
+        seen = {each.key.type for each in (observation.records or {}).get(name, ())}
+        resting = {item.type for item in items if item.key not in work.items and _can_rest(item)}
+        missing.update((name, type_) for type_ in resting - seen)
     blocked = {id(part) for part in every if not missing.isdisjoint(_find_needs(part, dialect))}
     held = blocked.union(map(id, growing))
     if growing and snapshot.now < room.opens_at:
@@ -72,7 +103,7 @@ def report_full_zone(
     said: ConditionValue, snapshot: ZoneSnapshot, results: Mapping[ObjectKey, RecordOutcome]
 ) -> ConditionValue:
     """Return a served zone's condition, with the largest users if records wait for room. Teams get no copy of it."""
-    if not find_waiting_for_room(snapshot, results):
+    if not any(find_waiting_for_room(snapshot, results)):
         return said
     counts = Counter[str]()
     for each in snapshot.objects.values():
