@@ -56,7 +56,8 @@ def build_comparison(name: NameState, facts: ClaimFacts, item: RecordSetItem) ->
         return None
     if any(one.item and not is_preview(one.item.adoption) for one in facts.placed):
         return None
-    preview = item.model_copy(update={"adoption": item.adoption | {"preview": True}})
+    earlier = facts.claim.metadata.generation - 1  # the real item must be an edit, so that the record is read again
+    preview = item.model_copy(update={"adoption": item.adoption | {"preview": True}, "observed_generation": earlier})
     return None if name_conflict(name.snapshot, preview, name.owners_but(item.key)) else preview
 
 
