@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
@@ -13,8 +14,8 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.runtime._admission import find_obstacle, unreachable_webhook
-from libdnsapi.runtime._isolation import SLOW_IN_ALL, wait_briefly
-from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime._isolation import SLOW_AFTER, SLOW_IN_ALL
+from libdnsapi.runtime.clock import Clock, bounded
 from libdnsapi.runtime.errors import DnsapiError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.tasks import cancel
@@ -64,7 +65,8 @@ class NamespaceProbe:
         now, watches = self._clock.monotonic(), {item.key.namespace: self._watches[item.key.namespace] for item in due}
         old = [name for name, watch in watches.items() if watch.trusted_until <= now and name not in self.unreachable]
         if tasks := self._start_probes(old):
-            await wait_briefly(self._clock, tasks)
+            with suppress(TimeoutError):  # slow ones go on
+                await bounded(self._clock, SLOW_AFTER, asyncio.wait(tasks))
         unanswered = frozenset(name for name in old if watches[name].trusted_until <= now)
         for item in (item for item in due if item.key.namespace in unanswered):
             watches[item.key.namespace].waiting.add((zone.key, item.name))

@@ -11,6 +11,7 @@ from datetime import timedelta
 from http import HTTPStatus
 
 from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.runtime._admission import find_obstacle, unreachable_webhook
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import (
     ConflictError,
@@ -69,7 +70,9 @@ class UnwritableClaims:
         where, now = (resource.plural, key), self._clock.monotonic()
         old = self._failures.pop(where, None)
         since = old.since if old is not None and old.uid == uid else now
-        self._failures[where] = _Failure(uid, since, now, is_refusal(error), error.reason)
+        webhook = unreachable_webhook(error)
+        reason = f'it cannot call the webhook "{webhook}"' if webhook else find_obstacle(error) or error.reason
+        self._failures[where] = _Failure(uid, since, now, is_refusal(error), reason)
         if len(self._failures) > REMEMBERED:
             self._failures.popitem(last=False)
 
@@ -80,7 +83,7 @@ class UnwritableClaims:
                 self._failures.pop((resource.plural, key), None)
 
     def reason(self, resource: ResourceType, key: ObjectKey, uid: str) -> str | None:
-        """Return the API server's reason, in one word, if a claim is unwritable; else None."""
+        """Return the API server's reason, or the webhook or policy at fault, if a claim is unwritable; else None."""
         failure = self._failures.get((resource.plural, key))
         if failure is None or failure.uid not in ("", uid):
             return None

@@ -24,6 +24,7 @@ SOURCES: dict[str, Advice] = {
     "RecordSetRefused": Advice(
         "The API server or the webhook refuses the RecordSet.", "Correct what the message names."
     ),
+    "WebhookUnreachable": Advice("The API server cannot call a webhook.", "Repair the one that the message names."),
     "RecordSetMutated": Advice(
         "An admission policy changes the RecordSet's spec. DNS gets the policy's values.",
         "Ask for the same values, or have the cluster's administrator change the policy.",

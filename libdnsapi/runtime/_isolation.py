@@ -3,13 +3,13 @@
 import asyncio
 from collections import OrderedDict
 from collections.abc import Awaitable, Callable, Collection, Hashable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from datetime import timedelta
 from itertools import islice
 from typing import Generic, Protocol, TypeVar
 
 from libdnsapi.runtime._barrier import Deferred
-from libdnsapi.runtime.clock import Clock, bounded
+from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.reconciler import Reconciler, Result
 from libdnsapi.runtime.workers import worker_released
 from libdnsapi.runtime.workqueue import WorkQueue
@@ -28,12 +28,6 @@ SLOW_IN_A_NAMESPACE = 4
 SLOW_IN_ALL = 16
 """Limits for the slow requests of one sort. Together they must leave connections for the Lease."""
 TRIAL_PERIOD = timedelta(seconds=15)
-
-
-async def wait_briefly(clock: Clock, tasks: Collection[asyncio.Task[None]]) -> None:
-    """Wait until these tasks have ended, or are slow. Slow ones go on."""
-    with suppress(TimeoutError):
-        await bounded(clock, SLOW_AFTER, asyncio.wait(tasks))
 
 
 class SlowNamespaces(Generic[K]):

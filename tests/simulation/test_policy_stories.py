@@ -6,6 +6,8 @@ from unittest.mock import patch
 
 import pytest
 
+from kubectl_dns.explain import explanation
+from kubectl_dns.objects import claims
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
 from libdnsapi.runtime.leader import LEASES
@@ -129,6 +131,19 @@ def test_denied_finalizers_are_reported_and_tried_one_at_a_time() -> None:
             assert policy.calls <= 1
         s.time.wait(35)
         assert s.claims == [OTHER]
+
+
+@pytest.mark.parametrize("is_new", [True, False])
+@pytest.mark.parametrize(("hangs_for", "within"), [(None, 5), (10, 150)])
+def test_explain_names_the_webhook_that_stops_a_finalizer(hangs_for: int | None, within: int, is_new: bool) -> None:
+    with protected() as s:
+        publish(s, "api" if is_new else "www")
+        with in_team_a(s, Policy(("merge_patch",), hangs_for, DENIED), 200):
+            s.tenants.create("team-a", "www", "A") if is_new else s.tenants.delete(WWW)
+            s.time.wait(within)
+            claim = s.world.judge.objects.claims["team-a", "www-a"].document
+            steps = explanation.steps(claim, claims.record(claim, {}), None)
+            assert any('"policy.example.com"' in step.message for step in steps)
 
 
 def test_names_follow_within_a_minute_when_the_quota_has_room() -> None:

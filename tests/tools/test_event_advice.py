@@ -72,7 +72,8 @@ def reasons(*packages: str) -> Iterator[str]:
 
 def test_every_reason_of_the_sources_is_explained() -> None:
     """One is in no Event: only a command can lack the right to read an object."""
-    assert {*reasons("sources_controller", "libdnsapi/_sources"), DELETED} == {*SOURCES, UNREAD_INPUT}
+    found = {*reasons("sources_controller", "libdnsapi/_sources"), DELETED, WarningReason.WEBHOOK_UNREACHABLE}
+    assert found == {*SOURCES, UNREAD_INPUT}
 
 
 @pytest.mark.slow

@@ -19,6 +19,7 @@ _FOR_THE_OPERATOR = {
     "NotSelected",
     "PipelineNotValid",
     "PodsNotRead",
+    "WebhookUnreachable",
     "ZoneNotFound",
 }
 """The reasons that lie in a pipeline or in the settings of the sources."""

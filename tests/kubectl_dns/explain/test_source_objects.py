@@ -159,6 +159,7 @@ def test_an_entry_is_checked_without_its_event(type_: str, target: str, is_valid
         ([event("NotSelected", f"{NAME} is not published")], True),
         ([event("NotSelected", f"{NAME} is not published", by="dnsapi-core")], True),
         ([event("RecordSetRefused", "the API refused A new.web")], True),
+        ([event("WebhookUnreachable", "A new.web cannot be written")], True),
         ([event("RecordSetRefused", "the API refused A two.web")], False),
         ([event("NotSelected", "two.web.shop.test is not published")], False),
         ([event("NotSelected", NAME), event("RecordSetCreated", "A new.web", 1)], False),
