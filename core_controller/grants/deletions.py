@@ -5,6 +5,7 @@ from collections.abc import Container, Iterable
 from datetime import datetime
 from typing import NamedTuple
 
+from libdnsapi.api._chosen_deletions import is_chosen
 from libdnsapi.api._deletion_delay import WITHDRAWAL, object_name
 from libdnsapi.api._lifecycle import Delay, delay_in
 from libdnsapi.api._waits import WaitCause, delayed_for
@@ -64,7 +65,7 @@ def shown(
     for one in sorted(own.values(), reverse=True)[:MAX_DELETIONS]:
         if len(one.document) <= room:
             room -= len(one.document)
-            passes = one.deleted_at in chosen_at or (one.is_disposable and zone_stays)
+            passes = is_chosen(one.deleted_at, chosen_at, unconfirmed=False) or (one.is_disposable and zone_stays)
             records.append(_record(one, held=held and not passes))
     return GrantDeletions(provider=provider, records=tuple(records), omitted=len(own) - len(records)) if own else None
 

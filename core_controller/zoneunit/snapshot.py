@@ -8,7 +8,7 @@ from enum import Enum
 from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.quota_room import QuotaFacts
 from core_controller.zoneunit.twins import Twin, Twins
-from libdnsapi.api._chosen_deletions import read_choices
+from libdnsapi.api._chosen_deletions import is_chosen, read_choices
 from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
 from libdnsapi.api._followers import copy_name
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
@@ -345,7 +345,8 @@ class UnitSnapshot:
 
     def ends_wait_of(self, item: RecordSetItem) -> bool:
         """Return True if the Zone's owner has ended an item's delay."""
-        if item.skips_delay and self.zone and item.waiting_since in read_choices(self.zone.metadata.annotations):
+        choices = read_choices(self.zone.metadata.annotations) if item.skips_delay and self.zone else {}
+        if is_chosen(item.waiting_since, choices, unconfirmed=item.is_unconfirmed):
             return True
         ended = ended_until(self.ended_waits, item.name)
         return ended is not None and item.waiting_since is not None and item.waiting_since <= ended

@@ -7,7 +7,7 @@ is stored. The new delay also changes the id, so an entry works once. This modul
 
 import re
 from base64 import urlsafe_b64encode
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from datetime import UTC, datetime
 from functools import lru_cache
 from hashlib import sha256
@@ -33,6 +33,11 @@ def identify_deletion(key: Iterable[str], origin: datetime | str) -> str:
 def read_choices(annotations: Mapping[str, str]) -> Mapping[datetime, Choice]:
     """Return the valid entries of the annotation by their time."""
     return _parse_choices(annotations.get(CHOSEN_DELETIONS_ANNOTATION, ""))
+
+
+def is_chosen(since: datetime | None, choices: Container[datetime], *, unconfirmed: bool) -> bool:
+    """Return True if the owner has confirmed or released a deletion. A choice from a backup does not count."""
+    return since is not None and since in choices and not unconfirmed
 
 
 def write_choices(choices: Mapping[datetime, Choice]) -> str:

@@ -1,8 +1,24 @@
 """Which entries of `Zone.spec.quotas` apply to a namespace."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
+from typing import Literal, NamedTuple
 
 from libdnsapi.api.dns.zone import Quota, Zone
+
+_MESSAGES = {
+    "namespace": "This namespace has reached its quota of record sets in Zone {zone} (perNamespace: {most}).",
+    "challenges": "This namespace has reached its limit of {most} record sets for ACME challenges in Zone {zone}.",
+    "total": 'The quota "{name}" of Zone {zone} is full (total), and this namespace shares it.',
+}
+_EFFECT = " The record is published when there is room. Deleted records count until they are gone."
+
+
+class Limit(NamedTuple):
+    """The most items of a namespace, or of all namespaces of the quota with this name."""
+
+    kind: Literal["namespace", "challenges", "total"]
+    name: str
+    most: int
 
 
 def select_quotas(
@@ -23,3 +39,19 @@ def is_disposable(zone: Zone, namespace: str, labels: Mapping[str, str]) -> bool
 def find_namespace_limit(selected: Iterable[Quota]) -> int | None:
     """Return the lowest `perNamespace` of a namespace's entries, or None."""
     return min((quota.per_namespace for quota in selected if quota.per_namespace is not None), default=None)
+
+
+def list_totals(quotas: Iterable[Quota]) -> tuple[Limit, ...]:
+    """Return the limits that namespaces share."""
+    return tuple(Limit("total", quota.name, quota.total) for quota in quotas if quota.total is not None)
+
+
+def list_limits(selected: Collection[Quota], namespace: str) -> tuple[Limit, ...]:
+    """Return the limits of a namespace's entries, its own first."""
+    own = () if (most := find_namespace_limit(selected)) is None else (Limit("namespace", namespace, most),)
+    return *own, *list_totals(selected)
+
+
+def describe_full_limit(limit: Limit, zone: str) -> str:
+    """Return the message of a refused RecordSet. It tells nothing about other namespaces."""
+    return _MESSAGES[limit.kind].format(zone=zone, **limit._asdict()) + _EFFECT

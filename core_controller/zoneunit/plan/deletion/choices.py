@@ -3,7 +3,7 @@
 from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._chosen_deletions import identify_deletion, read_choices
+from libdnsapi.api._chosen_deletions import identify_deletion, is_chosen, read_choices
 from libdnsapi.api._deletion_delay import DEFAULT_DELAY
 from libdnsapi.api._lifecycle import Delay, can_be_chosen
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -30,4 +30,5 @@ def is_held(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if the Zone holds its deletions, and its owner has not confirmed or released this one."""
     if snapshot.unit is None or not snapshot.holds_deletions(item):
         return False
-    return item.is_unconfirmed or item.waiting_since not in read_choices(snapshot.unit.metadata.annotations)
+    choices = read_choices(snapshot.unit.metadata.annotations)
+    return not is_chosen(item.waiting_since, choices, unconfirmed=item.is_unconfirmed)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import reduce
 
 from libdnsapi.api import names as api_names
-from libdnsapi.api._chosen_deletions import read_choices
+from libdnsapi.api._chosen_deletions import is_chosen, read_choices
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._held_namespaces import MOST_HELD_NAMESPACES, HeldNamespace
 from libdnsapi.api.dns.notices import HeldDeletions
@@ -70,7 +70,9 @@ def _confirm_chosen(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
     if not (times := read_choices(snapshot.unit.metadata.annotations)):
         return frozenset()
     asked = (snapshot.items[key] for key in undeleted(snapshot, work, _is_asked))
-    chosen = frozenset(item.short_hash for item in asked if item.waiting_since in times and not item.is_unconfirmed)
+    chosen = frozenset(
+        item.short_hash for item in asked if is_chosen(item.waiting_since, times, unconfirmed=item.is_unconfirmed)
+    )
     guard = work.state.deletion_guard
     guard = guard.model_copy(update={"confirmed": tuple(sorted(chosen.union(guard.confirmed)))})
     work.state = work.state.model_copy(update={"deletion_guard": guard})
