@@ -10,6 +10,7 @@ from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.explain.view import View, read_view
 from kubectl_dns.objects import claims, followers, problems, zone_facts
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.problems.finding import find_problems
 from kubectl_dns.problems.model import ProblemList
 from kubectl_dns.terminal import manual, output
@@ -17,7 +18,7 @@ from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, Requ
 from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.names import API_VERSION, GROUP
-from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
 
 KINDS = {"providers", "recordsets", "zoneclasses", "zones", "zoneunits", "zoneunitslices"}
@@ -185,6 +186,10 @@ def records(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[
         message, hint = f"{some(said)}; {found.message}", "kubectl dns restore --dry-run"
         found = Finding("records", ExplanationResult.WAIT, message, "how-to/restore.md", hint)
     yield found
+    if full := [one for one in troubles.items if one.reason == Reason.QUOTA_EXCEEDED]:
+        teams = some(sorted({one.subject.namespace for one in full}))
+        message = f"RecordSets of {teams} wait. {full[0].subject}: {full[0].message}"
+        yield Finding("quotas", ExplanationResult.WAIT, f"{message} {QUOTA_REMEDY}", "how-to/many-teams.md")
     if troubles.unseen:
         yield Finding("unseen", ExplanationResult.UNKNOWN, " ".join(troubles.unseen))
 

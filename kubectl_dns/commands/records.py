@@ -25,7 +25,9 @@ from kubectl_dns.listings.filters import RecordFilter, matches
 from kubectl_dns.objects import inventory, members
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.terminal import output
+from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State
 
 if TYPE_CHECKING:
@@ -171,6 +173,8 @@ def _sum_up(
     output.say(
         f"{output.count(len(found.items), 'record set')} of {found.total} in {namespace or 'all namespaces'}{more}."
     )
+    if full := dict.fromkeys(one.summary.message for one in found.items if one.problem == Reason.QUOTA_EXCEEDED):
+        _say_all([*full, QUOTA_REMEDY])
     if problems and (causes := _causes(found.items)):
         output.say(f"Waiting for: {causes}. To see who can act: kubectl dns explain NAME")
     if number := sum(bool(one.unclaimed) for one in found.items):

@@ -270,7 +270,9 @@ def _json(rows: Sequence[Row], code: ExitCode | None, waited: int) -> Document:
 def _print(rows: Sequence[Row], code: ExitCode | None) -> None:
     for one in rows:
         output.line(f"{one.label}: ", output.Sign(one.state or "absent"), f", {one.message}" if one.message else "")
-    if code is ExitCode.NO:
+    if code is ExitCode.NO and all(one.reason == Reason.QUOTA_EXCEEDED for one in rows if one.state in FINAL):
+        output.say(problems.QUOTA_REMEDY)
+    elif code is ExitCode.NO:
         output.say("Waiting does not help. Run kubectl dns explain to see who can act.")
     elif code is None:
         output.say("Timed out; it may still succeed.")

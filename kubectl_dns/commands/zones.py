@@ -41,7 +41,8 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
             found = _read_problems(cluster, namespace_of(connection), namespace, listed, ask=ask)
             listed = zones.with_problems(listed, found)
     if shape == "json":
-        lists = {"items": [one.as_json() for one in listed], "grants": [one.spec for one in granted]}
+        specs = [one.spec | ({"quota": one.quota.fields} if one.quota.fields else {}) for one in granted]
+        lists = {"items": [one.as_json() for one in listed], "grants": specs}
         lists |= {"problems": [one.as_json() for one in found.items]}
         output.document("ZoneList", {**lists, "unseen": found.unseen, "namespaces": [namespace or "*"]})
         return
@@ -53,6 +54,7 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
         for grant in granted:
             for text in grants.describe_missing_labels(grant.spec):
                 output.say(f"{'/'.join(grant.key)}: {text}.")
+        _say_quotas([*listed, *granted])
         _say_followers(listed, granted)
         _say_problems(found, listed, namespace)
     if granted and not listed:
@@ -94,6 +96,12 @@ def _tables(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:
         output.line()
     if granted:
         output.table(GRANT_HEAD, (_grant_row(grant, rule) for grant in granted for rule in grant.rules))
+
+
+def _say_quotas(found: Sequence[ListedZone | Grant]) -> None:
+    for one in found:
+        for line in one.quota.lines:
+            output.say(f"{'/'.join(one.key)}: {line}")
 
 
 def _say_followers(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:

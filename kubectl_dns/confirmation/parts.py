@@ -11,6 +11,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.keeping import release, selection
 from kubectl_dns.objects import claims, ledgers, unclaimed, waiting
 from kubectl_dns.objects.choices import NEEDS_LEDGER, Only
+from kubectl_dns.objects.claimed_record import UNGUARDED
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -53,7 +54,7 @@ def read_part(cluster: Cluster, zone: Document, only: Only, token: str, *, relea
         hint = "A token works once, and restored deletions cannot be chosen. To list all deletions, leave out --only."
         raise CommandError("no held or waiting deletion matches --only", hint, code=ExitCode.NO)
     rest = shown.keys() - confirmed.keys() if releases and ledger.holds_deletions else set()
-    released = {id_: shown[id_] for id_ in rest if waiting.since(shown[id_]) not in earlier}
+    released = {id_: shown[id_] for id_ in rest if not shown[id_].get(UNGUARDED)}
     held = unclaimed.find_held(ledger) - {claims.key_of(one) for one in (confirmed | released).values()}
     ended = ended_waits(annotations.get(END_DELAY_ANNOTATION, "")).values()
     newest = max((cluster.now(), *map(waiting.since, every.values()), *earlier, *ended))

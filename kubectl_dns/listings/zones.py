@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, followers, grants, inventory, problems, zone_facts
+from kubectl_dns.objects import claims, followers, grants, inventory, ledgers, problems, quotas, zone_facts
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.problems.model import ProblemList
@@ -40,6 +40,7 @@ class Grant:
     visibility: str
     rules: Sequence[Rule]
     spec: Document
+    quota: quotas.QuotaUse
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +68,7 @@ class ListedZone:
     held: int
     held_namespaces: str
     waiting: int
+    quota: quotas.QuotaUse
     dnssec: zone_facts.ZoneSigning | None
     """None if its signing is not watched."""
     following: followers.Progress | None = None
@@ -104,6 +106,7 @@ class ListedZone:
             "notices": self.notices,
             "unmanaged": self.unmanaged,
             "problems": self.problems,
+            "quotas": self.quota.fields,
         }
 
 
@@ -116,7 +119,7 @@ def read(cluster: Cluster, namespace: str, *, ask: bool = False) -> list[ListedZ
         if (key := claims.zone_of(claim)) in by_key:
             counts[key][problems.summary_of(claim, by_key[key]).state] += 1
     delegated = _delegated([one for one in zones if not zone_facts.is_private(one)]) if ask else {}
-    return [_listed(zone, counts[key], delegated.get(key)) for key, zone in by_key.items()]
+    return [_listed(cluster, zone, counts[key], delegated.get(key)) for key, zone in by_key.items()]
 
 
 def with_problems(zones: Sequence[ListedZone], found: ProblemList) -> list[ListedZone]:
@@ -127,14 +130,18 @@ def with_problems(zones: Sequence[ListedZone], found: ProblemList) -> list[Liste
 
 def granted(cluster: Cluster, namespace: str) -> list[Grant]:
     """Return what the Zones of other namespaces allow a namespace, by domain."""
+    specs = grants.granted(cluster, namespace)
+    own = claims.readable(cluster, "recordsets", [namespace]) if specs else []
+    uses = (quotas.describe_grant(namespace, spec, own) for spec in specs)
     return [
-        Grant(grants.zone_of(spec), spec["domainName"], spec.get("visibility", ""), _rules(spec), spec)
-        for spec in grants.granted(cluster, namespace)
+        Grant(grants.zone_of(spec), spec["domainName"], spec.get("visibility", ""), _rules(spec), spec, use)
+        for spec, use in zip(specs, uses, strict=True)
     ]
 
 
-def _listed(zone: Document, counts: Counter[State], delegated: bool | None) -> ListedZone:
+def _listed(cluster: Cluster, zone: Document, counts: Counter[State], delegated: bool | None) -> ListedZone:
     spec = zone["spec"]
+    ledger = ledgers.readable(cluster, claims.key_of(zone)) if spec.get("quotas") else None
     return ListedZone(
         key=claims.key_of(zone),
         domain=spec["domainName"],
@@ -154,6 +161,7 @@ def _listed(zone: Document, counts: Counter[State], delegated: bool | None) -> L
         held=zone_facts.held_deletions(zone),
         held_namespaces=zone_facts.sum_up_hold(zone),
         waiting=zone_facts.waiting_deletions(zone),
+        quota=quotas.describe_zone(zone, ledger) if spec.get("quotas") else quotas.QuotaUse(),
         dnssec=zone_facts.signing(zone),
         following=followers.progress(zone),
         unmanaged=inventory.count(zone),

@@ -13,6 +13,8 @@ UNCLAIMED = "unclaimed"
 KEPT, ORPHANED, WAITING = "kept", "orphaned", "waiting"
 UNMANAGED = "unmanaged"
 """The value of `unclaimed` for a record that only the provider has."""
+UNGUARDED = "unguarded"
+"""The field of a waiting record that no hold stops, because it is disposable or the Zone's owner has chosen it."""
 DUE_AT = "deletionDueAt"
 """The field of a waiting item, also in the form of a RecordSet."""
 

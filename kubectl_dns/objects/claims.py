@@ -96,11 +96,10 @@ def accepted(claim: Document) -> bool:
     return any(one["type"] == ConditionType.ACCEPTED and one["status"] == ConditionStatus.TRUE for one in conditions)
 
 
-def waits_for_quota(claim: Document) -> bool:
-    """Return True if a quota has refused a RecordSet, even if it was edited since."""
-    return any(
-        one.get("reason") == Reason.QUOTA_EXCEEDED for one in (claim.get("status") or {}).get("conditions") or ()
-    )
+def read_quota_refusal(claim: Document) -> str:
+    """Return the message with which a quota has refused any generation of a RecordSet, or ""."""
+    conditions = (claim.get("status") or {}).get("conditions") or ()
+    return next((one["message"] for one in conditions if one.get("reason") == Reason.QUOTA_EXCEEDED), "")
 
 
 def is_preview(claim: Document) -> bool:
@@ -116,7 +115,7 @@ def has_tokens(claim: Document) -> bool:
 
 def has_name(claim: Document) -> bool:
     """Return True if a RecordSet owns its name. It stays the owner if an edit or a new policy gets it refused."""
-    if is_preview(claim):
+    if is_preview(claim) or read_quota_refusal(claim):
         return False
     return has_finalizer(claim) or accepted(claim)
 

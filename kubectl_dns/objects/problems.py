@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.objects import zone_facts
-from kubectl_dns.objects.claimed_record import ORPHANED, UNCLAIMED
+from kubectl_dns.objects.claimed_record import ORPHANED, UNCLAIMED, UNGUARDED
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
@@ -35,6 +35,7 @@ NOT_AT_PROVIDER = {
     Reason.EXTERNAL_RESOURCE_NOT_MARKED,
 }
 """Reasons with which a RecordSet may never have had its record."""
+QUOTA_REMEDY = "The team can delete RecordSets, or the Zone's owner can raise the quota."
 _NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY}
 
 
@@ -95,14 +96,14 @@ def summary_of(claim: Claim, zone: zone_facts.Zone | None) -> Summary:
         return programmed
     if zone is None or RECORDSET_FINALIZER not in (claim["metadata"].get("finalizers") or ()):
         return summary
-    return _held_by(zone) or summary
+    return _held_by(zone, claim) or summary
 
 
-def _held_by(zone: zone_facts.Zone) -> Summary | None:
+def _held_by(zone: zone_facts.Zone, claim: Claim) -> Summary | None:
     if zone_facts.is_paused(zone):
         message = "The deletion waits, because the Zone is paused."
         return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, message, waits_for=WaitCause.RESUME)
-    if zone_facts.held_deletions(zone):
+    if zone_facts.held_deletions(zone) and not claim.get(UNGUARDED):
         message = "The deletion waits until the Zone's owner confirms it."
         return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, message, waits_for=WaitCause.CONFIRMATION)
     return None

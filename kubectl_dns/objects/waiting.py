@@ -4,10 +4,10 @@ from collections.abc import Iterable
 from datetime import datetime
 
 from kubectl_dns.objects import claims, ledgers, members
-from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, WAITING
+from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, UNGUARDED, WAITING
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger
-from libdnsapi.api._chosen_deletions import read_choices
+from libdnsapi.api._chosen_deletions import is_chosen, read_choices
 from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of, successor_of
 from libdnsapi.api._waits import WAITS, WaitCause, delayed_for
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
@@ -59,8 +59,14 @@ def of_item(ledger: Ledger, item: Document, entry: Document) -> Document:
     """Return an item with a delay as a deleted RecordSet."""
     claim, due = ledger.as_claim(item), ledgers.due_at(item)
     said, waits_for = ledgers.programmed(entry), entry.get("waitsFor")
-    if cause := _cause(ledger, item):
-        said = _programmed(cause, due, f"RecordSet {fields_of(item).replaced_by}")
+    fields, choices = fields_of(item), read_choices(ledgers.annotations(ledger.unit))
+    chosen = is_chosen(fields.waiting_since, choices, unconfirmed=fields.is_unconfirmed)
+    if chosen and fields.skips_delay:  # a confirmation leaves the stored deadline as it is
+        due = min(due, ledgers.due_at({DUE_AT: item["waitingSince"]}))
+    is_guarded = fields.is_unconfirmed or "deletionTimestamp" in ledger.unit["metadata"]
+    claim[UNGUARDED] = chosen or (bool(item.get("disposable")) and not is_guarded)
+    if cause := _cause(item, held=ledger.holds_deletions and not claim[UNGUARDED]):
+        said = _programmed(cause, due, f"RecordSet {fields.replaced_by}")
         waits_for = {"cause": cause.value, "needsPerson": WAITS[cause].needs_person}
     claim["metadata"]["deletionTimestamp"] = item.get("waitingSince", due)
     claim["spec"]["provider"] = ledger.unit["spec"]["provider"]
@@ -100,11 +106,10 @@ def _programmed(cause: str, due: str, successor: str) -> Document:
     return said | {"reason": Reason.PROVIDER_CHANGE_DEFERRED.value, "message": message}
 
 
-def _cause(ledger: Ledger, item: Document) -> WaitCause | None:
-    is_chosen = fields_of(item).waiting_since in read_choices(ledgers.annotations(ledger.unit))
+def _cause(item: Document, *, held: bool) -> WaitCause | None:
     return delayed_for(
         unconfirmed=ledgers.is_unconfirmed(item),
         requested=state_of(item) is ItemState.DELETING,
         replaced=successor_of(item) is not None,
-        held=ledger.holds_deletions and not is_chosen,
+        held=held,
     )

@@ -16,6 +16,7 @@ from kubectl_dns.plans import (
     other_kinds,
     owners,
     protection,
+    quotas,
     rules,
     signing,
     targets,
@@ -91,6 +92,7 @@ def _together(
 ) -> tuple[list[PlannedChange], list[str]]:
     """Evaluate how the changes affect each other."""
     owned = owners.judged(children.judged(found, domains, around), pairs, around)
+    owned = quotas.judge_changes(owned, pairs, around)
     noted = targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
     noted, notes = protection.noted(noted, pairs, around)
     return signing.noted(noted, domains, around), notes

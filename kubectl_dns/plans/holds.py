@@ -6,7 +6,7 @@ from datetime import datetime
 
 from kubectl_dns.client.cluster import conditions
 from kubectl_dns.objects import claims, members, zone_facts
-from kubectl_dns.objects.claimed_record import DUE_AT
+from kubectl_dns.objects.claimed_record import DUE_AT, UNGUARDED
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.plans import forms
@@ -14,6 +14,7 @@ from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.surroundings import Surroundings
 from kubectl_dns.terminal.output import count
 from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
+from libdnsapi.api._transitions import guard
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, ZoneUnit
 from libdnsapi.api.reasons import Reason
@@ -40,6 +41,13 @@ def has_record(change: PlannedChange, around: Surroundings) -> bool:
     return not forms.problems("RecordSet", change.stored) and not claims.is_preview(change.stored)
 
 
+def is_new(change: PlannedChange, around: Surroundings) -> bool:
+    """Return True if a RecordSet asks for a record that it does not have yet."""
+    return bool(change.place and change.after) and not (
+        has_record(change, around) or claims.is_preview({"spec": change.after})
+    )
+
+
 def is_settled(change: PlannedChange, around: Surroundings) -> bool:
     """Return True if a RecordSet is accepted, has its record, and the plan leaves it alone."""
     is_accepted = not around.is_online or claims.accepted(change.stored or {})
@@ -63,11 +71,14 @@ def notes(
     """
     key, waiting = claims.key_of(zone), [one[DUE_AT] for one in lost if DUE_AT in one]
     name, ledger = "/".join(key), around.ledger(key)
-    if len(lost) > len(waiting) and (verb := _holds(zone, own, lost, around)):
+    disposable = {one.key[1:] for one in own if one.is_disposable}
+    lost = [one for one in lost if not one.get(UNGUARDED) and claims.key_of(one) not in disposable]
+    held = sum(DUE_AT in one for one in lost)
+    if len(lost) > held and (verb := _holds(zone, own, lost, around)):
         yield f"Zone {name} {verb} hold {count(len(lost), 'deletion')} until its owner runs: kubectl dns confirm {name}"
     if waiting:
         due = f", due from {min(waiting)}" if zone_facts.is_protected(zone) else ""
-        when = ", held" if zone_facts.held_deletions(zone) else due
+        when = f", {f'{held} ' * (held < len(waiting))}held" if held and zone_facts.held_deletions(zone) else due
         yield f"Zone {name} has {count(len(waiting), 'waiting record set')}{when}: kubectl dns records -A"
     elif ledger is None and (number := zone_facts.waiting_deletions(zone)):
         yield f"Zone {name} has {count(number, 'waiting record set')} that you may not read. New names may wait."
@@ -91,5 +102,6 @@ def _is_too_small(ledger: Ledger, lost: Sequence[Document], now: datetime) -> bo
     states = ((item, (entry.get("provider") or {}).get("state") or {}) for item, entry in ledger.pairs())
     marked = (item for item, state in states if state.keys() - {REJECTED_KEY})
     published = [RecordSetItem.model_validate(item) for item in marked]
-    going = (one for one in published if (one.name, one.type.value, one.set_identifier or "") in places)
-    return would_hold(ZoneUnit.model_validate(ledger.unit), published, going, now)
+    # A lost record can still have the mark that this plan takes away.
+    going = [guard(one) for one in published if (one.name, one.type.value, one.set_identifier or "") in places]
+    return would_hold(ZoneUnit.model_validate(ledger.unit), [*published, *going], going, now)

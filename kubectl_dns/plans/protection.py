@@ -62,7 +62,7 @@ class _ProtectedZone:
         for one in own:
             for blocker in one.waits_for:
                 self._note_wait(one.key, blocker, by_name[place_of(*blocker)[1]])
-            if one.place and one.after and _is_new(one, around):
+            if one.place and one.after and holds.is_new(one, around):
                 olds = () if one.waits_for else by_name[one.place[1]]
                 taken.update(id(old) for old in self._enter((one.key, one.after), olds) if DUE_AT in old)
             elif one.after and one.after.get("adoption") != (one.before or {}).get("adoption"):
@@ -128,10 +128,6 @@ def _record(old: Document) -> str:
 
 def _is_forbidden(key: ZoneKey, around: Surroundings) -> bool:
     return around.is_online and all(map(is_object_name, key)) and around.stored(("Zone", *key)) is Absent.UNKNOWN
-
-
-def _is_new(change: PlannedChange, around: Surroundings) -> bool:
-    return not holds.has_record(change, around) and not claims.is_preview({"spec": change.after})
 
 
 def _is_equal(old: Document, spec: Document) -> bool:

@@ -61,8 +61,8 @@ def stored_verdict(change: PlannedChange) -> Preview | None:
         return None
     if accepted["reason"] == Reason.RECORD_SET_CONFLICT:
         return Preview(conflict=accepted["message"])
-    if waits_for_child(stored):
-        return Preview()  # the plan may bring that Zone
+    if waits_for_child(stored) or accepted["reason"] == Reason.QUOTA_EXCEEDED:
+        return Preview()  # the plan may bring that Zone, or make room
     if accepted["status"] == ConditionStatus.FALSE or accepted["reason"] == Reason.ZONE_NOT_RESOLVED:
         return Preview((accepted["message"],))
     return Preview() if accepted["status"] == ConditionStatus.TRUE else None

@@ -14,7 +14,7 @@ from kubectl_dns.plans.surroundings import NamespaceLabels, Surroundings
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSetSpec
-from libdnsapi.api.dns.zone import AllowedRecordSetsRule, ZoneSpec
+from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Quota, ZoneSpec
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.selectors import LabelSelector
@@ -160,7 +160,7 @@ def _in_zone(change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, arou
         if meant and not policy_refusal(_at_best(rules, labels), labels.known, meant, content.type, namespace):
             return change.refused(f"{refusal}.").noted(*name_advice(content, zone.domain_name))
         return change.refused(f"{refusal}. The owner of Zone {key} can add a rule for it to spec.allowedRecordSets.")
-    certain = [rule for rule in rules if _is_decided(rule, labels)]
+    certain = [rule for rule in rules if is_decided(rule, labels)]
     doubt = policy_refusal(certain, labels.known, content.name, content.type, namespace)
     return _unseen(change, around) if doubt else change
 
@@ -173,14 +173,15 @@ def _at_best(rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels) ->
 
     for given in rules:
         rule = given.model_copy(update={"records": tuple(fill_entry(one, assume_value) for one in given.records)})
-        if _is_decided(rule, labels):
+        if is_decided(rule, labels):
             yield rule
         else:
             selecting = rule.namespaces.model_copy(update={"selector": LabelSelector(match_labels=dict(labels.known))})
             yield rule.model_copy(update={"namespaces": selecting})
 
 
-def _is_decided(rule: AllowedRecordSetsRule, labels: NamespaceLabels) -> bool:
+def is_decided(rule: AllowedRecordSetsRule | Quota, labels: NamespaceLabels) -> bool:
+    """Return True if all labels that a selector asks for are known."""
     selector = rule.namespaces.selector
     asked = {*selector.match_labels, *(one.key for one in selector.match_expressions)}
     return labels.complete or asked <= labels.known.keys()

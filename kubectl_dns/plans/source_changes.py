@@ -50,6 +50,7 @@ class Draft:
             notes = (f"{change.entry}: {note}" if change.entry else note for note in found.notes)
             change = replace(change, verdict=found.verdict, needs_care=change.needs_care or found.needs_care)
             is_undone = bool(found.notes) and self.manifest is None
+            change = replace(change, is_disposable=found.is_disposable)
             change = change.noted(*notes, *[_COMES_BACK.format(change.key[0])] * is_undone)
         if self.may_be_unread and change.verdict is not PlanVerdict.ACCEPTED:
             return replace(change.untried(), action=PlannedAction.NONE).warned(_IF_READ, *change.notes)

@@ -7,7 +7,7 @@ from enum import Enum, auto
 from functools import cache
 
 from kubectl_dns.client.cluster import DNS, Cluster
-from kubectl_dns.objects import claims, ledgers, unclaimed, waiting, zone_facts
+from kubectl_dns.objects import claims, grants, ledgers, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import forms
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
@@ -95,6 +95,10 @@ class Surroundings:
             if self.sees_all:
                 return
 
+    def grants(self, namespace: str) -> Sequence[Document]:
+        """Return a namespace's ZoneGrants, if they may be read."""
+        return (self._cluster and grants.read(self._cluster, namespace)) or ()
+
     def protected_zone(self, key: ZoneKey) -> Document | None:
         """Return a Zone as it is after the plan, if it is known to be protected then."""
         zone = self.zone(key)
@@ -116,9 +120,9 @@ class Surroundings:
         return claims.domains(claims.readable(self._cluster, "zones", [namespace])) if self._cluster else {}
 
     def _ledger(self, key: ZoneKey) -> ledgers.Ledger | None:
-        """Return a ledger that can have records of deleted RecordSets, if it may be read."""
+        """Return a ledger that can have records of deleted RecordSets or has quotas, if it may be read."""
         zone = self.zone(key) if self._cluster else None
-        is_needed = zone is not None and (zone_facts.is_protected(zone) or zone_facts.waiting_deletions(zone))
+        is_needed = zone is not None and (zone_facts.delays_deletions(zone) or zone["spec"].get("quotas"))
         return ledgers.readable(self._cluster, key) if self._cluster and is_needed else None
 
     def _waiting(self, key: ZoneKey) -> Sequence[Document]:

@@ -35,7 +35,8 @@ NOT_HERE = re.compile(r"\b(NAME|TOKEN|dns.restore|filename.manifests|port-forwar
 ON_THE_STACK = frozenset([*commands(HOW_TO / "migrate.md", "From ExternalDNS"), *commands(HOW_TO / "history.md")])
 ON_THE_STACK |= frozenset(commands(first_zone.PAGE, "Check it as the team"))
 ON_THE_STACK |= frozenset(commands(HOW_TO / "dnsendpoints.md"))
-"""The end-to-end suite and the tutorial's test type these."""
+ON_THE_STACK |= frozenset(commands(HOW_TO / "many-teams.md", "Keep teams from hurting each other"))
+"""The end-to-end suite and the tests of the tutorial and of the guide for many teams type these."""
 WITH_FOLLOWERS = {HOW_TO / "followers.md", HOW_TO / "change-providers.md"}
 """These pages need controllers. `e2e/followers/test_guides.py` types them, and compares the output."""
 NAMED_FILE = re.compile(r"```yaml\n(# (\S+\.yaml)\n.*?)```", re.DOTALL)

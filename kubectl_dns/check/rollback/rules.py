@@ -74,7 +74,7 @@ def of_record_set(claim: Document) -> Hazards:
     """Return the rollback hazards of a RecordSet."""
     spec, noted = claim["spec"], annotations(claim)
     return {
-        Hazard.WAITS_FOR_QUOTA: claims.waits_for_quota(claim),
+        Hazard.WAITS_FOR_QUOTA: claims.read_quota_refusal(claim),
         Hazard.CERTIFICATES: names.ACME_CHALLENGE_LABEL in claim["metadata"].get("labels", {}),
         Hazard.DELETION: "deletionTimestamp" in claim["metadata"],
         Hazard.WILDCARD_COPY: is_wildcard_copy(claim["metadata"].get("labels", {})),

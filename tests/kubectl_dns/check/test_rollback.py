@@ -96,7 +96,9 @@ PLACEHOLDER = (
     ],
 )
 QUOTAS = ("warn quotas", [changed(PUBLIC, spec__quotas=[{"name": "teams", "total": 1}])])
-REFUSED = claim("late", status__conditions=[{"type": "Accepted", "status": "False", "reason": "QuotaExceeded"}])
+REFUSED = claim(
+    "late", status__conditions=[{"type": "Accepted", "status": "False", "reason": "QuotaExceeded", "message": "Full."}]
+)
 WAITS_FOR_QUOTA = ("fail waits-for-quota", [REFUSED, claim("early")])
 RETIRED_KEYS = ("warn retired-keys", [changed(zone("signed"), spec__dnssec={"retiredKeys": [21167]})])
 IN_PIPELINE = "fail follower-in-pipeline, warn follower"

@@ -37,6 +37,8 @@ class Terminal(Cluster):
     def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
         del content_type
         namespace, plural, name, status = _PATH.fullmatch(path).groups("")
+        if plural not in _KINDS:
+            raise RequestError(f"{plural} are not served", NOT_FOUND)
         world, api, kind, key = self._world, self._world.api, _KINDS[plural], ObjectKey(namespace, name)
         if method == "GET" and not name:
             items = [api.read(kind, each) for each in api.keys(kind) if namespace in ("", each.namespace)]

@@ -1,0 +1,67 @@
+"""Counts what takes room in a Zone's quotas: from the ledger for its owner, from a team's own objects for the team."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from kubectl_dns.objects import claims, grants, waiting
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.terminal.output import count
+
+LARGEST = 5
+
+
+@dataclass(frozen=True, slots=True)
+class QuotaUse:
+    """The same values as sentences for people and as fields for scripts."""
+
+    lines: Sequence[str] = ()
+    fields: Document | None = None
+
+
+def list_counted(ledger: Ledger) -> list[Document]:
+    """Return the items that quotas count, as RecordSets. Challenges have their own allowance."""
+    found = (ledger.as_claim(item) for item, _ in ledger.pairs() if not item.get("acmeTokens"))
+    return [one for one in found if not claims.is_preview(one)]
+
+
+def list_visible(record_sets: Sequence[Document], granted: Iterable[Document]) -> list[Document]:
+    """Return the counted records among a Zone's RecordSets and ZoneGrants. Only the ledger shows kept ones."""
+    found = [
+        one for one in record_sets if claims.has_name(one) and not (claims.has_tokens(one) or claims.has_no_ds(one))
+    ]
+    for grant in granted:
+        nameless = {"metadata": grant["metadata"] | {"deletionTimestamp": ""}, "spec": {"name": ""}}
+        found += waiting.beside(record_sets, waiting.of_grant(grant))
+        found += [nameless] * grant["spec"].get("deletions", {}).get("omitted", 0)
+    return found
+
+
+def describe_zone(zone: Document, ledger: Ledger | None) -> QuotaUse:
+    """Return a Zone's quotas with their use, and the namespaces that have the most record sets."""
+    counted, lines, entries = list_counted(ledger) if ledger else [], [], []
+    totals = Counter(name for one in counted for name in one["spec"].get("quotas", ()))
+    for quota in zone["spec"]["quotas"]:
+        used = totals[quota["name"]] if ledger and "total" in quota else None
+        parts = [f"{quota.get('perNamespace')} per namespace"] * ("perNamespace" in quota)
+        parts += [f"{used} of " * (used is not None) + f"{quota.get('total')} in total"] * ("total" in quota)
+        parts += ["disposable"] * bool(quota.get("disposable"))
+        lines.append(f"Quota {quota['name']}: {', '.join(parts) or 'no limit'}.")
+        entries.append(quota | {"used": used})
+    largest = dict(Counter(sorted(one["metadata"]["namespace"] for one in counted)).most_common(LARGEST))
+    named = ", ".join(f"{name} ({number})" for name, number in largest.items()) or "none"
+    lines.append(f"Most record sets: {named}." if ledger else "Only the ledger (ZoneUnits) shows the use of quotas.")
+    return QuotaUse(lines, {"entries": entries, "largest": largest if ledger else None})
+
+
+def describe_grant(namespace: str, spec: Document, record_sets: Iterable[Document]) -> QuotaUse:
+    """Return a team's limit and its own count. Only a refused RecordSet tells it that a total is full."""
+    own = [one for one in record_sets if claims.zone_of(one) == grants.zone_of(spec)]
+    limit, refusals = spec.get("recordSetLimit"), Counter(filter(None, map(claims.read_quota_refusal, own)))
+    if limit is None and not refusals:
+        return QuotaUse()
+    used = len(list_visible(own, [{"metadata": {"namespace": namespace, "name": ""}, "spec": spec}]))
+    lines = [] if limit is None else [f"{namespace} uses {used} of {count(limit, 'record set')}."]
+    lines += (f"{count(number, 'RecordSet waits', 'RecordSets wait')}. {text}" for text, number in refusals.items())
+    return QuotaUse(lines, {"limit": limit, "used": used, "refused": refusals.total()})

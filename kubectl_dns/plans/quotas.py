@@ -1,0 +1,167 @@
+"""Says which new records a Zone's quotas refuse, and what an edit of the quotas does."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from kubectl_dns.objects import claims, grants, ledgers, problems, quotas
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.plans import holds, rules
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange
+from kubectl_dns.plans.pairs import PairRules
+from kubectl_dns.plans.surroundings import Surroundings
+from kubectl_dns.terminal.output import count
+from libdnsapi.api._lifecycle import ItemState, state_of
+from libdnsapi.api.dns.zone import Quota
+from libdnsapi.dns._quotas import Limit, describe_full_limit, list_limits, select_quotas
+
+WAITS = "A quota is full, so it waits until deleted records are gone."
+MAY_ADOPT = "It can pass if the record that it adopts exists."
+ONLY_NEW = "No existing record becomes disposable."
+_LEFT_OVER = {ItemState.KEPT, ItemState.RESERVED, ItemState.ORPHANED}
+_UNSEEN = Limit("total", "", 0)
+
+
+def judge_changes(changes: Sequence[PlannedChange], pairs: PairRules, around: Surroundings) -> list[PlannedChange]:
+    """Refuse the new records that have no room, and mark the deletions of disposable ones."""
+    result, by_zone = {one.key: one for one in changes}, defaultdict[ZoneKey, list[PlannedChange]](list)
+    for one in (one for one in changes if not one.is_refused and (one.place or one.key[0] == "Zone")):
+        by_zone[one.place[0] if one.place else one.key[1:]].append(one)
+    for key, own in by_zone.items():
+        with suppress(ValueError):  # a later release has stored what these models cannot read
+            if any(
+                _edits_quotas(one) or holds.is_new(one, around) or one.action is PlannedAction.DELETE for one in own
+            ):
+                result |= {one.key: one for one in _Room(key, own, around).judge(pairs)}
+    return list(result.values())
+
+
+def _edits_quotas(one: PlannedChange) -> bool:
+    return bool(one.before and one.after and one.before.get("quotas") != one.after.get("quotas"))
+
+
+def _take_room(needed: Sequence[Limit], used: Counter[Limit], spec: Document) -> Limit | None:
+    """Count a new record, or return a limit that is full. An adoption that cannot create a record always passes."""
+    only_adopts = spec.get("adoption") and spec["adoption"].get("whenMissing") != "Create"
+    full = next((limit for limit in needed if used[limit] >= limit.most and not only_adopts), None)
+    used.update(() if full else needed)
+    return full
+
+
+class _Room:
+    """One Zone's limits as they are after the plan, and the records in them."""
+
+    def __init__(self, key: ZoneKey, own: Sequence[PlannedChange], around: Surroundings) -> None:
+        self._key, self._around, self._zone = key, around, around.zone(key)
+        self._changes = {one.key[1:]: one for one in own if one.place}
+        self._edit = next(filter(_edits_quotas, own), None)
+        self._quotas = [Quota.model_validate(one) for one in (self._zone or {}).get("spec", {}).get("quotas") or ()]
+        self._limits: dict[str, tuple[Limit, ...]] = {}
+        self._unseen: dict[str, str] = {}
+        """Core's message for each namespace that has met a limit which the user cannot see."""
+
+    def judge(self, pairs: PairRules) -> Iterator[PlannedChange]:
+        """Yield the changes that quotas concern."""
+        if self._zone and not (self._quotas or self._edit):
+            return
+        counted, refused = self._read()
+        used = Counter(limit for one in counted for limit in self._find_limits(one))
+        over = [limit for limit, number in used.items() if number > limit.most]
+        for old in counted:
+            if (change := self._changes.get(claims.key_of(old))) and not change.after and self._is_disposable(old):
+                yield replace(change, is_disposable=True)
+        free = defaultdict[str, list[Document]](list)
+        for old in (one for one in counted if self._is_going(one) or state_of(one["spec"]) in _LEFT_OVER):
+            free[old["spec"]["name"]].append(old)
+        specs = {claims.key_of(one): one["spec"] for one in refused if not self._is_going(one)}
+        waited = set(specs)
+        specs |= {key: one.after for key, one in self._changes.items() if holds.is_new(one, self._around)}
+        needed = {key: self._find_needed(key, spec, free[spec["name"]], pairs) for key, spec in specs.items()}
+        late = [key for key in specs if _take_room(needed[key], used, specs[key])]
+        going = (old for olds in free.values() for old in olds if self._is_going(old))
+        used.subtract(limit for old in going for limit in self._find_limits(old))
+        full = {key: _take_room(needed[key], used, specs[key]) for key in late}
+        yield from (self._refuse(self._changes[key], full[key]) for key in late if key in self._changes)
+        if self._edit:
+            yield self._edit.noted(*self._describe_edit(over, sum(not full.get(key) for key in waited)))
+
+    def _read(self) -> tuple[list[Document], list[Document]]:
+        """Find the limits. Return the counted records, and the RecordSets that wait for room, the oldest first."""
+        around, teams = self._around, {namespace for namespace, _ in self._changes}
+        stored = [one for one in around.all_record_sets(teams or self._key[:1]) if claims.zone_of(one) == self._key]
+        refused = [one for one in stored if claims.read_quota_refusal(one) and not claims.has_tokens(one)]
+        ledger = around.ledger(self._key)
+        unknown = (team for team in teams if not ledger or self._select_quotas(team) is None)
+        found = (grant for team in unknown for grant in around.grants(team))
+        granted = {one["metadata"]["namespace"]: one for one in found if grants.zone_of(one["spec"]) == self._key}
+        counted = quotas.list_counted(ledger) if ledger else quotas.list_visible(stored, granted.values())
+        if not around.is_online:
+            counted = [one.stored for one in self._changes.values() if one.stored and holds.has_record(one, around)]
+        sizes = Counter(one["metadata"]["namespace"] for one in counted)
+        said = {one["metadata"]["namespace"]: claims.read_quota_refusal(one) for one in refused}
+        # Items name the totals that count them, so the labels of other namespaces matter only if those can change.
+        for team in {*teams, *said, *(one for one in sizes if self._edit or not ledger or around.has_manifest(one))}:
+            selected = self._select_quotas(team)
+            if selected is not None:
+                self._limits[team] = list_limits(selected, team)
+            elif (most := granted.get(team, {}).get("spec", {}).get("recordSetLimit")) is not None:
+                self._limits[team] = (Limit("namespace", team, most),)
+            is_exact = selected is not None and (ledger or self._edit)
+            if team in said and not is_exact and all(sizes[team] < one.most for one in self._limits.get(team, ())):
+                self._unseen[team] = said[team]
+        return counted, sorted(refused, key=lambda one: one["metadata"].get("creationTimestamp", ""))
+
+    def _select_quotas(self, namespace: str) -> list[Quota] | None:
+        """Return a namespace's quotas, or None if the Zone or a label is unknown."""
+        if self._zone is None:
+            return None
+        labels = self._around.labels(namespace)
+        is_known = all(rules.is_decided(one, labels) for one in self._quotas)
+        return select_quotas(self._quotas, self._key[0], namespace, labels.known) if is_known else None
+
+    def _find_limits(self, claim: Document) -> tuple[Limit, ...]:
+        if (namespace := claim["metadata"]["namespace"]) in self._limits:
+            return self._limits[namespace]
+        return list_limits([one for one in self._quotas if one.name in claim["spec"].get("quotas", ())], namespace)
+
+    def _is_going(self, old: Document) -> bool:
+        change = self._changes.get(claims.key_of(old))
+        is_deleted = "deletionTimestamp" in old["metadata"] or ledgers.is_deleted(old["spec"])
+        return is_deleted or (change is not None and change.action is PlannedAction.DELETE)
+
+    def _is_disposable(self, old: Document) -> bool:
+        """Return True if a record has the mark, and keeps it. Without the ledger, unchanged labels suggest it."""
+        namespace = old["metadata"]["namespace"]
+        if (selected := self._select_quotas(namespace)) is not None and not any(one.disposable for one in selected):
+            return False
+        if self._around.ledger(self._key):
+            return bool(old["spec"].get("disposable"))
+        return bool(selected) and not (
+            self._edit or "adoption" in old["spec"] or self._around.labels(namespace).changed
+        )
+
+    def _find_needed(self, key: ZoneKey, spec: Document, free: list[Document], pairs: PairRules) -> list[Limit]:
+        """Return the limits in which a record needs a place. It takes its predecessor out of `free`."""
+        needed, new = self._limits.get(key[0], ()), (("RecordSet", *key), spec)
+        for old in free:
+            other = ("RecordSet", *claims.key_of(old)), old["spec"] | {"provider": spec["provider"]}
+            if pairs.exclude(self._key, other, new):
+                free.remove(old)
+                return [limit for limit in needed if limit not in self._find_limits(old)]
+        return [*[_UNSEEN] * (key[0] in self._unseen), *needed]
+
+    def _refuse(self, change: PlannedChange, full: Limit | None) -> PlannedChange:
+        if full is None:
+            return change.warned(WAITS)
+        text = self._unseen[change.key[1]] if full is _UNSEEN else describe_full_limit(full, "/".join(self._key))
+        return change.refused(text, problems.QUOTA_REMEDY, *[MAY_ADOPT] * ("adoption" in (change.after or ())))
+
+    def _describe_edit(self, over: Sequence[Limit], entering: int) -> Iterator[str]:
+        if over:
+            named = ", ".join(f"{one.kind} {one.name}" for one in over[: quotas.LARGEST])
+            yield f"{count(len(over), 'limit is', 'limits are')} exceeded ({named}). Records stay, and new ones wait."
+        if entering:
+            yield f"It makes room for {count(entering, 'waiting RecordSet')}."
+        if any(one.disposable for one in self._quotas):
+            yield ONLY_NEW
