@@ -5,12 +5,12 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import NamedTuple
 
-from core_controller.zoneunit.quota_room import Limit, QuotaFacts, QuotaRoom, Request
+from core_controller.zoneunit.quota_room import QuotaFacts, QuotaRoom, Request
 from core_controller.zoneunit.snapshot import NameGroup, ObjectUsage
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import Namespace, ObjectKey
-from libdnsapi.dns._quotas import find_namespace_limit, select_quotas
+from libdnsapi.dns._quotas import Limit, list_limits, list_totals, select_quotas
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.runtime.store import Store
 
@@ -29,7 +29,7 @@ class QuotaCounts:
         self.quotas = zone.spec.quotas or ()
         self._home = zone.key.namespace
         self._namespaces = namespaces
-        self._totals = {one.name: Limit("total", one.name, one.total) for one in self.quotas if one.total is not None}
+        self._totals = list_totals(self.quotas)
         self._limits: dict[str, tuple[Limit, ...]] = {}
         self._objects: dict[LedgerRef, _ObjectCount] = {}
         self._used = Counter[Limit]()
@@ -93,7 +93,5 @@ class QuotaCounts:
     def _describe(self, namespaces: Collection[str]) -> QuotaFacts:
         for name in namespaces:
             if name not in self._limits and (found := self._namespaces.fitting(ObjectKey("", name))):
-                selected = select_quotas(self.quotas, self._home, name, found.metadata.labels)
-                own = () if (most := find_namespace_limit(selected)) is None else (Limit("namespace", name, most),)
-                self._limits[name] = (*own, *(self._totals[one.name] for one in selected if one.total is not None))
-        return QuotaFacts(tuple(self._totals.values()), {name: self._limits.get(name) for name in namespaces})
+                self._limits[name] = list_limits(select_quotas(self.quotas, self._home, name, labels), name)
+        return QuotaFacts(self._totals, {name: self._limits.get(name) for name in namespaces})

@@ -3,24 +3,17 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._quotas import Limit
 
 MAX_CHALLENGE_RECORDS = 300
 """For each namespace with a limit. It is enough for 60 Challenges at once, each with four copies of a wildcard."""
 MAX_EXCESS = 100
 """How far above a limit further successors still pass. It is enough for a whole routing group."""
-
-
-class Limit(NamedTuple):
-    """The most items of a namespace, or of all namespaces of the quota with this name."""
-
-    kind: Literal["namespace", "challenges", "total"]
-    name: str
-    most: int
 
 
 class Request(NamedTuple):

@@ -51,10 +51,7 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
             output.line("/".join(key))
     else:
         _tables(listed, granted)
-        for grant in granted:
-            for text in grants.describe_missing_labels(grant.spec):
-                output.say(f"{'/'.join(grant.key)}: {text}.")
-        _say_quotas([*listed, *granted])
+        _say_limits(listed, granted)
         _say_followers(listed, granted)
         _say_problems(found, listed, namespace)
     if granted and not listed:
@@ -98,10 +95,12 @@ def _tables(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:
         output.table(GRANT_HEAD, (_grant_row(grant, rule) for grant in granted for rule in grant.rules))
 
 
-def _say_quotas(found: Sequence[ListedZone | Grant]) -> None:
-    for one in found:
-        for line in one.quota.lines:
-            output.say(f"{'/'.join(one.key)}: {line}")
+def _say_limits(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:
+    lines = [(zone.key, text) for zone in listed for text in zone.quota.lines]
+    lines += ((grant.key, text) for grant in granted for text in grant.quota.lines)
+    lines += ((grant.key, f"{text}.") for grant in granted for text in grants.describe_missing_labels(grant.spec))
+    for key, text in lines:
+        output.say(f"{'/'.join(key)}: {text}")
 
 
 def _say_followers(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:

@@ -8,7 +8,7 @@ from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, UNGUARDED, WAI
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger
 from libdnsapi.api._chosen_deletions import is_chosen, read_choices
-from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of, successor_of
+from libdnsapi.api._lifecycle import delay_in, fields_of
 from libdnsapi.api._waits import WAITS, WaitCause, delayed_for
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
@@ -65,7 +65,9 @@ def of_item(ledger: Ledger, item: Document, entry: Document) -> Document:
         due = min(due, ledgers.due_at({DUE_AT: item["waitingSince"]}))
     is_guarded = fields.is_unconfirmed or "deletionTimestamp" in ledger.unit["metadata"]
     claim[UNGUARDED] = chosen or (bool(item.get("disposable")) and not is_guarded)
-    if cause := _cause(item, held=ledger.holds_deletions and not claim[UNGUARDED]):
+    held, replaced = ledger.holds_deletions and not claim[UNGUARDED], bool(fields.replaced_by)
+    requested = fields.deletion_requested
+    if cause := delayed_for(unconfirmed=fields.is_unconfirmed, requested=requested, replaced=replaced, held=held):
         said = _programmed(cause, due, f"RecordSet {fields.replaced_by}")
         waits_for = {"cause": cause.value, "needsPerson": WAITS[cause].needs_person}
     claim["metadata"]["deletionTimestamp"] = item.get("waitingSince", due)
@@ -104,12 +106,3 @@ def _programmed(cause: str, due: str, successor: str) -> Document:
     message = text.format(cause=cause, due=due, successor=successor)
     said = {"type": ConditionType.PROGRAMMED, "status": ConditionStatus.FALSE}
     return said | {"reason": Reason.PROVIDER_CHANGE_DEFERRED.value, "message": message}
-
-
-def _cause(item: Document, *, held: bool) -> WaitCause | None:
-    return delayed_for(
-        unconfirmed=ledgers.is_unconfirmed(item),
-        requested=state_of(item) is ItemState.DELETING,
-        replaced=successor_of(item) is not None,
-        held=held,
-    )

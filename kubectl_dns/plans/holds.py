@@ -43,9 +43,8 @@ def has_record(change: PlannedChange, around: Surroundings) -> bool:
 
 def is_new(change: PlannedChange, around: Surroundings) -> bool:
     """Return True if a RecordSet asks for a record that it does not have yet."""
-    return bool(change.place and change.after) and not (
-        has_record(change, around) or claims.is_preview({"spec": change.after})
-    )
+    is_asked = bool(change.place and change.after) and not claims.is_preview({"spec": change.after})
+    return is_asked and not has_record(change, around)
 
 
 def is_settled(change: PlannedChange, around: Surroundings) -> bool:
@@ -78,7 +77,9 @@ def notes(
         yield f"Zone {name} {verb} hold {count(len(lost), 'deletion')} until its owner runs: kubectl dns confirm {name}"
     if waiting:
         due = f", due from {min(waiting)}" if zone_facts.is_protected(zone) else ""
-        when = f", {f'{held} ' * (held < len(waiting))}held" if held and zone_facts.held_deletions(zone) else due
+        when = (
+            (f", {held} held" if held < len(waiting) else ", held") if held and zone_facts.held_deletions(zone) else due
+        )
         yield f"Zone {name} has {count(len(waiting), 'waiting record set')}{when}: kubectl dns records -A"
     elif ledger is None and (number := zone_facts.waiting_deletions(zone)):
         yield f"Zone {name} has {count(number, 'waiting record set')} that you may not read. New names may wait."

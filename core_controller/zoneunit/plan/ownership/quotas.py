@@ -12,7 +12,7 @@ from core_controller.zoneunit.plan.ownership.decisions import is_generated
 from core_controller.zoneunit.plan.ownership.items import newest_place, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors
-from core_controller.zoneunit.quota_room import MAX_EXCESS, Limit, Request
+from core_controller.zoneunit.quota_room import MAX_EXCESS, Request
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
@@ -21,16 +21,11 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 from libdnsapi.api.verdicts import refused, undecided
+from libdnsapi.dns._quotas import Limit, describe_full_limit
 from libdnsapi.dns.ownership import seniority
 
 AWAITS_COMPARISON = undecided(Reason.RECONCILING, "A quota is full. Checking whether the record to adopt exists.")
 _EXISTS = PREVIEW_REASONS - {Reason.WOULD_CREATE}
-_MESSAGES = {
-    "namespace": "This namespace has reached its quota of record sets in Zone {zone} (perNamespace: {most}).",
-    "challenges": "This namespace has reached its limit of {most} record sets for ACME challenges in Zone {zone}.",
-    "total": 'The quota "{name}" of Zone {zone} is full (total), and this namespace shares it.',
-}
-_EFFECT = " The record is published when there is room. Deleted records count until they are gone."
 
 
 def take_room(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> Verdict | None:
@@ -39,7 +34,7 @@ def take_room(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> Verdic
     if not (needed := _find_needed(name, facts, item)):
         return None
     full = name.room.take(Request(*seniority(claim.metadata.creation_timestamp, claim.key), item.name, needed))
-    texts = [_MESSAGES[one.kind].format(zone=claim.zone_key, **one._asdict()) + _EFFECT for one in full]
+    texts = [describe_full_limit(one, str(claim.zone_key)) for one in full]
     said = (one.message for one in claim.status.conditions if one.message in texts)  # a second full limit is no news
     return refused(Reason.QUOTA_EXCEEDED, next(said, texts[0])) if texts else None
 
