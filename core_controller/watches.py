@@ -21,6 +21,7 @@ from core_controller.zoneunit.neighbours import Neighbours
 from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.pacing.edits import EditCollector
 from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES
+from core_controller.zoneunit.plan.ownership.decisions import is_generated
 from core_controller.zoneunit.quota_counts import QuotaCounts
 from core_controller.zoneunit.reconciler import DirtyNames
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
@@ -93,7 +94,7 @@ class Mappers:
         old, new = change.old, change.new
         if old is not None and new is not None and self._is_own_write(old, new):
             return
-        if old is None and new is not None and RECORDSET_FINALIZER not in new.metadata.finalizers:
+        if old is None and new is not None and _awaits_admission(new):
             self.collector.add(new.key.namespace, new.zone_key, new.spec.name)
         elif old is not None and new is not None and _is_edit(old, new):
             self._edited(old, new)
@@ -249,6 +250,12 @@ class Mappers:
     def _all(self, unit: ObjectKey) -> None:
         self._dirty.mark_all(unit)
         self._enqueue(unit)
+
+
+def _awaits_admission(claim: RecordSet) -> bool:
+    """Return True for a new or refused RecordSet. In a bulk, the sources create theirs with the finalizer."""
+    is_new = is_generated(claim) and not claim.status.conditions and not claim.metadata.deleting
+    return is_new or RECORDSET_FINALIZER not in claim.metadata.finalizers
 
 
 def _is_edit(old: RecordSet, new: RecordSet) -> bool:

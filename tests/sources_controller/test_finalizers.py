@@ -61,7 +61,7 @@ async def test_only_a_bulk_begins_with_the_finalizer(world: World, names: int, t
         {"quotas": [{"name": "teams", "namespaces": TEAMS, "perNamespace": 5}]},
         {"conditions": []},
         {"warnings": [{"reason": "RestoreUnfinished", "message": "so"}]},
-        {"waitingDeletions": {"count": 1, "nextDueAt": TIME}},
+        {"waitingDeletions": {"count": 1, "nextDueAt": TIME, "newestSince": TIME}},
     ],
     ids=lambda zone: next(iter(zone)),
 )
