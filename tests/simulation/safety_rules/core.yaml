@@ -478,6 +478,16 @@
   new: is_listed
   provider: deadlines
   seed: 3
+- rule: No new record enters a full quota
+  function: core.plan.ownership.quotas:take_room
+  old: if texts else None
+  new: if False else None
+  provider: quotas
+- rule: A RecordSet enters by itself when its quota has room
+  function: core.quota_counts:QuotaCounts.list_next_names
+  old: not self._requests[one.name][one]
+  new: "False"
+  provider: quotas
 - rule: The oldest of two waiting namespaces gets the name
   function: core.plan.deletion.handovers:offer_due_records
   old: (live_place(new) is None, age(new))

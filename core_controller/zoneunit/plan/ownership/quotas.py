@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from core_controller.zoneunit.plan.deletion.delays import after_its_claim
 from core_controller.zoneunit.plan.ownership.conflicts import name_conflict
-from core_controller.zoneunit.plan.ownership.decisions import is_generated
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, is_generated
 from core_controller.zoneunit.plan.ownership.items import newest_place, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors
@@ -54,6 +54,13 @@ def build_comparison(name: NameState, facts: ClaimFacts, item: RecordSetItem) ->
     earlier = facts.claim.metadata.generation - 1  # the real item must be an edit, so that the record is read again
     preview = item.model_copy(update={"adoption": item.adoption | {"preview": True}, "observed_generation": earlier})
     return None if name_conflict(name.snapshot, preview, name.owners_but(item.key)) else preview
+
+
+def waits_as_preview(decision: ClaimDecision) -> bool:
+    """Return True if a RecordSet waits for a quota, and its item publishes nothing."""
+    verdict, item = decision.verdict, decision.place.item if decision.place is not None else None
+    waits = verdict is not None and (verdict is AWAITS_COMPARISON or verdict.reason == Reason.QUOTA_EXCEEDED)
+    return waits and item is not None and is_preview(item.adoption)
 
 
 def store_totals(name: NameState) -> None:

@@ -3,6 +3,7 @@
 from core_controller.zoneunit.plan.acceptance.child_zones import is_ds
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, Decided
+from core_controller.zoneunit.plan.ownership.quotas import waits_as_preview
 from core_controller.zoneunit.plan.status.events import arrival_events, news, record_set_events, zone_events
 from core_controller.zoneunit.plan.status.following import following_events
 from core_controller.zoneunit.plan.status.notices import warning_events, with_notices, zone_with_notices
@@ -107,6 +108,8 @@ def _result(snapshot: UnitSnapshot, decision: ClaimDecision) -> RecordSetItemSta
     """Return the status entry that a claim's result is read from (None: not written yet), or why there is none."""
     if decision.unseen or (decision.place is not None and decision.place.foreign):
         return ItemResult.UNSEEN
+    if waits_as_preview(decision):
+        return ItemResult.NONE
     return item_result(snapshot, decision.facts, decision.place) if decision.place is not None else ItemResult.NONE
 
 
