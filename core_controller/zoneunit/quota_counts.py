@@ -93,5 +93,6 @@ class QuotaCounts:
     def _describe(self, namespaces: Collection[str]) -> QuotaFacts:
         for name in namespaces:
             if name not in self._limits and (found := self._namespaces.fitting(ObjectKey("", name))):
-                self._limits[name] = list_limits(select_quotas(self.quotas, self._home, name, labels), name)
+                selected = select_quotas(self.quotas, self._home, name, found.metadata.labels)
+                self._limits[name] = list_limits(selected, name)
         return QuotaFacts(self._totals, {name: self._limits.get(name) for name in namespaces})
