@@ -103,6 +103,7 @@ async def test_a_waiting_record_is_shown_with_its_values_and_deadline_until_it_i
     ("fields", "status", "cause"),
     [
         ({}, {"zone": {"heldDeletions": HELD}}, "Confirmation"),
+        ({"disposable": True}, {"zone": {"heldDeletions": HELD}}, "DeletionDelay"),
         ({"replacedBy": "new"}, {"zone": {"heldDeletions": HELD}}, "Successor"),
         ({"restored": {"at": at(50), "content": {}, "confirmed": False}}, {}, "Restore"),
         ({"deletionRequested": True}, {}, "Controller"),

@@ -20,6 +20,7 @@ from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.commands import WorldCluster
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES, owner_name
 from tests.simulation.judge.choices import note_choice
+from tests.simulation.judge.disposables import QUOTA
 from tests.simulation.world.vpcs import listed
 from tests.simulation.world.world import World
 
@@ -108,6 +109,10 @@ class Owner:
     def allow(self, pattern: str) -> None:
         """Let other namespaces write these names."""
         self._world.patch(ZONES, self._key, {"spec": {"allowedRecordSets": [allow(pattern, *ALLOWED)]}})
+
+    def allow_disposable(self, *, allowed: bool = True) -> None:
+        """Let the namespaces with the label of previews be disposable."""
+        self._world.patch(ZONES, self._key, {"spec": {"quotas": [QUOTA] if allowed else None}})
 
     def allow_retain(self, *, allowed: bool) -> None:
         self._world.annotate(ZONES, self._key, "allow-retain", "true" if allowed else None)

@@ -8,6 +8,7 @@ from pydantic import JsonValue
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
 from tests.simulation.actors import contents
+from tests.simulation.judge.disposables import LABEL
 from tests.simulation.world.records import at
 from tests.simulation.world.world import World
 
@@ -176,6 +177,16 @@ class Tenants:
         self._world.annotate(RECORD_SETS, _key(claim), "move-to", namespace)
         self.move(claim, namespace)
 
+    def label(self, namespace: str, *, disposable: bool = True) -> None:
+        """Set or remove the label of previews. A missing namespace is created first."""
+        key = ObjectKey("", namespace)
+        if self._api.read(NAMESPACES, key) is None:
+            self._add_namespace(namespace)
+        self._world.patch(NAMESPACES, key, {"metadata": {"labels": {LABEL: "yes" if disposable else None}}})
+
+    def _add_namespace(self, name: str) -> None:
+        self._api.seed(NAMESPACES, {"metadata": {"name": name, "labels": {"dns": "yes"}, "finalizers": ["kubernetes"]}})
+
     def delete_namespace(self, namespace: str, *, pace: float = 0.1) -> None:
         """Delete a namespace. Kubernetes then deletes its RecordSets, with `pace` seconds between two."""
         found = self._api.read(NAMESPACES, ObjectKey("", namespace))
@@ -208,8 +219,7 @@ class Tenants:
             return
         found = self._api.read(NAMESPACES, ObjectKey("", key.namespace))
         if found is None:
-            metadata = {"name": key.namespace, "labels": {"dns": "yes"}, "finalizers": ["kubernetes"]}
-            self._api.seed(NAMESPACES, {"metadata": metadata})
+            self._add_namespace(key.namespace)
         elif "deletionTimestamp" in found["metadata"]:
             return
         if self._api.read(RECORD_SETS, key) is None:

@@ -8,6 +8,7 @@ from tests.simulation.authors.budget import BudgetAuthor
 from tests.simulation.authors.bulks import BulksAuthor, ProtectedBulksAuthor
 from tests.simulation.authors.choices import ChoicesAuthor
 from tests.simulation.authors.delegation import DelegationAuthor
+from tests.simulation.authors.disposables import DisposablesAuthor
 from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
@@ -79,6 +80,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "protected-gitops": (("route53", "rfc2136", "cloudflare", "google", "azure"), protection.ProtectedGitOpsAuthor),
     "protected-small": (("route53", "rfc2136", "cloudflare"), protection.SmallZoneAuthor),
     "protected-choices": (("route53", "rfc2136", "cloudflare"), ChoicesAuthor),
+    "protected-disposables": (("route53", "rfc2136", "cloudflare"), DisposablesAuthor),
     "protected-outage": (("route53", "rfc2136", "cloudflare"), OutageAuthor),
     "sources-outage": ("route53", SourcesOutageAuthor),
     "protected-sources": ("route53", ProtectedSourcesAuthor),

@@ -10,6 +10,7 @@ from tests.simulation.actors.contents import MORE_NAMES
 from tests.simulation.enumerations import (
     contests,
     deadlines,
+    disposables,
     followers,
     groups,
     holds,
@@ -36,7 +37,7 @@ AT_ONE_NAME = {
     "shifts": shifts,
     "takeovers": takeovers,
 }
-SUBJECTS = {**AT_ONE_NAME, "holds": holds, "signing": signing, "copies": followers}
+SUBJECTS = {**AT_ONE_NAME, "holds": holds, "signing": signing, "copies": followers, "disposables": disposables}
 FAULTS = (
     *(step("machine.kill_at", route, after=True) for route in ("core", "engine", "write")),
     *(step("machine.fail_write", process, applied=False) for process in ("core", "engine")),

@@ -7,6 +7,7 @@ from math import inf
 
 from libdnsapi.testing.clock import START
 from tests.simulation.judge import delegation, groups, protection, statuses
+from tests.simulation.judge.disposables import DisposableJudge
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.guard import GuardJudge
 from tests.simulation.judge.history import HistoryJudge
@@ -61,6 +62,7 @@ class Judge:
         self.history = HistoryJudge(provider.dialect.traits.guard, network, self.broken)
         self._guard = GuardJudge(self.objects, self.broken)
         self._propagation = Propagation(self.objects)
+        self._disposables = DisposableJudge(self.objects, self.ownership)
         self._names = NameJudge()
         self._waiting, self._sizes = WaitingClaims(self.objects), SizeJudge(self.objects)
         self.last_write = 0.0
@@ -161,6 +163,7 @@ class Judge:
             return
         self._found(protection.overdue(self.objects, self.ownership))
         self._waiting.object_changed(kind, document, gone=event == "DELETED")
+        self._found(self._disposables.object_changed(kind, document))
         match kind:
             case "ZoneClass":
                 self.zone.class_changed(document)
@@ -279,12 +282,14 @@ class Judge:
         if claim.placed_at == inf and self.objects.was_protected:
             self._found(early_entries(claim, self.objects, self.ownership))
         if claim.placed_at == inf:
+            self._disposables.note_entry(claim)
             self._found(find_passed_over(claim, self.objects))
         claim.placed_at = min(claim.placed_at, self.objects.now)
         self.ownership.claim_changed(claim)
 
     def _first_programmed(self, claim: Claim) -> None:
         claim.was_programmed, ownership = True, self.ownership
+        self._disposables.note_programmed(claim)
         there = at(ownership.records, claim.key)
         self._found(groups.has_one_namespace([claim], ownership))
         if claim not in ownership.owners[claim.key]:

@@ -112,6 +112,9 @@ class Claim:
     """It came for a waiting record."""
     yields_to: str = ""
     """For a follower's copy: the namespace that gets its record at once. The judge of the pair sets it."""
+    disposable_until: float = -inf
+    """Until when the controllers may have taken its record for disposable."""
+    is_surely_disposable: bool = False
     taken_until: float = -inf
     """In a follower: until when another namespace had its name in the leader, or it would have removed a record."""
 
@@ -259,6 +262,9 @@ class Objects:
         """Return True if a deleted claim has asked to keep its record, and may have had the permission."""
         is_owners = claim.namespace == "dns" or claim.kept_since < inf
         return claim.may_be_retained and (is_owners or any(self.believable(self._retain_permissions, claim.deleted_at)))
+
+    def may_be_disposable(self, claim: Claim, time: float) -> bool:
+        return time < claim.disposable_until and not self.noticed(self.zone_deleted_at, time)
 
     def is_undecided(self, claim: Claim) -> bool:
         """Return True for a deleted claim whose deletion policy is misspelt or not permitted."""

@@ -104,8 +104,11 @@ def restart_delays(new: Claim, objects: Objects, ownership: Ownership) -> None:
 
 def note_obstacles(objects: Objects, ownership: Ownership) -> None:
     """Call this before the objects change, so that each claim knows until when it had a reason to wait."""
-    is_stopped = objects.pauses[-1][1] or not objects.zone or "heldDeletions" in objects.zone.get("status", {})
+    is_stopped = objects.pauses[-1][1] or not objects.zone
+    is_holding = "heldDeletions" in objects.zone.get("status", {})
     for old in objects.released:
+        if is_holding and not old.is_surely_disposable:
+            old.stopped_until = objects.now
         if is_stopped or old.kept_since < inf or (objects.zone_deleted_at < inf and old.wait_ended_at == inf):
             old.stopped_until = objects.now
         if any(_may_hold_up(old, new, ownership) for new in objects.at(old.key.name)):

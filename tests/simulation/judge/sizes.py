@@ -43,7 +43,8 @@ class SizeJudge:
             if not (is_recent and objects.is_protected(time) and objects.noticed(objects.confirmed_at, time)):
                 return
             going = {each for each in going | deleted if each.key.name not in wanted or each.gone_at < inf}
-            left = {each.key for each in objects.claims.values() if each.placed_at < inf and each not in going}
+            ordinary = (each for each in objects.claims.values() if not each.is_surely_disposable)
+            left = {each.key for each in ordinary if each.placed_at < inf and each not in going}
             lost = {each.key for each in going if self._is_old(each.key)} & before - left
             largest = min(len(before), len(left) + len(lost))
             if 2 * len(left) < largest and largest - len(left) >= FEWEST:
@@ -52,6 +53,7 @@ class SizeJudge:
     def _counts(self, claim: Claim, ownership: Ownership) -> bool:
         is_published = claim.was_programmed and ownership.owners[claim.key] == {claim} and ownership.ours_at(claim.key)
         is_exempt = claim.is_challenge or claim.may_be_retained or claim.tokens & self._objects.confirmed
+        is_exempt = is_exempt or claim.disposable_until == inf
         return bool(is_published) and not is_exempt and self._is_old(claim.key)
 
     def _is_old(self, key: Key) -> bool:

@@ -54,5 +54,6 @@ def _must_be_held(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     unwanted = (each for each in published if each.blocked_until == -inf and each.kept_since == inf)
     waiting = [each for each in unwanted if objects.confirmed_at < each.deleted_at <= claim.deleted_at]
     waiting = [each for each in waiting if not each.tokens & objects.confirmed]  # by a partial confirmation
+    waiting = [each for each in waiting if not objects.may_be_disposable(each, objects.now)]
     is_guarded = claim in waiting and objects.is_protected(claim.deleted_at)
     return is_guarded and len({each.key for each in waiting}) > objects.most_deletions

@@ -229,7 +229,8 @@ class KeyWrite:
                 yield "Every deletion was asked for", f"{asking[0]} went with its namespace before the guard acted"
 
     def _is_guarded(self, claim: Claim) -> bool:
-        return not (claim.is_challenge and self.objects.was_protected)
+        is_disposable = self.objects.may_be_disposable(claim, self.write.sent_at)
+        return not (is_disposable or (claim.is_challenge and self.objects.was_protected))
 
     def _goes(self, claim: Claim) -> bool:
         is_published = claim.was_programmed and self.ownership.owners[claim.key] == {claim}
