@@ -143,7 +143,8 @@ def test_a_record_is_guarded_after_a_hand_over_in_either_direction() -> None:
     with begin() as s:
         for name in ("shop", "blog"):
             s.tenants.create("team-b", name, "A")
-        publish(s, "www", "blog")
+        publish(s, "www")
+        publish(s, "blog")
         s.tenants.hand_over("team-a/www-a", "team-b")
         s.tenants.hand_over("team-b/shop-a", "team-a")
         s.tenants.delete("team-b/blog-a")
@@ -165,9 +166,7 @@ def test_the_restored_deletion_of_a_disposable_record_is_held() -> None:
         s.tenants.delete(*s.claims)
         s.time.wait(30)
         s.backups.back_up()
-        s.backups.restore("velero")
-        s.time.wait(30)
-        s.backups.finish()
+        s.backups.restore("kubectl")
         s.time.wait(400)
         assert answers(s)
         assert count_held(s) == {"team-a": 1}
