@@ -169,7 +169,7 @@ def test_the_restored_deletion_of_a_disposable_record_is_held() -> None:
         s.backups.restore("kubectl")
         s.time.wait(400)
         assert answers(s)
-        assert count_held(s) == {"team-a": 1}
+        assert s.world.api.read(ZONE_UNITS, s.world.key)["status"]["zone"]["heldDeletions"]["count"] == 1
 
 
 def test_a_copy_has_the_mark_for_as_long_as_its_original() -> None:
