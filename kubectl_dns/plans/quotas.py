@@ -20,7 +20,6 @@ WAITS = "A quota is full, so it waits until deleted records are gone."
 MAY_ADOPT = "It can pass if the record that it adopts exists."
 ONLY_NEW = "No existing record becomes disposable."
 _LEFT_OVER = {ItemState.KEPT, ItemState.RESERVED, ItemState.ORPHANED}
-_UNSEEN = Limit("total", "", 0)
 
 
 def judge_changes(changes: Sequence[PlannedChange], pairs: PairRules, around: Surroundings) -> list[PlannedChange]:
@@ -41,14 +40,6 @@ def _edits_quotas(one: PlannedChange) -> bool:
     return bool(one.before and one.after and one.before.get("quotas") != one.after.get("quotas"))
 
 
-def _take_room(needed: Sequence[Limit], used: Counter[Limit], spec: Document) -> Limit | None:
-    """Count a new record, or return a limit that is full. An adoption that cannot create a record always passes."""
-    only_adopts = spec.get("adoption") and spec["adoption"].get("whenMissing") != "Create"
-    full = next((limit for limit in needed if used[limit] >= limit.most and not only_adopts), None)
-    used.update(() if full else needed)
-    return full
-
-
 class _Room:
     """One Zone's limits as they are after the plan, and the records in them."""
 
@@ -58,6 +49,7 @@ class _Room:
         self._edit = next(filter(_edits_quotas, own), None)
         self._quotas = [Quota.model_validate(one) for one in (self._zone or {}).get("spec", {}).get("quotas") or ()]
         self._limits: dict[str, tuple[Limit, ...]] = {}
+        self._replaced: dict[int, Document] = {}
         self._unseen: dict[str, str] = {}
         """Core's message for each namespace that has met a limit which the user cannot see."""
 
@@ -77,12 +69,16 @@ class _Room:
         specs = {claims.key_of(one): one["spec"] for one in refused if not self._is_going(one)}
         waited = set(specs)
         specs |= {key: one.after for key, one in self._changes.items() if holds.is_new(one, self._around)}
-        needed = {key: self._find_needed(key, spec, free[spec["name"]], pairs) for key, spec in specs.items()}
-        late = [key for key in specs if _take_room(needed[key], used, specs[key])]
-        going = (old for olds in free.values() for old in olds if self._is_going(old))
+        passing = {key for key, spec in specs.items() if self._passes(key, spec, free[spec["name"]], pairs)}
+        used.update(limit for key in passing for limit in self._limits.get(key[0], ()))
+        used.subtract(limit for old in self._replaced.values() for limit in self._find_limits(old))
+        late = [key for key in specs if key not in passing and self._take_room(key[0], used)]
+        going = (old for old in counted if self._is_going(old) and id(old) not in self._replaced)
         used.subtract(limit for old in going for limit in self._find_limits(old))
-        full = {key: _take_room(needed[key], used, specs[key]) for key in late}
-        yield from (self._refuse(self._changes[key], full[key]) for key in late if key in self._changes)
+        full = {key: self._take_room(key[0], used) for key in late}
+        for key in full.keys() & self._changes.keys():
+            change, notes = self._changes[key], (problems.QUOTA_REMEDY, *[MAY_ADOPT] * ("adoption" in specs[key]))
+            yield change.refused(full[key], *notes) if full[key] else change.warned(WAITS)
         if self._edit:
             yield self._edit.noted(*self._describe_edit(over, sum(not full.get(key) for key in waited)))
 
@@ -141,21 +137,20 @@ class _Room:
             self._edit or "adoption" in old["spec"] or self._around.labels(namespace).changed
         )
 
-    def _find_needed(self, key: ZoneKey, spec: Document, free: list[Document], pairs: PairRules) -> list[Limit]:
-        """Return the limits in which a record needs a place. It takes its predecessor out of `free`."""
-        needed, new = self._limits.get(key[0], ()), (("RecordSet", *key), spec)
-        for old in free:
-            other = ("RecordSet", *claims.key_of(old)), old["spec"] | {"provider": spec["provider"]}
-            if pairs.exclude(self._key, other, new):
-                free.remove(old)
-                return [limit for limit in needed if limit not in self._find_limits(old)]
-        return [*[_UNSEEN] * (key[0] in self._unseen), *needed]
+    def _passes(self, key: ZoneKey, spec: Document, free: Sequence[Document], pairs: PairRules) -> bool:
+        """Return True for a successor, and for an adoption that cannot create a record."""
+        new = ("RecordSet", *key), spec
+        olds = [old for old in free if pairs.exclude(self._key, (("RecordSet", *claims.key_of(old)), old["spec"]), new)]
+        self._replaced |= {id(old): old for old in olds}
+        return bool(olds or (spec.get("adoption") and spec["adoption"].get("whenMissing") != "Create"))
 
-    def _refuse(self, change: PlannedChange, full: Limit | None) -> PlannedChange:
-        if full is None:
-            return change.warned(WAITS)
-        text = self._unseen[change.key[1]] if full is _UNSEEN else describe_full_limit(full, "/".join(self._key))
-        return change.refused(text, problems.QUOTA_REMEDY, *[MAY_ADOPT] * ("adoption" in (change.after or ())))
+    def _take_room(self, namespace: str, used: Counter[Limit]) -> str:
+        """Count a new record, or return why it has no room."""
+        needed = self._limits.get(namespace, ())
+        full = (describe_full_limit(limit, "/".join(self._key)) for limit in needed if used[limit] >= limit.most)
+        refusal = self._unseen.get(namespace) or next(full, "")
+        used.update(() if refusal else needed)
+        return refusal
 
     def _describe_edit(self, over: Sequence[Limit], entering: int) -> Iterator[str]:
         if over:

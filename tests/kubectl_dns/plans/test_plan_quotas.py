@@ -117,6 +117,9 @@ def test_without_a_cluster_the_manifests_are_counted(tmp_path: Path) -> None:
 
     assert offline.planned(tmp_path, [zone, *many], [zone, *many[:3]]).out.count("perNamespace: 4") == 2
     assert offline.planned(tmp_path, [zone, *many, adopting], [zone, *many]).status == 0
+    cname, six = changed(protection.RENAMED, **protection.AS_CNAME), changed(protection.IPV6, metadata__name="six")
+    successors = protection.WWW, changed(six, metadata__namespace="team-a")
+    assert offline.planned(tmp_path, [zone, *many[:3], *successors], [zone, *many[:3], cname]).status == 0
     assert "hold" not in offline.planned(tmp_path, [zone], [zone, *many]).out
 
 
