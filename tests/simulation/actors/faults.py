@@ -7,6 +7,7 @@ from itertools import cycle
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.faults import refused
 from tests.simulation.actors import contents
+from tests.simulation.world.admission import DENIED, Policy
 from tests.simulation.world.network import Accident, Network, Request, Route
 from tests.simulation.world.quota import Quota
 from tests.simulation.world.world import World
@@ -15,6 +16,8 @@ LEASE = 15
 """Seconds until another process leads."""
 WEBHOOK_RETRY = 30
 """Seconds in which the sources notice that the webhook is back."""
+POLICY_RETRY = 60
+"""Seconds in which the controllers notice that a policy engine admits their writes again."""
 BEFORE_LIST = 2
 """The most seconds between the end of an expired watch and the next list."""
 
@@ -154,6 +157,17 @@ class Machine:
         self._network.admission.outages.append((now, now + seconds))
         if "sources" in self._processes:
             self._network.out_of_order(seconds + WEBHOOK_RETRY)
+
+    def break_policy(self, namespace: str, seconds: float, *, hangs_for: float | None = None) -> None:
+        """Let a policy engine deny the controllers' writes in a namespace, or fail after hanging."""
+        admission, now = self._network.admission, self._network.clock.monotonic
+        if namespace in admission.policies and not admission.policies[namespace].is_over():
+            return
+        end = now() + seconds
+        admission.policies[namespace] = Policy(hangs_for=hangs_for, denial=DENIED, is_over=lambda: now() >= end)
+        if hangs_for is not None:
+            admission.policy_outages.append((namespace, now(), end))
+        self._network.out_of_order(seconds + POLICY_RETRY)
 
     def delay_watch(self, process: str, kind: str, seconds: float) -> None:
         now = self._network.clock.monotonic()

@@ -26,7 +26,7 @@ def _ends(claim: Claim, objects: Objects, decided_at: float) -> Iterator[float]:
     for namespace, start, end in network.admission.closures:
         if namespace == claim.namespace and start < decided_at - ROUNDING and claim.waits_since < end:
             yield end + fair - ROUNDING
-    for start, end in network.admission.outages if fair else ():
+    for start, end in network.admission.find_outages(claim.namespace) if fair else ():
         doubt = ROUNDING if network.worked(start, decided_at) else LATEST_WRITE + ROUNDING
         if start > decided_at - doubt:
             continue

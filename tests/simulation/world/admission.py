@@ -11,6 +11,7 @@ from libdnsapi.testing.patches import merged
 from tests.simulation.world.clock import VirtualClock
 
 GROUP = "dns.appthrust.io"
+DENIED = 'admission webhook "policy.example.com" denied the request: the label team is missing'
 
 
 @dataclass
@@ -22,8 +23,11 @@ class Policy:
     denial: str = ""
     mutation: Callable[[], JsonObject] = dict
     calls: int = 0
+    is_over: Callable[[], bool] = bool
 
     async def admit(self, body: JsonObject) -> JsonObject:
+        if self.is_over():
+            return body
         self.calls += 1
         if self.hangs_for is not None:
             await asyncio.sleep(self.hangs_for)
@@ -41,6 +45,8 @@ class Admission:
         self.policies: dict[str, Policy] = {}
         self.closures: list[tuple[str, float, float]] = []
         """From when to when a policy engine or a full etcd let no RecordSet of a namespace come back."""
+        self.policy_outages: list[tuple[str, float, float]] = []
+        """From when to when the API server could not call the policy engine of a namespace."""
         self.outages: list[tuple[float, float]] = []
         """From when to when the API server could not call the webhook."""
 
@@ -51,6 +57,9 @@ class Admission:
     @property
     def back_at(self) -> float:
         return max((end for _, end in self.outages), default=0)
+
+    def find_outages(self, namespace: str) -> list[tuple[float, float]]:
+        return [*self.outages, *((start, end) for name, start, end in self.policy_outages if name == namespace)]
 
     def refuses(self, resource: ResourceType, body: JsonObject) -> bool:
         """Return True if a person cannot write this object or patch."""
