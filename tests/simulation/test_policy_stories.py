@@ -19,11 +19,10 @@ from tests.simulation.test_delay_stories import OLD, delete_www, protected
 from tests.simulation.test_kept_record_stories import ANSWERS, WEB
 from tests.simulation.test_outage_stories import ready, warnings
 from tests.simulation.world import process
-from tests.simulation.world.admission import Policy
+from tests.simulation.world.admission import DENIED, Policy
 
 NAMES = [f"n{number}" for number in range(12)]
 OTHER = "team-b/api-a"
-DENIED = 'admission webhook "policy.example.com" denied the request: the label team is missing'
 FULL = "exceeded quota: dns, requested: count/recordsets.dns.appthrust.io=1"
 
 
@@ -133,7 +132,7 @@ def test_denied_finalizers_are_reported_and_tried_one_at_a_time() -> None:
         assert s.claims == [OTHER]
 
 
-@pytest.mark.parametrize("is_new", [True, False])
+@pytest.mark.parametrize("is_new", [True, pytest.param(False, marks=pytest.mark.repetition)])
 @pytest.mark.parametrize(("hangs_for", "within"), [(None, 5), (10, 150)])
 def test_explain_names_the_webhook_that_stops_a_finalizer(hangs_for: int | None, within: int, is_new: bool) -> None:
     with protected() as s:

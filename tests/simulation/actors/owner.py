@@ -15,6 +15,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
+from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, SHARED_TAG
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.commands import WorldCluster
@@ -113,6 +114,9 @@ class Owner:
     def allow_disposable(self, *, allowed: bool = True) -> None:
         """Let the namespaces with the label of previews be disposable."""
         self._world.patch(ZONES, self._key, {"spec": {"quotas": [QUOTA] if allowed else None}})
+
+    def label_namespace(self, namespace: str, team: str | None) -> None:
+        self._world.patch(NAMESPACES, ObjectKey("", namespace), {"metadata": {"labels": {"team": team}}})
 
     def allow_retain(self, *, allowed: bool) -> None:
         self._world.annotate(ZONES, self._key, "allow-retain", "true" if allowed else None)

@@ -1,6 +1,6 @@
 """The kinds of story: the usual one for each provider, and those about one subject. Several providers take turns."""
 
-from tests.simulation.authors import lists, protection, short
+from tests.simulation.authors import lists, policies, protection, short
 from tests.simulation.authors.author import Author
 from tests.simulation.authors.azure import AzureAuthor
 from tests.simulation.authors.bridge import BridgeAuthor
@@ -82,6 +82,10 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "protected-choices": (("route53", "rfc2136", "cloudflare"), ChoicesAuthor),
     "protected-disposables": (("route53", "rfc2136", "cloudflare"), DisposablesAuthor),
     "protected-outage": (("route53", "rfc2136", "cloudflare"), OutageAuthor),
+    "policies": (("route53", "rfc2136", "cloudflare"), policies.PolicyAuthor),
+    "protected-policies": (("route53", "rfc2136", "cloudflare"), policies.ProtectedPolicyAuthor),
+    "sources-policies": ("route53", policies.SourcesPolicyAuthor),
+    "protected-labels": (("route53", "rfc2136", "cloudflare"), policies.LabelsAuthor),
     "sources-outage": ("route53", SourcesOutageAuthor),
     "protected-sources": ("route53", ProtectedSourcesAuthor),
     "protected-sources-groups": ("route53", ProtectedRoutingAuthor),

@@ -193,6 +193,8 @@ class Objects:
         self._retain_permissions = [(-inf, False)]
         self.policies: list[tuple[float, str]] = []
         """Since when other namespaces may write which names."""
+        self._teams: dict[str, list[tuple[float, str]]] = {}
+        """Since when each namespace has which label `team`."""
         self.pauses = [(-inf, False)]
         self.permissions = [(-inf, False)]
         """Since when other namespaces may overwrite, and adopt by marker."""
@@ -246,7 +248,10 @@ class Objects:
         """Return what each policy since this time says about a claim."""
         name = claim.document["spec"]["name"]
         is_owners = claim.namespace == "dns"
-        said = [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
+        teams = self.believable(self._teams.get(claim.namespace, [(-inf, "")]), since)
+        rules = (each.replace("{namespace}", claim.namespace) for each in self.believable(self.policies, since))
+        filled = (rule.replace("{label:team}", team or "(?!)") for rule in rules for team in teams)
+        said = [is_owners or bool(re.fullmatch(each, name)) for each in filled]
         return said if claim.taken_until == -inf or self.noticed(claim.taken_until, since) else [*said, False]
 
     def permits(self, claim: Claim, since: float) -> list[bool]:
@@ -369,6 +374,9 @@ class Objects:
 
     def namespace_changed(self, document: Document) -> None:
         metadata = document["metadata"]
+        teams, team = self._teams.setdefault(metadata["name"], [(-inf, "")]), metadata.get("labels", {}).get("team", "")
+        if teams[-1][1] != team:
+            teams.append((self.now, team))
         if "deletionTimestamp" in metadata:
             self.terminating.setdefault(metadata["name"], self.now)
         else:
