@@ -16,6 +16,7 @@ from tests.simulation.enumerations import (
     holds,
     origins,
     pipelines,
+    quotas,
     returns,
     shifts,
     signing,
@@ -38,6 +39,7 @@ AT_ONE_NAME = {
     "takeovers": takeovers,
 }
 SUBJECTS = {**AT_ONE_NAME, "holds": holds, "signing": signing, "copies": followers, "disposables": disposables}
+SUBJECTS |= {"quotas": quotas}
 FAULTS = (
     *(step("machine.kill_at", route, after=True) for route in ("core", "engine", "write")),
     *(step("machine.fail_write", process, applied=False) for process in ("core", "engine")),

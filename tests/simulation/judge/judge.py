@@ -6,6 +6,7 @@ from datetime import datetime
 from math import inf
 
 from libdnsapi.testing.clock import START
+from tests.simulation.judge.quotas import QuotaJudge
 from tests.simulation.judge import delegation, groups, protection, statuses
 from tests.simulation.judge.disposables import DisposableJudge
 from tests.simulation.judge.exceptions import Excuse
@@ -64,6 +65,7 @@ class Judge:
         self._propagation = Propagation(self.objects)
         self._disposables = DisposableJudge(self.objects, self.ownership)
         self._names = NameJudge()
+        self._quotas = QuotaJudge(self.objects)
         self._waiting, self._sizes = WaitingClaims(self.objects), SizeJudge(self.objects)
         self.last_write = 0.0
         """When we last wrote anything but a reminder."""
@@ -93,6 +95,7 @@ class Judge:
         self._found(statuses.unfinished(self.objects, self.ownership))
         if not self.networks.has_problem:
             self._found(statuses.unfinished_zone(self.objects, self.ownership))
+        self._found(self._quotas.find_needless_waits())
         self.networks.check_end()
         self.delegation.check_end()
         self.history.check_end()
@@ -164,6 +167,7 @@ class Judge:
         self._found(protection.overdue(self.objects, self.ownership))
         self._waiting.object_changed(kind, document, gone=event == "DELETED")
         self._found(self._disposables.object_changed(kind, document))
+        self._found(self._quotas.object_changed(kind, document, gone=event == "DELETED"))
         match kind:
             case "ZoneClass":
                 self.zone.class_changed(document)
