@@ -14,6 +14,7 @@ from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
 from tests.simulation.authors.networks import NetworksAuthor
 from tests.simulation.authors.outages import OutageAuthor, SourcesOutageAuthor
+from tests.simulation.authors.quotas import ProtectedQuotasAuthor, QuotasAuthor
 from tests.simulation.authors.restores import RestoresAuthor
 from tests.simulation.authors.revocations import RevocationsAuthor
 from tests.simulation.authors.room import RoomAuthor
@@ -70,6 +71,8 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "bridge-unseen": ("bridge", BridgeSightAuthor),
     **{f"{each}-budget": (each, BudgetAuthor) for each in ("route53", "cloudflare")},
     "full": (("route53", "cloudflare", "azure", "google"), RoomAuthor),
+    "limited": (("route53", "rfc2136", "cloudflare", "google", "azure"), QuotasAuthor),
+    "protected-limited": (("route53", "rfc2136", "cloudflare"), ProtectedQuotasAuthor),
     "bulks": (("route53", "rfc2136", "cloudflare"), BulksAuthor),
     "protected-bulks": (("route53", "rfc2136", "cloudflare"), ProtectedBulksAuthor),
     "protected": (("cloudflare", "rfc2136", "google", "ids-only", "no-promises"), protection.ProtectionAuthor),

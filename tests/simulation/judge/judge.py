@@ -6,7 +6,6 @@ from datetime import datetime
 from math import inf
 
 from libdnsapi.testing.clock import START
-from tests.simulation.judge.quotas import QuotaJudge
 from tests.simulation.judge import delegation, groups, protection, statuses
 from tests.simulation.judge.disposables import DisposableJudge
 from tests.simulation.judge.exceptions import Excuse
@@ -17,6 +16,7 @@ from tests.simulation.judge.networks import NetworkJudge
 from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
+from tests.simulation.judge.quotas import QuotaJudge
 from tests.simulation.judge.shifts import half_shifts
 from tests.simulation.judge.sizes import SizeJudge
 from tests.simulation.judge.teams import early_entries, find_passed_over

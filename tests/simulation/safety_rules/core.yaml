@@ -488,6 +488,7 @@
   old: not self._requests[one.name][one]
   new: "False"
   provider: quotas
+  seed: 11
 - rule: The oldest of two waiting namespaces gets the name
   function: core.plan.deletion.handovers:offer_due_records
   old: (live_place(new) is None, age(new))

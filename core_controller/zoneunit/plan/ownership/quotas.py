@@ -6,7 +6,7 @@ becomes an ordinary record is new.
 
 from dataclasses import replace
 
-from core_controller.zoneunit.plan.deletion.delays import after_its_claim
+from core_controller.zoneunit.plan.acceptance.deletion_policy import gets_delay
 from core_controller.zoneunit.plan.ownership.conflicts import name_conflict
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, is_generated
 from core_controller.zoneunit.plan.ownership.items import newest_place, newest_places
@@ -14,6 +14,8 @@ from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors
 from core_controller.zoneunit.quota_room import MAX_EXCESS, Request
 from core_controller.zoneunit.snapshot import ClaimFacts
+from libdnsapi.api import _transitions as transitions
+from libdnsapi.api._lifecycle import Delay
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.annotations import is_true
@@ -107,8 +109,9 @@ def _find_predecessors(name: NameState, facts: ClaimFacts) -> tuple[list[RecordS
         if (old := place.item) is None or place.is_clean or not place.may_have_record or is_preview(old.adoption):
             continue
         find = own_successors if old.key.namespace == key.namespace else foreign_successors
-        ended = old if old.is_delayed or old.is_leaving or old.kept else after_its_claim(name.snapshot, old)
-        if key in (found := {new.claim.key for new in find(name, ended)}):
+        if gets_delay(name.snapshot, old) and not (old.is_delayed or old.is_leaving or old.kept):
+            old = transitions.delay(old, Delay(name.snapshot.now, name.snapshot.now))  # fewer members replace it then
+        if key in (found := {new.claim.key for new in find(name, old)}):
             olds.append(old)
             successors |= found
     entered = sum(one.key in successors and not one.leaving for one in name.owners_but(key))
