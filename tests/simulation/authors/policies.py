@@ -27,6 +27,7 @@ class PolicyAuthor(Author):
     def _events(self, objects: Objects) -> Iterator[Step]:
         if self.one(False, False, True):
             yield _break_policy(self, self._namespace)
+            yield self.one(step("tenants.delete", self._claim), self._replacement(), self._creation(near=True))
         yield from super()._events(objects)
 
 
