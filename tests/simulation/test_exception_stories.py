@@ -196,3 +196,16 @@ def test_a_zone_stays_if_the_provider_denies_it_for_minutes() -> None:
     with needing(Excuse.ZONE_DENIED, "cloudflare", deletes_zones=True) as s:
         s.account.hide_zone(900)
         s.owner.delete_zone()
+
+
+def test_a_record_does_not_wait_for_ever_for_another_team_whose_policy_engine_hangs() -> None:
+    with needing(Excuse.GAP_BETWEEN_NAMESPACES, "rfc2136") as s:
+        publish(s, "www")
+        s.tenants.create("team-b", "www", "CNAME")
+        s.time.wait(20)
+        s.machine.break_policy("team-b", 200, hangs_for=10)
+        s.tenants.delete("team-a/www-a")
+        s.time.wait(100)
+        assert answers(s)
+        s.time.wait(160)
+        assert answers(s, "www", "CNAME")

@@ -67,8 +67,8 @@ class Excuse(Enum):
     ZONE_DELETED_UNGUARDED = "The guard holds nothing while a Zone is deleted with zoneDeletionPolicy Delete."
     GAP_AT_THE_END = "No deletion waits for a successor while its Zone or namespace is deleted."
     GAP_BETWEEN_NAMESPACES = (
-        "Without protection, no deletion waits for another namespace's RecordSet that core cannot check yet, or that "
-        "comes after a successor in the record's own namespace."
+        "Without protection, no deletion waits for another namespace's RecordSet that core cannot check yet, whose "
+        "finalizer the API server keeps refusing, or that comes after a successor in the record's own namespace."
     )
     HEALTH_CHECK_RETRIED = "A member with a missing health check is tried again for ever."
     WAITS_BEHIND_RETAIN = "A successor waits while its predecessor's deletion policy is misspelt or not permitted."

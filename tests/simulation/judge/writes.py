@@ -263,7 +263,11 @@ class KeyWrite:
         )
 
     def _passes_over(self, old: Claim, new: Claim) -> bool:
-        is_unchecked = new.placed_at == inf and new.condition("Accepted")["status"] == "Unknown"
+        policy = self.objects.network.admission.policies.get(new.namespace)
+        is_kept_out = (
+            policy and policy.calls and not policy.is_over() and not new.document["metadata"].get("finalizers")
+        )
+        is_unchecked = new.placed_at == inf and (bool(is_kept_out) or new.condition("Accepted")["status"] == "Unknown")
         claims = (*self.objects.claims.values(), *self.objects.former)
         own = (each for each in claims if each.namespace == old.namespace and each.deleted_at > old.deleted_at)
         return is_unchecked or any(each.key == old.key or self.provider.excludes(each.key, old.key) for each in own)
