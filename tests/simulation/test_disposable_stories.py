@@ -107,6 +107,7 @@ def test_a_lost_label_guards_even_the_deletions_that_wait_for_the_provider() -> 
         assert prune(s) == {"team-a": 3}
 
 
+@pytest.mark.repetition
 def test_a_label_that_comes_back_unguards_nothing() -> None:
     with begin() as s:
         publish(s, *NAMES)
@@ -139,6 +140,7 @@ def test_an_adopted_record_is_never_disposable() -> None:
         assert not answers(s, "missing")
 
 
+@pytest.mark.repetition
 def test_a_record_is_guarded_after_a_hand_over_in_either_direction() -> None:
     with begin() as s:
         for name in ("shop", "blog"):

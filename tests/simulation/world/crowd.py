@@ -30,8 +30,8 @@ from tests.simulation.world.quota import FULL_ZONE
 from tests.simulation.world.records import DOMAIN
 from tests.simulation.world.world import Stage, World
 
-PACE = 0.02
-"""Seconds between two requests of a job."""
+PACE, LATENCY = 0.001, 0.5
+"""Seconds between two requests of a job, and of a change at the provider. They keep the number of passes small."""
 
 
 class LimitedRoute53(FakeRoute53):
@@ -45,6 +45,7 @@ class LimitedRoute53(FakeRoute53):
         self.refused_at: list[float] = []
 
     async def change_record_sets(self, zone_id: str, changes: Sequence[RecordSetChange]) -> ChangeInfo:
+        await asyncio.sleep(LATENCY)
         new = {_find_claim(one): one.record_set.values[0] for one in changes if one.action is not ChangeAction.DELETE}
         gone = {*map(_find_claim, changes)} - new.keys()
         if len(self.answers | new) - len(gone) > self.room:
