@@ -186,9 +186,10 @@ class CoreGatherer:
     ) -> ClaimFacts:
         zone = view.zone if view is not None else None
         namespace = self._caches.namespaces.fitting(ObjectKey("", claim.metadata.namespace))
+        labels = namespace.metadata.labels if namespace is not None else None
         facts = ClaimFacts(
             claim=claim,
-            namespace_labels=namespace.metadata.labels if namespace is not None else None,
+            namespace_labels=labels,
             conversion=None if claim.metadata.deleting else await self._payloads.of_record_set(contract, claim, zone),
             placed=entries.of_claim(claim.key),
             visibility=Visibility() if view is None else visibility(PublishedClaim(claim), view),
@@ -196,7 +197,7 @@ class CoreGatherer:
             child=self._child(claim, zone),
             has_lost_zone=view is not None and view.has_lost_zone(claim),
             has_wrong_ds=view is not None and view.has_wrong_ds(claim),
-            is_disposable=zone and namespace and is_disposable(zone, claim.key.namespace, namespace.metadata.labels),
+            is_disposable=None if zone is None or labels is None else is_disposable(zone, claim.key.namespace, labels),
             comes_back=claim.key.namespace in delayed,
             not_copied=self._caches.comparisons.warnings(claim, self._caches.followers_of(claim.zone_key)),
         )

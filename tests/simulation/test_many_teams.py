@@ -46,6 +46,7 @@ class QuietTeam:
     def work_beside(self, job: Coroutine[None, None, None]) -> None:
         task = self._crowd.clock.loop.create_task(job)
         self._crowd.wait(0.1)
+        self.work()
         while not task.done():
             self.work()
         task.result()
