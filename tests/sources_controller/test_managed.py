@@ -262,3 +262,13 @@ async def test_only_a_zone_that_a_preview_makes_is_previewed_and_adoption_is_all
     assert await annotations_with(preview=None) == ["allow-adoption"]
     assert await annotations_with(preview=True) == ["allow-adoption"]
     assert await annotations_with(takeOver=None, preview=None) == []
+
+
+async def test_the_zones_get_and_lose_the_quotas_of_their_pipeline(managed: World) -> None:
+    await discovered(managed)
+    for more in ({"quotas": [{"name": "teams", "namespaces": SPEC["allowedNamespaces"], "perNamespace": 0}]}, {}):
+        managed.put(CLUSTER_DNS_PROVIDERS, {"metadata": {"name": "prod"}, "spec": SPEC | more})
+        await managed.settle()
+
+        (zone,) = [managed.api.read(ZONES, one) for one in managed.api.keys(ZONES) if one.namespace == "infra"]
+        assert zone["spec"].get("quotas") == more.get("quotas")
