@@ -24,7 +24,7 @@ LIMITS = ((False, {"each": 1}), (True, {"total": 2}))
 def stories() -> Iterator[Story]:
     for (protected, limit), moves in product(LIMITS, permutations(MOVES, 2)):
         steps = [step("tenants.create", "team-a", "www", "A"), step("tenants.create", "team-b", "mail", "A")]
-        steps += [step("quotas.limit", **limit), step("time.wait", 60)]
+        steps += [step("quotas.limit", **limit), step("time.wait", 60), step("tenants.edit", "team-b/mail-a", series=2)]
         for name in ("shop", "api"):
             steps += [step("tenants.create", "team-a", name, "A"), step("time.wait", 5)]
         for move in moves:

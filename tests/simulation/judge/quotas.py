@@ -59,7 +59,8 @@ class QuotaJudge:
         """Only the last place counts, because older ones may be about to take the others."""
         if new.adopts or not all(_is_full(quotas, new.namespace, records) for quotas in believable):
             return
-        for older in filter(_waits, self._objects.claims.values()):
+        inside = {(item["recordSetNamespace"], item["recordSetName"]) for item in _list_items(self._ledgers.values())}
+        for older in (claim for key, claim in self._objects.claims.items() if _waits(claim) and key not in inside):
             is_alone = [*self._objects.at(older.key.name)] == [older] and older.placed_at == inf
             is_older = older.namespace == new.namespace and older.real_since + ROUNDING < new.real_since
             if is_alone and is_older and all(self._objects.admissions(older, older.real_since)):
