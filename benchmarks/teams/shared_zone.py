@@ -24,7 +24,7 @@ SHARED, APART, PEER = "zone", "apart", "peer"
 OTHER_ACCOUNT = "210987654321"
 EDIT_SECONDS = 3.0
 """Between two timed edits of one Zone."""
-RULE = {
+RULE: Document = {
     "namespaces": {"selector": {"matchLabels": {"dns": "yes"}}},
     "records": [{"name": {"pattern": r".+\.{namespace}\.apps"}, "types": ["A"]}],
 }
@@ -54,11 +54,12 @@ class TeamRecord:
 
     def build_manifest(self, ttl: int = 300) -> Document:
         """Return its object."""
+        manifest: Document = (
+            peer.endpoint(self.index, ttl) if self.zone == PEER else objects.record(self.index, self.zone, ttl)
+        )
         if self.zone == PEER:
-            manifest: Document = peer.endpoint(self.index, ttl)
             manifest["spec"]["endpoints"][0]["dnsName"] = self.host
         else:
-            manifest = objects.record(self.index, self.zone, ttl)
             manifest["spec"]["zoneRef"]["namespace"] = rig.NAMESPACE
             manifest["spec"]["name"] = self.host.removesuffix(f".{self.zone}.example.com")
         manifest["metadata"]["namespace"] = self.namespace
@@ -90,9 +91,15 @@ def add_zones(kube: Kube) -> None:
     role = {"roleARN": f"arn:aws:iam::{OTHER_ACCOUNT}:role/dns"}
     identity["spec"] |= {"accountID": OTHER_ACCOUNT, "assumeRoleChain": [role]}
     kube.apply_all([*ours, *others])
-    for name, class_name in ((SHARED, "class"), (PEER, "class"), (APART, APART)):
+    only_quiet = {"namespaces": {"selector": {"matchLabels": {"kubernetes.io/metadata.name": QUIET}}}}
+    specs: dict[str, Document] = {
+        SHARED: {"allowedRecordSets": [RULE], "quotas": [QUOTA]},
+        APART: {"allowedRecordSets": [RULE | only_quiet], "zoneClassRef": {"name": APART}},
+        PEER: {},
+    }
+    for name, spec in specs.items():
         zone: Document = objects.zone_of(name, f"{name}.example.com")
-        zone["spec"] |= {"zoneClassRef": {"name": class_name}, "allowedRecordSets": [RULE], "quotas": [QUOTA]}
+        zone["spec"] |= spec
         kube.apply(zone)
     await_programmed(kube, "Zone")
 
