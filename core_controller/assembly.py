@@ -22,8 +22,9 @@ from core_controller.zoneunit.caches import (
 from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.late_finalizers import LateFinalizers
 from core_controller.zoneunit.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.finalizers import FinalizerWrites
-from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
+from core_controller.zoneunit.reconciler import CoreReconciler
 from core_controller.zoneunit.snapshot import LedgerLimits
 from core_controller.zoneunit.status_backfill import Renewal
 from core_controller.zoneunit.statuses import ClaimStatuses

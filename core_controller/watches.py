@@ -19,11 +19,11 @@ from core_controller.zoneunit.delegations import Delegations
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Neighbours
 from core_controller.zoneunit.pacing.collector import Collector
+from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.edits import EditCollector
 from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES
 from core_controller.zoneunit.plan.ownership.decisions import is_generated
 from core_controller.zoneunit.quota_counts import QuotaCounts
-from core_controller.zoneunit.reconciler import DirtyNames
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.conditions import ConditionType, find_condition
@@ -122,7 +122,7 @@ class Mappers:
         self.edits.flush(namespace, unit)  # a deletion must not overtake an earlier edit
         is_immediate = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE
         if is_immediate or not self.deletions.has_many(namespace):
-            self._dirty.mark_urgent(unit)
+            self._dirty.mark_urgent(unit, name)
         if is_immediate or claim.spec.set_identifier is not None or self._is_due_soon(claim):
             self.queue_names(unit, (name,))
         else:
@@ -244,7 +244,7 @@ class Mappers:
         """Queue new or edited RecordSets. One that comes alone does not wait for the finalizers of a bulk."""
         names = tuple(names)
         if len(names) == 1:
-            self._dirty.mark_urgent(unit)
+            self._dirty.mark_urgent(unit, *names)
         self.queue_names(unit, names)
 
     def _all(self, unit: ObjectKey) -> None:

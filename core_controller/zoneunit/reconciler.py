@@ -1,13 +1,14 @@
 """One pass over one unit: take the changed names, gather, plan, apply; names that failed are marked again."""
 
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
@@ -30,71 +31,6 @@ from libdnsapi.runtime.workqueue import WorkQueue
 SHORTEST_TIMER = timedelta(milliseconds=10)
 NEXT_LOOK = timedelta(seconds=10)
 """When waiting names of an earlier pass are decided again. Their own timer may have started this pass."""
-
-
-@dataclass(slots=True)
-class ChangedNames:
-    """The owner names of a unit that changed since its last pass, in order, or a flag that all changed."""
-
-    names: dict[str, None] = field(default_factory=dict)
-    everything: bool = False
-    is_rest: bool = False
-    """True if these names did not fit into the last pass, and nothing has changed since."""
-    is_urgent: bool = False
-    """True if one of them is a single change, which should not wait for the end of the running pass."""
-
-
-class DirtyNames:
-    """The DNS names that changed in each ZoneUnit since its last pass. Use it from one event loop only.
-
-    The queue carries keys of units, and this has the names. Many events about one name cost one decision. Names that
-    fail again and again go to the end. All of it is lost with the process, so every unit starts with a full pass.
-    """
-
-    def __init__(self) -> None:
-        """Start with nothing marked."""
-        self._units: dict[ObjectKey, ChangedNames] = {}
-        self._waiting: dict[ObjectKey, dict[str, None]] = {}
-
-    def mark(self, unit: ObjectKey, names: Iterable[str]) -> None:
-        """Mark owner names of a unit. Without names, the pass checks only the Zone itself."""
-        changed = self._units.setdefault(unit, ChangedNames())
-        changed.names.update(dict.fromkeys(names))
-        changed.is_rest = False
-
-    def mark_urgent(self, unit: ObjectKey) -> None:
-        """Ask the running pass of a unit to end early."""
-        self._units.setdefault(unit, ChangedNames()).is_urgent = True
-
-    def postpone(self, unit: ObjectKey, names: Iterable[str]) -> bool:
-        """If an urgent change waits, mark the names of the running pass again and return True."""
-        is_urgent = unit in self._units and self._units[unit].is_urgent
-        if is_urgent:
-            self.mark(unit, names)
-        return is_urgent
-
-    def mark_rest(self, unit: ObjectKey, names: Iterable[str]) -> None:
-        """Keep the changed DNS names that do not fit into this reconcile for the next one."""
-        self._units[unit] = ChangedNames(dict.fromkeys(names), is_rest=True)
-
-    def mark_waiting(self, unit: ObjectKey, names: Iterable[str]) -> None:
-        """Keep DNS names for the ZoneUnit's next event or timer. Marking them as changed could cause endless passes."""
-        self._waiting.setdefault(unit, {}).update(dict.fromkeys(names))
-
-    def has_waiting(self, unit: ObjectKey) -> bool:
-        """Return True if a ZoneUnit has postponed DNS names, which need a timer."""
-        return unit in self._waiting
-
-    def mark_all(self, unit: ObjectKey) -> None:
-        """Mark all DNS names of a ZoneUnit as changed."""
-        self._units.setdefault(unit, ChangedNames()).everything = True
-
-    def take(self, unit: ObjectKey) -> ChangedNames:
-        """Return and clear the changed DNS names of a ZoneUnit."""
-        changed = self._units.pop(unit, None) or ChangedNames()
-        if not changed.is_rest:
-            changed.names.update(self._waiting.pop(unit, {}))
-        return changed
 
 
 class CoreReconciler:
@@ -214,6 +150,9 @@ class CoreReconciler:
 
     def _take(self, key: ObjectKey) -> tuple[str, ...]:
         """Return the owner names of this pass; if there are more, queue the unit again."""
+        if urgent := self._dirty.take_urgent(key):
+            self._queue.add(key)
+            return urgent
         changed = self._dirty.take(key)
         if key in self._timers:
             changed.names.update(dict.fromkeys(self._timers[key].take(self._clock.now())))

@@ -50,7 +50,7 @@ NAMES_A_PASS = 500
 """The maximum number of names in one pass. The rest follows after other units had their turn."""
 CONCURRENT_WRITES = 8
 """The maximum number of parallel writes. More would slow down the ledger writes that edits wait for."""
-FINALIZERS_IN_A_ROW = 8 * CONCURRENT_WRITES
+FINALIZERS_IN_A_ROW = 2 * CONCURRENT_WRITES
 """After so many finalizers, a pass ends early if a single change of its unit waits."""
 FEW_WRITES = 4
 """Stages with at most this many requests use separate slots, so that a small change never waits behind a bulk."""

@@ -19,9 +19,10 @@ from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.caches import RECORD_SET_INDEXES
 from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.finalizers import FinalizerWrites
 from core_controller.zoneunit.pacing.limits import BACKFILL_PAUSE
-from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
+from core_controller.zoneunit.reconciler import CoreReconciler
 from core_controller.zoneunit.snapshot import LedgerLimits
 from core_controller.zoneunit.status_backfill import Renewal
 from core_controller.zoneunit.statuses import ClaimStatuses

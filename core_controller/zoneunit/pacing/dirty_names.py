@@ -1,0 +1,91 @@
+"""Remembers which names of a unit need a pass, and lets single changes overtake a bulk."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+
+from core_controller.zoneunit.pacing.limits import AT_ONCE
+from libdnsapi.api.meta import ObjectKey
+
+
+@dataclass(slots=True)
+class ChangedNames:
+    """The owner names of a unit that changed since its last pass, in order, or a flag that all changed."""
+
+    names: dict[str, None] = field(default_factory=dict)
+    everything: bool = False
+    is_rest: bool = False
+    """True if these names did not fit into the last pass, and nothing has changed since."""
+    urgent: set[str] = field(default_factory=set)
+    """The names of single changes, which should not wait for a bulk."""
+    is_overtaken: bool = False
+    """True if the last pass had only urgent names. The others are next, so that they cannot starve."""
+
+    @property
+    def is_urgent(self) -> bool:
+        """True if a few single changes wait. Many of them are a bulk themselves."""
+        return 0 < len(self.urgent) <= AT_ONCE
+
+
+class DirtyNames:
+    """The DNS names that changed in each ZoneUnit since its last pass. Use it from one event loop only.
+
+    The queue carries keys of units, and this has the names. Many events about one name cost one decision. Names that
+    fail again and again go to the end. All of it is lost with the process, so every unit starts with a full pass.
+    """
+
+    def __init__(self) -> None:
+        """Start with nothing marked."""
+        self._units: dict[ObjectKey, ChangedNames] = {}
+        self._waiting: dict[ObjectKey, dict[str, None]] = {}
+
+    def mark(self, unit: ObjectKey, names: Iterable[str]) -> None:
+        """Mark owner names of a unit. Without names, the pass checks only the Zone itself."""
+        changed = self._units.setdefault(unit, ChangedNames())
+        changed.names.update(dict.fromkeys(names))
+        changed.is_rest = False
+
+    def mark_urgent(self, unit: ObjectKey, name: str) -> None:
+        """Ask the running pass of a unit to end early, and the next one to begin with this name."""
+        self._units.setdefault(unit, ChangedNames()).urgent.add(name)
+
+    def postpone(self, unit: ObjectKey, names: Iterable[str]) -> bool:
+        """If an urgent change waits, mark the names of the running pass again and return True."""
+        is_urgent = unit in self._units and self._units[unit].is_urgent
+        if is_urgent:
+            self.mark(unit, names)
+        return is_urgent
+
+    def mark_rest(self, unit: ObjectKey, names: Iterable[str]) -> None:
+        """Keep the changed DNS names that do not fit into this reconcile for the next one."""
+        self._units[unit] = ChangedNames(dict.fromkeys(names), is_rest=True)
+
+    def mark_waiting(self, unit: ObjectKey, names: Iterable[str]) -> None:
+        """Keep DNS names for the ZoneUnit's next event or timer. Marking them as changed could cause endless passes."""
+        self._waiting.setdefault(unit, {}).update(dict.fromkeys(names))
+
+    def has_waiting(self, unit: ObjectKey) -> bool:
+        """Return True if a ZoneUnit has postponed DNS names, which need a timer."""
+        return unit in self._waiting
+
+    def mark_all(self, unit: ObjectKey) -> None:
+        """Mark all DNS names of a ZoneUnit as changed."""
+        self._units.setdefault(unit, ChangedNames()).everything = True
+
+    def take_urgent(self, unit: ObjectKey) -> tuple[str, ...]:
+        """Return and clear a ZoneUnit's urgent names if they get a pass of their own, because many others wait."""
+        changed = self._units.get(unit)
+        if changed is None or not changed.is_urgent or changed.is_overtaken or len(changed.names) <= AT_ONCE:
+            return ()
+        names, changed.urgent, changed.is_overtaken = tuple(sorted(changed.urgent)), set(), True
+        for name in names:
+            changed.names.pop(name, None)
+        return names
+
+    def take(self, unit: ObjectKey) -> ChangedNames:
+        """Return and clear the changed DNS names of a ZoneUnit, the urgent ones first."""
+        changed = self._units.pop(unit, None) or ChangedNames()
+        if changed.is_urgent:
+            changed.names = dict.fromkeys(sorted(changed.urgent)) | changed.names
+        if not changed.is_rest:
+            changed.names.update(self._waiting.pop(unit, {}))
+        return changed
