@@ -126,7 +126,7 @@ def add_collectors(manager: Manager, caches: CoreCaches, dirty: DirtyNames, unit
     mappers.attach()
     manager.controller(COLLECTOR, mappers.collector, new)
     manager.controller(EDIT_COLLECTOR, mappers.edits, edits)
-    manager.controller(DELETION_COLLECTOR, mappers.deletions, deletions)
+    manager.controller(DELETION_COLLECTOR, mappers.long_series, deletions)
     return mappers
 
 

@@ -17,11 +17,12 @@ from core_controller.zoneunit.caches import (
 from core_controller.zoneunit.delay_watches import DelayWatches
 from core_controller.zoneunit.delegations import Delegations
 from core_controller.zoneunit.entries import LedgerEntries
+from core_controller.zoneunit.late_finalizers import is_admitted
 from core_controller.zoneunit.neighbours import Neighbours
 from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.edits import EditCollector
-from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES
+from core_controller.zoneunit.pacing.limits import DUE_SOON, ONE_OBJECT
 from core_controller.zoneunit.plan.ownership.decisions import is_generated
 from core_controller.zoneunit.quota_counts import QuotaCounts
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
@@ -60,13 +61,13 @@ class Mappers:
         enqueue: Callable[[ObjectKey], None],
         collect: Callable[[ObjectKey], None],
         collect_edits: Callable[[ObjectKey], None],
-        collect_deletions: Callable[[ObjectKey], None],
+        collect_series: Callable[[ObjectKey], None],
         clock: Clock,
     ) -> None:
         """Store the caches, the dirty names, and the functions that queue a unit or a collector."""
         self.collector = Collector(self._queue_changes, collect, clock)
         self.edits = EditCollector(self._queue_changes, collect_edits, clock)
-        self.deletions = Collector(self.queue_names, collect_deletions, clock, after=LONG_SERIES)
+        self.long_series = Collector(self.queue_names, collect_series, clock, after=ONE_OBJECT)
         self.delays = DelayWatches(caches, self.queue_names, self._all)
         self._caches = caches
         self._dirty = dirty
@@ -92,20 +93,27 @@ class Mappers:
         """Queue the DNS name of a changed RecordSet, unless the only change is the status that core wrote."""
         self._caches.late_finalizers.note(change, from_list=self._caches.record_sets.is_replacing)
         old, new = change.old, change.new
-        if old is not None and new is not None and self._is_own_write(old, new):
-            return
+        if old is None or new is None or not self._is_own_write(old, new):
+            self._queue_claim(old, new)
+        if new is not None and (old is None or old.metadata.uid != new.metadata.uid):
+            self._replaced(new)
+
+    def _queue_claim(self, old: RecordSet | None, new: RecordSet | None) -> None:
         if old is None and new is not None and _awaits_admission(new):
             self.collector.add(new.key.namespace, new.zone_key, new.spec.name)
         elif old is not None and new is not None and _is_edit(old, new):
             self._edited(old, new)
         elif old is not None and new is not None and _is_deletion(old, new):
             self._deleted(new)
+        elif old is not None and new is not None and _is_admission(old, new):
+            self._admitted(new)
+        elif old is not None and new is None and old.metadata.deleting and old.spec.set_identifier is None:
+            self.edits.flush(old.key.namespace, old.zone_key)
+            self.long_series.add(f"{old.key.namespace}/gone", old.zone_key, old.spec.name)
         else:
             for claim in filter(None, (old, new)):
                 self.edits.flush(claim.key.namespace, claim.zone_key)
                 self.queue_names(claim.zone_key, (claim.spec.name,))
-        if new is not None and (old is None or old.metadata.uid != new.metadata.uid):
-            self._replaced(new)
 
     def _edited(self, old: RecordSet, new: RecordSet) -> None:
         namespace, unit, name = new.key.namespace, new.zone_key, new.spec.name
@@ -117,16 +125,27 @@ class Mappers:
         else:
             self.edits.add(namespace, unit, name)
 
+    def _admitted(self, claim: RecordSet) -> None:
+        """Queue a new RecordSet that has got its finalizer. Those of a flood enter the ledger together."""
+        series, unit, name = f"{claim.key.namespace}/admitted", claim.zone_key, claim.spec.name
+        self.edits.flush(claim.key.namespace, unit)
+        if not self.collector.has_many(claim.key.namespace) and not self.long_series.has_many(series):
+            self._dirty.mark_urgent(unit, name)
+        if claim.spec.set_identifier is None:
+            self.long_series.add(series, unit, name)
+        else:
+            self.queue_names(unit, (name,))
+
     def _deleted(self, claim: RecordSet) -> None:
         namespace, unit, name = claim.key.namespace, claim.zone_key, claim.spec.name
         self.edits.flush(namespace, unit)  # a deletion must not overtake an earlier edit
         is_immediate = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE
-        if is_immediate or not self.deletions.has_many(namespace):
+        if is_immediate or not self.long_series.has_many(namespace):
             self._dirty.mark_urgent(unit, name)
         if is_immediate or claim.spec.set_identifier is not None or self._is_due_soon(claim):
             self.queue_names(unit, (name,))
         else:
-            self.deletions.add(namespace, unit, name)
+            self.long_series.add(namespace, unit, name)
 
     def _may_shift(self, claim: RecordSet) -> bool:
         """Return whether a claim's group has other members. The provider waits only briefly for their edits."""
@@ -256,6 +275,10 @@ def _awaits_admission(claim: RecordSet) -> bool:
     """Return True for a new or refused RecordSet. In a bulk, the sources create theirs with the finalizer."""
     is_new = is_generated(claim) and not claim.status.conditions and not claim.metadata.deleting
     return is_new or RECORDSET_FINALIZER not in claim.metadata.finalizers
+
+
+def _is_admission(old: RecordSet, new: RecordSet) -> bool:
+    return old.metadata.uid == new.metadata.uid and is_admitted(old, new)
 
 
 def _is_edit(old: RecordSet, new: RecordSet) -> bool:

@@ -8,6 +8,7 @@ import argparse
 import time
 from collections import defaultdict
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 
 from benchmarks import rig
@@ -18,6 +19,7 @@ from benchmarks.runs import summary
 from benchmarks.teams import shared_zone
 from benchmarks.teams.neighbour import Neighbour
 from benchmarks.teams.shared_zone import APART, PEER, SHARED, TeamRecord
+from e2e.claims import DNS
 from e2e.emulators.route53.profiles import AWS, QUICK
 from e2e.kube import Kube
 from e2e.polling import eventually
@@ -28,18 +30,21 @@ from e2e.toolchain import daemons, externaldns
 from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.meta import JsonObject
 
-NEWCOMERS = 5
+NEWCOMERS, TEAMS_AT_ONCE = 5, 100
 CALM_SECONDS = 15.0
 """Long enough to refill the account's budgets."""
 
 
 def add_teams(found: Stack, kube: Kube, teams: range) -> None:
     """Create ordinary teams, and wait until their records are Programmed."""
-    rig.progress(f"teams: {teams.stop:,}")
+    for start in range(0, len(teams), TEAMS_AT_ONCE):
+        some = teams[start : start + TEAMS_AT_ONCE]
+        for team in some:
+            shared_zone.add_namespace(kube, f"team-{team}")
+        shared_zone.publish_records(found, shared_zone.list_records(some))
+        rig.progress(f"teams: {some.stop:,}")
     for team in teams:
-        shared_zone.add_namespace(kube, f"team-{team}")
-    shared_zone.publish_records(found, shared_zone.list_records(teams))
-    shared_zone.await_statuses(kube)
+        shared_zone.await_statuses(kube, f"team-{team}")
 
 
 def measure_newcomers(found: Stack, kube: Kube, prefix: str) -> JsonObject:
@@ -62,23 +67,25 @@ def grow_zone(found: Stack, kube: Kube, teams: int, runs: int) -> None:
         time.sleep(CALM_SECONDS)
         rows = [measure_newcomers(found, kube, f"new-{added.stop}-{run}") for run in range(runs)]
         rig.emit({"bench": "teams", "figure": "a new team", "teams": added.stop, **summary(rows)})
-    shared_zone.publish_records(found, shared_zone.list_records([0], APART))
+    shared_zone.publish_records(found, shared_zone.list_records([shared_zone.QUIET_TEAM], APART))
 
 
 def measure_neighbours(found: Stack, kube: Kube, flood: int, runs: int) -> None:
     """Print the quiet team's waits beside each act of a neighbour."""
     rig.with_defaults(found)
-    found.emulator.profile(AWS)
     Arrivals(found.emulator).of([TeamRecord(shared_zone.QUIET, 0).edit_ttl(kube)])
     rows = defaultdict(list)
-    for _ in range(runs):
-        eventually(lambda: kube.find("v1", "Namespace", "", "loud") is None, within=LIMIT, pause=1, what="its end")
-        shared_zone.add_namespace(kube, "loud")
+    for run in range(runs):
+        shared_zone.add_namespace(kube, namespace := f"loud-{run}")
+        found.emulator.profile(AWS)
         time.sleep(CALM_SECONDS)
         with closing(found.kube()) as own:
-            for name, act in Neighbour(found, own, "loud", flood).list_acts().items():
+            for name, act in Neighbour(found, own, namespace, flood).list_acts().items():
                 rows[name].append(shared_zone.time_edits(found, kube, (SHARED, APART), act))
                 rig.progress(f"the neighbour {name}: {rows[name][-1]}")
+        found.emulator.profile(QUICK)
+        read = partial(kube.list, DNS, "RecordSet", namespace)
+        eventually(read, lambda left: not left, within=LIMIT, pause=5, what="the end of its RecordSets")
     for name, measured in rows.items():
         rig.emit({"bench": "teams", "program": OURS, "neighbour": name, **summary(measured)})
 
@@ -96,7 +103,7 @@ def measure_peer(found: Stack, kube: Kube, binary: Path, options: argparse.Names
     rows = []
     for run in range(options.runs):
         found.emulator.profile(AWS)
-        shared_zone.add_namespace(kube, namespace := f"loud-{run}")
+        shared_zone.add_namespace(kube, namespace := f"peer-{run}")
         time.sleep(CALM_SECONDS)
         neighbour = Neighbour(found, kube, namespace, options.flood, PEER)
         rows.append(shared_zone.time_edits(found, kube, (PEER,), neighbour.flood_zone))
@@ -111,7 +118,7 @@ def main() -> None:
     """Read the options and run."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--teams", type=int, default=1000, help="namespaces with ten records each")
-    parser.add_argument("--flood", type=int, default=2000, help="the neighbour's records")
+    parser.add_argument("--flood", type=int, default=1000, help="the neighbour's records")
     parser.add_argument("--external-dns", type=peer_binary, help="the binary; without it, only dnsapi is measured")
     parser.add_argument("--runs", type=int, choices=range(1, 10), default=3)
     parser.add_argument("--minutes", type=float, default=90, help="after so many, all is ended")

@@ -19,7 +19,9 @@ from libdnsapi.api.meta import JsonObject, ResourceType
 
 EACH = 10
 """The records of an ordinary team."""
-QUIET = "team-0"
+QUIET_TEAM = 20
+QUIET = f"team-{QUIET_TEAM}"
+"""Its items are in a slice, like those of all but the first ten teams."""
 SHARED, APART, PEER = "zone", "apart", "peer"
 OTHER_ACCOUNT = "210987654321"
 EDIT_SECONDS = 3.0
@@ -128,8 +130,8 @@ def publish_records(found: Stack, records: Sequence[TeamRecord]) -> None:
     arrivals.of((record.host, 300) for record in records)
 
 
-def await_statuses(kube: Kube, namespace: str = "") -> None:
-    """Wait until all RecordSets are Programmed. Lists are rare, because they slow the server down."""
+def await_statuses(kube: Kube, namespace: str) -> None:
+    """Wait until the RecordSets of a namespace are Programmed. Lists are rare, because they slow the server down."""
     while waiting := [one for one in kube.list(DNS, "RecordSet", namespace) if not is_true(one, "Programmed")]:
         for metadata in (claim["metadata"] for claim in waiting[::-50]):
             read = partial(kube.get, DNS, "RecordSet", metadata["namespace"], metadata["name"])

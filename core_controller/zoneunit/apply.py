@@ -38,6 +38,7 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 
 LEDGER_STAGES: tuple[type, ...] = (CreateUnit, EditLedger, DeleteLedger)
 STATUSES = (WriteZoneStatus, WriteRecordSetStatus)
+Postpone = Callable[[Sequence[SetFinalizers]], bool]
 
 log = structlog.get_logger(__name__)
 
@@ -66,10 +67,10 @@ class CoreApplier:
         self._few = asyncio.Semaphore(CONCURRENT_WRITES)
         self._many = asyncio.Semaphore(CONCURRENT_WRITES)
 
-    async def apply(self, unit: ObjectKey, plan: UnitPlan, postpone: Callable[[], bool] = lambda: False) -> None:
+    async def apply(self, unit: ObjectKey, plan: UnitPlan, postpone: Postpone = lambda _: False) -> None:
         """Execute a plan. Statuses of RecordSets are only queued. Objects that no longer exist are skipped.
 
-        Between groups of finalizers it calls `postpone`. If that returns True, the others are left to the next pass.
+        Between groups of finalizers it offers the rest to `postpone`, which returns True to leave it to a later pass.
 
         Raises PartlyFailedError for finalizers, ledger objects and statuses that could not be written, or
         LedgerRefusedError if the API server refused them. After a ConflictError the cache has the live object, so the
@@ -127,13 +128,13 @@ class CoreApplier:
         )
 
     async def _write_finalizers(
-        self, unit: ObjectKey, finalizers: Sequence[SetFinalizers], postpone: Callable[[], bool]
+        self, unit: ObjectKey, finalizers: Sequence[SetFinalizers], postpone: Postpone
     ) -> list[Failure]:
         failures: list[Failure] = []
-        finalizers = [action for action in finalizers if not self._finalizers.is_waiting(action)]
+        finalizers = self._finalizers.drop_waiting(finalizers)
         for start in range(0, len(finalizers), FINALIZERS_IN_A_ROW):
             # Some must have succeeded, or failing ones could keep all others waiting.
-            if start > len(failures) and postpone():
+            if start > len(failures) and postpone(finalizers[start:]):
                 break
             failures += await self._stage(unit, finalizers[start : start + FINALIZERS_IN_A_ROW])
         return failures

@@ -40,7 +40,7 @@ class LateFinalizers:
         self._deleted.pop(change.key, None)
         if from_list or old is None or (new is not None and new.metadata.uid != old.metadata.uid):
             self._added_at.pop(change.key, None)
-        elif new is not None and _is_admitted(old, new):
+        elif new is not None and is_admitted(old, new):
             self._added_at.pop(change.key, None)
             self._added_at[change.key] = self._clock.monotonic()
         elif new is None and change.key in self._added_at and _leaves_only_its_own_record(old):
@@ -57,7 +57,7 @@ class LateFinalizers:
             self._deleted.pop(self._added_at.popitem(last=False)[0], None)
 
 
-def _is_admitted(old: RecordSet, new: RecordSet) -> bool:
+def is_admitted(old: RecordSet, new: RecordSet) -> bool:
     """Return whether a claim that never had an item got the finalizer."""
     is_added = RECORDSET_FINALIZER in new.metadata.finalizers and RECORDSET_FINALIZER not in old.metadata.finalizers
     return is_added and not old.shows_item

@@ -1,9 +1,8 @@
 """One pass over one unit: take the changed names, gather, plan, apply; names that failed are marked again."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
-from functools import partial
 
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
@@ -11,7 +10,7 @@ from core_controller.zoneunit.namespace_probe import NamespaceProbe
 from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
-from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
+from core_controller.zoneunit.plan.actions import Action, SetFinalizers, WriteRecordSetStatus, WriteZoneStatus
 from core_controller.zoneunit.plan.deletion.due import find_due_items, find_ending_items, next_look, watch_webhook_until
 from core_controller.zoneunit.plan.deletion.outages import reports_outage
 from core_controller.zoneunit.plan.removed_kinds import without_removed
@@ -136,7 +135,11 @@ class CoreReconciler:
 
     async def _carry_out(self, key: ObjectKey, snapshot: UnitSnapshot, decided: UnitPlan) -> PartlyFailedError | None:
         """Apply the plan and return its failures. They delay only the statuses of the affected claims."""
-        postpone = partial(self._dirty.postpone, key, [group.name for group in snapshot.groups])
+        names = {facts.claim.key: group.name for group in snapshot.groups for facts in group.claims}
+
+        def postpone(left: Sequence[SetFinalizers]) -> bool:
+            return self._dirty.postpone(key, (names[action.key] for action in left if action.key in names))
+
         try:
             await self._applier.apply(key, decided, postpone)
         except LedgerRefusedError as refused:

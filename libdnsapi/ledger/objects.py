@@ -13,6 +13,7 @@ import orjson
 
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.ledger.documents import object_at
+from libdnsapi.ledger.edits import UNTRACKED
 from libdnsapi.runtime.errors import AlreadyExistsError, ConflictError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store
@@ -89,6 +90,7 @@ class StoredObjects(Generic[T]):
             wanted = edit(metadata.finalizers)
             if wanted != metadata.finalizers:
                 changes: JsonObject = {"resourceVersion": metadata.resource_version, "finalizers": list(wanted)}
+                changes["managedFields"] = list(UNTRACKED)  # core does not write a slice again that it created full
                 self.store.observe(await self._client.merge_patch(self.resource, key, {"metadata": changes}))
 
         with suppress(NotFoundError):

@@ -2,7 +2,7 @@
 
 A write of a ledger object costs the API server as much as ten RecordSets, however little it changes. Edits, deletions
 and the RecordSets of other namespaces do not wait for them. A second collector does the same for a long series of
-deletions.
+deletions, or of RecordSets that have got or lost their finalizer.
 """
 
 from collections import deque
@@ -18,7 +18,9 @@ from core_controller.zoneunit.pacing.limits import (
     COLLECTING_WINDOW,
     FULL_TURN,
     LONG_SERIES,
+    LONG_TURN,
     LONGEST_COLLECTING,
+    ONE_OBJECT,
     SHARED_TURN,
     TURN,
 )
@@ -94,11 +96,15 @@ class Collector:
         return Result(requeue_after=TURN)
 
     def _fills_a_pass(self, series: _Series) -> bool:
-        """Return True if a long series for one unit still grows quickly, and the next pass has room."""
-        if series.count <= LONG_SERIES or len(series.waiting) != 1 or self._is_over(series.latest[0], COLLECTING_END):
+        """Return True if a long series for one unit still grows, and the next pass has room."""
+        if series.count <= ONE_OBJECT or len(series.waiting) != 1:
             return False
-        ((_, names),) = series.waiting.values()
-        return len(names) < FULL_TURN
+        ((since, names),) = series.waiting.values()
+        if series.count > LONG_SERIES and not self._is_over(series.latest[0], COLLECTING_END):
+            return len(names) < FULL_TURN
+        return len(names) < ONE_OBJECT and not (
+            self._is_over(since, LONG_TURN) or self._is_over(series.latest[-1], TURN)
+        )
 
     def _is_over(self, since: float, time: timedelta) -> bool:
         return self._clock.monotonic() - since >= time.total_seconds()

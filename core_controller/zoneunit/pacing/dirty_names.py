@@ -49,7 +49,7 @@ class DirtyNames:
         self._units.setdefault(unit, ChangedNames()).urgent.add(name)
 
     def postpone(self, unit: ObjectKey, names: Iterable[str]) -> bool:
-        """If an urgent change waits, mark the names of the running pass again and return True."""
+        """If an urgent change waits, mark these names of the running pass again and return True."""
         is_urgent = unit in self._units and self._units[unit].is_urgent
         if is_urgent:
             self.mark(unit, names)

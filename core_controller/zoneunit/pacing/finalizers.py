@@ -35,16 +35,22 @@ class FinalizerWrites:
         self._running: dict[ObjectKey, asyncio.Task[None]] = {}
         self._refused: dict[ObjectKey, str] = {}
         """The refused resource versions. An edit may be the remedy, so a new version is tried at once."""
+        self._left_out: set[ObjectKey] = set()
         self._turns: dict[ObjectKey, asyncio.Event] = {}
         self._namespaces = SlowNamespaces[ObjectKey](lambda key: self._turns.pop(key).set(), clock)
         self._room = asyncio.Semaphore(SLOW_IN_ALL + CONCURRENT_WRITES)
         self._slow_room = asyncio.Semaphore(SLOW_IN_ALL)
         self.trials = Trials(self._retry, clock, self._running)
 
-    def is_waiting(self, action: SetFinalizers) -> bool:
-        """Return True if a pass must leave this write out."""
-        is_known = action.key in self._running or self._refused.get(action.key) == action.resource_version
-        return is_known and action.resource is RECORD_SETS
+    def drop_waiting(self, actions: Iterable[SetFinalizers]) -> list[SetFinalizers]:
+        """Return the writes that may start. The names of the others are decided again later."""
+        ready = []
+        for action in actions:
+            if action.resource is RECORD_SETS and action.key in self._running:
+                self._left_out.add(action.key)
+            elif action.resource is not RECORD_SETS or self._refused.get(action.key) != action.resource_version:
+                ready.append(action)
+        return ready
 
     async def write(self, action: SetFinalizers, send: Callable[[], Awaitable[None]]) -> None:
         """Start a write. Raise its error if it fails quickly."""
@@ -88,7 +94,10 @@ class FinalizerWrites:
 
     def _note_late_end(self, action: SetFinalizers, task: asyncio.Task[None]) -> None:
         self._note_end(action, task, is_late=True)
-        self._queue_name(action.key)
+        # Otherwise the cache's listener has the name, and collects it with others.
+        if action.key in self._left_out or task.cancelled() or task.exception():
+            self._left_out.discard(action.key)
+            self._queue_name(action.key)
 
     def _retry(self, key: ObjectKey) -> None:
         self._refused.pop(key, None)

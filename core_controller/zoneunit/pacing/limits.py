@@ -28,6 +28,10 @@ COLLECTING_WINDOW = timedelta(seconds=10)
 """If a namespace creates more than `AT_ONCE` RecordSets in this time, its further ones are collected."""
 TURN = timedelta(seconds=0.5)
 """How long new RecordSets are collected before they are passed on."""
+ONE_OBJECT = 100
+"""After so many new or deleted RecordSets in a row, a turn waits for as many again, which fill a ledger object."""
+LONG_TURN = timedelta(seconds=5)
+"""The longest that it waits for them."""
 LONG_SERIES = 1000
 """After so many new or deleted RecordSets in a row, a turn waits for `FULL_TURN` names while more arrive quickly.
 

@@ -121,7 +121,7 @@ async def test_only_an_ordinary_deletion_in_a_long_series_waits(
     await world.edit(RECORD_SETS, key, {"metadata": {"annotations": {DELETION_POLICY_ANNOTATION: policy}}})
     await world.settle()
     for _ in range(earlier):
-        world.mappers.deletions.add(key.namespace, ZONE, "other")
+        world.mappers.long_series.add(key.namespace, ZONE, "other")
 
     await world.api.delete(RECORD_SETS, key)
     await world.sync()
@@ -151,7 +151,7 @@ async def test_a_deletion_interrupts_a_pass_unless_it_is_an_ordinary_one_of_many
     await world.edit(RECORD_SETS, key, {"metadata": {"annotations": {DELETION_POLICY_ANNOTATION: policy}}})
     await world.settle()
     for _ in range(earlier):
-        world.mappers.deletions.add(namespace, ZONE, "other")
+        world.mappers.long_series.add(namespace, ZONE, "other")
 
     await world.api.delete(RECORD_SETS, key)
     await world.sync()
@@ -171,7 +171,7 @@ async def test_the_guard_hears_of_each_deletion_at_once_when_an_earlier_one_is_a
     await world.settle()
     world.clock.jump(timedelta(minutes=5, seconds=-seconds_left))
     for _ in range(LONG_SERIES):
-        world.mappers.deletions.add(ZONE.namespace, ZONE, "other")
+        world.mappers.long_series.add(ZONE.namespace, ZONE, "other")
 
     await world.api.delete(RECORD_SETS, ObjectKey(ZONE.namespace, "www"))
     await world.sync()

@@ -191,7 +191,7 @@ class World:
         self.finalizers.trials.retry_next()
         for namespace in self.collecting.keys:
             await self.mappers.collector.reconcile(namespace)
-            await self.mappers.deletions.reconcile(namespace)
+            await self.mappers.long_series.reconcile(namespace)
             for _ in range(2):  # the second look finds that no more edits came
                 await self.mappers.edits.reconcile(namespace)
         keys = list(self.queue.keys)

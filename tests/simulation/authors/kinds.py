@@ -26,7 +26,13 @@ from tests.simulation.challenges.author import RENEWING, ChallengesAuthor, Renew
 from tests.simulation.dnssec.author import DnssecAuthor
 from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.followers.authors import PAIR_AUTHORS
-from tests.simulation.sources.authors import ChildAuthor, PipelinesAuthor, RoutingAuthor, SourcesAuthor
+from tests.simulation.sources.authors import (
+    ChildAuthor,
+    PipelinesAuthor,
+    RoutingAuthor,
+    SourcesAuthor,
+    SourcesBulksAuthor,
+)
 from tests.simulation.sources.protection import ProtectedPipelinesAuthor, ProtectedRoutingAuthor, ProtectedSourcesAuthor
 from tests.simulation.sources.rebuild_author import RebuildAuthor
 from tests.simulation.world.providers import PROVIDERS
@@ -61,6 +67,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "etcd": (("route53", "cloudflare", "rfc2136", "google", "azure"), lists.EtcdAuthor),
     "protected-etcd": (("route53", "rfc2136", "cloudflare"), lists.ProtectedEtcdAuthor),
     "sources": ("route53", SourcesAuthor),
+    "sources-bulks": ("route53", SourcesBulksAuthor),
     "sources-groups": ("route53", RoutingAuthor),
     "sources-pipelines": ("route53", PipelinesAuthor),
     "sources-child": ("route53", ChildAuthor),

@@ -23,7 +23,7 @@
   provider: route53
   story: test_a_ledger_that_is_deleted_without_protection_ends_no_delay
 - rule: An interrupted pass forgets no name
-  function: core.reconciler:DirtyNames.postpone
+  function: core.pacing.dirty_names:DirtyNames.postpone
   old: self.mark(unit, names)
   new: pass
   provider: bulks

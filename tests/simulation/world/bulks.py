@@ -6,7 +6,8 @@ from unittest.mock import patch
 
 from core_controller import watches
 from core_controller.zoneunit import apply, reconciler
-from core_controller.zoneunit.pacing import collector, edits
+from core_controller.zoneunit.pacing import collector, dirty_names, edits
+from libdnsapi.engine._zone.plan.sending import pacing
 from sources_controller.records.bulks import Bulks
 
 
@@ -14,8 +15,10 @@ from sources_controller.records.bulks import Bulks
 def small_bulks() -> Iterator[None]:
     """The second change in a row is collected, a pass has three names, and it can end after each finalizer."""
     with (
-        patch.multiple(watches, LONG_SERIES=1),
-        patch.multiple(collector, AT_ONCE=1, LONG_SERIES=1, FULL_TURN=2),
+        patch.multiple(watches, ONE_OBJECT=1),
+        patch.multiple(collector, AT_ONCE=1, ONE_OBJECT=1, LONG_SERIES=1, FULL_TURN=2),
+        patch.multiple(dirty_names, AT_ONCE=1),
+        patch.multiple(pacing, SMALL=1),
         patch.multiple(edits, AT_ONCE=1),
         patch.multiple(reconciler, NAMES_A_PASS=3),
         patch.multiple(apply, FINALIZERS_IN_A_ROW=1),

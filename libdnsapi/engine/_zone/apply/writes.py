@@ -1,7 +1,8 @@
 """Writes the provider's part of the ledger: its status and our finalizer."""
 
 import asyncio
-from collections.abc import Iterable
+from collections.abc import Awaitable, Callable, Iterable
+from functools import partial
 
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -35,12 +36,6 @@ class LedgerWriter:
         touched = {place for key, news in plan.items.items() if not news.minor for place in snapshot.items[key].places}
         waits = {place for key, news in plan.items.items() if news.minor for place in snapshot.items[key].places}
         waits.update(key for key, each in snapshot.objects.items() if generation_can_wait(each, plan.in_bulk))
-        slots = asyncio.Semaphore(CONCURRENT_WRITES)
-
-        async def write(ledger_object: LedgerObject) -> bool:
-            async with slots:
-                return await self._write_slice(ledger_object, plan, snapshot)
-
         differing = [
             ledger_object
             for ledger_object in snapshot.objects.values()
@@ -48,12 +43,8 @@ class LedgerWriter:
             or ledger_object.key in touched
             or (ledger_object.key not in waits and ledger_object.generation != ledger_object.observed_generation)
         ]
-        slices = [write(ledger_object) for ledger_object in differing if ledger_object.key != snapshot.unit.key]
-        results = await asyncio.gather(*slices, return_exceptions=True)
-        for result in results:
-            if isinstance(result, BaseException):
-                raise result
-        return any(results)
+        slices = (each for each in differing if each.key != snapshot.unit.key)
+        return await _write_all(partial(self._write_slice, each, plan, snapshot) for each in slices)
 
     async def write_unit(self, snapshot: ZoneSnapshot, plan: StatusPlan) -> bool:
         """Write the ZoneUnit's status if it differs."""
@@ -78,14 +69,11 @@ class LedgerWriter:
 
     async def hold(self, snapshot: ZoneSnapshot, places: Iterable[ObjectKey]) -> None:
         """Add our finalizer to ledger objects that lack it. An object that is being deleted cannot get one."""
-        for key in places:
-            ledger_object = snapshot.objects.get(key)
-            if ledger_object is None or ledger_object.held or ledger_object.deleting:
-                continue
-            if key == snapshot.unit.key:
-                await self._ledgers.units.edit_finalizers(key, self._with_finalizer)
-            else:
-                await self._ledgers.slices.edit_finalizers(key, self._with_finalizer)
+        lacking = [each.key for each in map(snapshot.objects.get, places) if each and not (each.held or each.deleting)]
+        if snapshot.unit.key in lacking:
+            lacking.remove(snapshot.unit.key)
+            await self._ledgers.units.edit_finalizers(snapshot.unit.key, self._with_finalizer)
+        await _write_all(partial(self._ledgers.slices.edit_finalizers, key, self._with_finalizer) for key in lacking)
 
     async def release(self, snapshot: ZoneSnapshot) -> None:
         """Remove our finalizer from the slices, and last from the ZoneUnit."""
@@ -104,3 +92,18 @@ class LedgerWriter:
 
     def _without_finalizer(self, finalizers: tuple[str, ...]) -> tuple[str, ...]:
         return tuple(finalizer for finalizer in finalizers if finalizer != self._finalizer)
+
+
+async def _write_all(writes: Iterable[Callable[[], Awaitable[bool | None]]]) -> bool:
+    """Make a few writes at a time. After all tries, raise the first error, or return True if any result is True."""
+    slots = asyncio.Semaphore(CONCURRENT_WRITES)
+
+    async def write_in_turn(write: Callable[[], Awaitable[bool | None]]) -> bool | None:
+        async with slots:
+            return await write()
+
+    results = await asyncio.gather(*map(write_in_turn, writes), return_exceptions=True)
+    for result in results:
+        if isinstance(result, BaseException):
+            raise result
+    return any(results)

@@ -30,6 +30,7 @@ from libdnsapi.engine._zone.plan.sending.pacing import (
     collected_shifts,
     collected_tokens,
     collected_until,
+    leave_out_bulks,
     small_changes,
 )
 from libdnsapi.engine._zone.plan.sending.replaced import store_replaced, with_old_contents
@@ -87,7 +88,7 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
     queue = fit_into_room(in_order(ready, snapshot.dialect), observation, snapshot, work)
     queue = [group for group in queue if group.puts_back] or queue
     together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
-    batch = pack(together, _room(snapshot, work), snapshot.dialect)
+    batch = pack(leave_out_bulks([*together], snapshot), _room(snapshot, work), snapshot.dialect)
     if not snapshot.dialect.traits.atomic:
         batch = tuple(with_old_contents(batch, work.state, snapshot))
     if queue and not batch:

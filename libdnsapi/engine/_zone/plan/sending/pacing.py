@@ -51,6 +51,20 @@ def collected_until(
     return until if arrived_at is None else min(until, arrived_at + end)
 
 
+def leave_out_bulks(queue: list[ChangeGroup], snapshot: ZoneSnapshot) -> list[ChangeGroup]:
+    """Return only the small changes of an ordered queue while other namespaces' bulks are still being collected.
+
+    A bulk needs reads and finalizers of its slices before the call. What precedes a small change may be its target.
+    """
+    sent = [one.submitted_at for one in snapshot.state.pending_record_set_changes if len(one.contents) > SMALL]
+    if not sent or snapshot.now < max(sent):  # another process with another clock may have sent it
+        return queue
+    waiting = Counter(affected.namespace for group in queue for affected in group.affected)
+    end = max((place + 1 for place, group in enumerate(queue) if least_waiting(group, waiting) <= SMALL), default=0)
+    due_at = collected_until(queue[end:], max(sent), None)
+    return queue[:end] if end and due_at is not None and due_at > snapshot.now else queue
+
+
 def collected_tokens(
     groups: Sequence[ChangeGroup], snapshot: ZoneSnapshot, sent_at: datetime | None
 ) -> datetime | None:
