@@ -22,7 +22,7 @@ from core_controller.zoneunit.neighbours import Neighbours
 from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.edits import EditCollector
-from core_controller.zoneunit.pacing.limits import DUE_SOON, ONE_OBJECT
+from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES, ONE_OBJECT
 from core_controller.zoneunit.plan.ownership.decisions import is_generated
 from core_controller.zoneunit.quota_counts import QuotaCounts
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
@@ -67,7 +67,7 @@ class Mappers:
         """Store the caches, the dirty names, and the functions that queue a unit or a collector."""
         self.collector = Collector(self._queue_changes, collect, clock)
         self.edits = EditCollector(self._queue_changes, collect_edits, clock)
-        self.long_series = Collector(self.queue_names, collect_series, clock, after=ONE_OBJECT)
+        self.long_series = Collector(self.queue_names, collect_series, clock)
         self.delays = DelayWatches(caches, self.queue_names, self._all)
         self._caches = caches
         self._dirty = dirty
@@ -109,7 +109,7 @@ class Mappers:
             self._admitted(new)
         elif old is not None and new is None and old.metadata.deleting and old.spec.set_identifier is None:
             self.edits.flush(old.key.namespace, old.zone_key)
-            self.long_series.add(f"{old.key.namespace}/gone", old.zone_key, old.spec.name)
+            self.long_series.add(f"{old.key.namespace}/gone", old.zone_key, old.spec.name, after=ONE_OBJECT)
         else:
             for claim in filter(None, (old, new)):
                 self.edits.flush(claim.key.namespace, claim.zone_key)
@@ -132,7 +132,7 @@ class Mappers:
         if not self.collector.has_many(claim.key.namespace) and not self.long_series.has_many(series):
             self._dirty.mark_urgent(unit, name)
         if claim.spec.set_identifier is None:
-            self.long_series.add(series, unit, name)
+            self.long_series.add(series, unit, name, after=ONE_OBJECT)
         else:
             self.queue_names(unit, (name,))
 
@@ -145,7 +145,7 @@ class Mappers:
         if is_immediate or claim.spec.set_identifier is not None or self._is_due_soon(claim):
             self.queue_names(unit, (name,))
         else:
-            self.long_series.add(namespace, unit, name)
+            self.long_series.add(namespace, unit, name, after=LONG_SERIES)  # the guard must hear of a prune early
 
     def _may_shift(self, claim: RecordSet) -> bool:
         """Return whether a claim's group has other members. The provider waits only briefly for their edits."""

@@ -13,6 +13,7 @@ from math import inf
 
 from core_controller.zoneunit.neighbours import Mark
 from core_controller.zoneunit.pacing.limits import (
+    A_NAME,
     AT_ONCE,
     COLLECTING_END,
     COLLECTING_WINDOW,
@@ -48,24 +49,20 @@ class Collector:
     pass.
     """
 
-    def __init__(self, mark: Mark, look: Callable[[ObjectKey], None], clock: Clock, *, after: int = 0) -> None:
-        """Start with no collected DNS names. `look` schedules a call of `reconcile`.
-
-        The first `after` names of a series never wait.
-        """
-        self._after = after
+    def __init__(self, mark: Mark, look: Callable[[ObjectKey], None], clock: Clock) -> None:
+        """Start with no collected DNS names. `look` schedules a call of `reconcile`."""
         self._mark = mark
         self._look = look
         self._clock = clock
         self._series: dict[str, _Series] = {}
 
-    def add(self, namespace: str, unit: ObjectKey, name: str) -> None:
-        """Add the owner name of a RecordSet."""
+    def add(self, namespace: str, unit: ObjectKey, name: str, *, after: int = 0) -> None:
+        """Add the owner name of a RecordSet. The first `after` names of a series never wait."""
         if namespace not in self._series:
             self._series[namespace] = _Series()
             self._look(ObjectKey("", namespace))
         series, now = self._series[namespace], self._clock.monotonic()
-        if series.count < self._after or not self.has_many(namespace):
+        if series.count < after or not self.has_many(namespace):
             self._mark(unit, (name,))
         else:
             _, names = series.waiting.setdefault(unit, (now, set()))
@@ -102,9 +99,8 @@ class Collector:
         ((since, names),) = series.waiting.values()
         if series.count > LONG_SERIES and not self._is_over(series.latest[0], COLLECTING_END):
             return len(names) < FULL_TURN
-        return len(names) < ONE_OBJECT and not (
-            self._is_over(since, LONG_TURN) or self._is_over(series.latest[-1], TURN)
-        )
+        is_slow = self._is_over(since, min(len(names) * A_NAME, LONG_TURN)) or self._is_over(series.latest[-1], TURN)
+        return len(names) < ONE_OBJECT and not is_slow
 
     def _is_over(self, since: float, time: timedelta) -> bool:
         return self._clock.monotonic() - since >= time.total_seconds()

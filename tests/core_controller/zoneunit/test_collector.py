@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 
 from core_controller.zoneunit.pacing.collector import Collector
+from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.limits import (
     AT_ONCE,
     COLLECTING_END,
@@ -67,7 +68,7 @@ async def test_a_few_at_once_and_a_slow_stream_do_not_wait(arrivals: Arrivals, c
     assert list(arrivals.waits.values()) == [0] * count
 
 
-@pytest.mark.parametrize(("zones", "turns", "longest"), [(1, 21, 0.51), (10, 16, 12)])
+@pytest.mark.parametrize(("zones", "turns", "longest"), [(1, 9, 2.51), (10, 16, 12)])
 async def test_a_bulk_goes_in_few_turns(arrivals: Arrivals, zones: int, turns: int, longest: float) -> None:
     await arrivals.create(500, 0.02, zones)
     await arrivals.clock.advance(2 * SHARED_TURN)
@@ -253,3 +254,36 @@ async def test_an_edit_interrupts_the_finalizers_of_a_bulk_in_its_zone_and_none_
 
     assert len(ttls) == len(names)
     assert ttls[-1] == 61
+
+
+@pytest.mark.parametrize(("singles", "overtake"), [(1, True), (20, True), (21, False)])
+def test_a_few_single_changes_get_a_pass_of_their_own_but_not_twice_in_a_row(singles: int, overtake: bool) -> None:
+    dirty, bulk = DirtyNames(), [f"bulk-{number}" for number in range(50)]
+    urgent = sorted(f"single-{number}" for number in range(singles))
+    dirty.mark(ZONE, [*bulk, *urgent])
+    for name in urgent:
+        dirty.mark_urgent(ZONE, name)
+
+    assert list(dirty.take_urgent(ZONE)) == (urgent if overtake else [])
+    dirty.mark_urgent(ZONE, "next")
+    dirty.mark(ZONE, ["next"])
+    assert dirty.take_urgent(ZONE) == ()
+    assert list(dirty.take(ZONE).names) == (["next", *bulk] if overtake else [*bulk, *urgent, "next"])
+
+
+@pytest.mark.parametrize(("earlier", "waits"), [(99, False), (100, True)])
+async def test_a_flood_enters_the_ledger_together_after_its_finalizers(earlier: int, waits: bool) -> None:
+    world = World()
+    world.put(*platform(), zone())
+    await world.settle()
+    for _ in range(earlier):
+        world.mappers.long_series.add(f"{ZONE.namespace}/admitted", ZONE, "other")
+    world.put(record_set("www"))
+    await world.sync()
+    for _ in ("the finalizer", "the item"):
+        await world.reconciler.reconcile(ZONE)
+
+    assert len(world.unit(ZONE).spec.record_sets) == (0 if waits else 1)
+    world.clock.jump(COLLECTING_END)
+    await world.settle()
+    assert [item.name for item in world.unit(ZONE).spec.record_sets] == ["www"]

@@ -15,7 +15,7 @@ from sources_controller.records.bulks import Bulks
 def small_bulks() -> Iterator[None]:
     """The second change in a row is collected, a pass has three names, and it can end after each finalizer."""
     with (
-        patch.multiple(watches, ONE_OBJECT=1),
+        patch.multiple(watches, LONG_SERIES=1, ONE_OBJECT=1),
         patch.multiple(collector, AT_ONCE=1, ONE_OBJECT=1, LONG_SERIES=1, FULL_TURN=2),
         patch.multiple(dirty_names, AT_ONCE=1),
         patch.multiple(pacing, SMALL=1),

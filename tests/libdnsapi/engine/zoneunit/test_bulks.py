@@ -139,3 +139,16 @@ async def test_a_deletion_without_a_status_is_not_complete_while_the_provider_ca
     await world.run()
     assert len(world.route53.records(world.zone_id)) == SMALL
     assert world.item_status("n0").deletion_completed
+
+
+@pytest.mark.parametrize(("seconds", "sizes"), [(1, [21, 1, 40]), (5, [21, 41])])
+async def test_a_small_change_goes_without_a_bulk_that_is_still_collected(seconds: int, sizes: list[int]) -> None:
+    world = await with_slice(*ITEMS)
+    world.route53.auto_insync = False
+    await world.step()
+    world.clock.jump(timedelta(seconds=seconds))
+    more = [*(a(f"m{number}") for number in range(40)), a("quiet") | {"recordSetNamespace": "quiet"}]
+    await world.set_items(*ITEMS, *more, resource=ZONE_UNIT_SLICES, key=SLICE)
+    await while_pending(world)
+
+    assert [len(changes) for _, changes in world.route53.batches] == sizes
