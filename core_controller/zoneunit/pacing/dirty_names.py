@@ -74,7 +74,9 @@ class DirtyNames:
     def take_urgent(self, unit: ObjectKey) -> tuple[str, ...]:
         """Return and clear a ZoneUnit's urgent names if they get a pass of their own, because many others wait."""
         changed = self._units.get(unit)
-        if changed is None or not changed.is_urgent or changed.is_overtaken or len(changed.names) <= AT_ONCE:
+        if changed is None or not changed.is_urgent or changed.is_overtaken:
+            return ()
+        if len(changed.names) <= AT_ONCE * len(changed.urgent):
             return ()
         names, changed.urgent, changed.is_overtaken = tuple(sorted(changed.urgent)), set(), True
         for name in names:

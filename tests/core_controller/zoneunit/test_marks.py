@@ -2,7 +2,7 @@
 
 import pytest
 
-from core_controller.zoneunit.reconciler import ChangedNames
+from core_controller.zoneunit.pacing.dirty_names import ChangedNames
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS

@@ -223,6 +223,7 @@ def test_every_reason_of_the_table_is_reached_by_a_row() -> None:
         | set(PROVIDER_ROWS)
         | {
             ("False", "NotAllowedByZone"),
+            ("False", "QuotaExceeded"),  # needs another namespace: see test_quotas.py
             ("Unknown", "ProviderConversionUnavailable"),
             ("Unknown", "OwnerStateNotResolved"),
             ("Unknown", "Reconciling"),
