@@ -16,8 +16,9 @@ from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.api.states import State
+from libdnsapi.api.states import State, summarise
 
 if TYPE_CHECKING:
     from kubectl_dns.sources.progress import Step
@@ -267,11 +268,17 @@ def _json(rows: Sequence[Row], code: ExitCode | None, waited: int) -> Document:
     return {"result": RESULTS[code], "objects": objects}
 
 
+def _lacks_room(row: Row) -> bool:
+    return row.reason == Reason.QUOTA_EXCEEDED or summarise(row.record_set or {}).waits_for == WaitCause.ROOM
+
+
 def _print(rows: Sequence[Row], code: ExitCode | None) -> None:
     for one in rows:
         output.line(f"{one.label}: ", output.Sign(one.state or "absent"), f", {one.message}" if one.message else "")
     if code is ExitCode.NO and all(one.reason == Reason.QUOTA_EXCEEDED for one in rows if one.state in FINAL):
         output.say(problems.QUOTA_REMEDY)
+    elif code is ExitCode.NO and all(_lacks_room(one) for one in rows if one.state in FINAL):
+        output.say("Somebody must make room first. Run kubectl dns explain to see who can act.")
     elif code is ExitCode.NO:
         output.say("Waiting does not help. Run kubectl dns explain to see who can act.")
     elif code is None:

@@ -35,7 +35,10 @@ NOT_AT_PROVIDER = {
     Reason.EXTERNAL_RESOURCE_NOT_MARKED,
 }
 """Reasons with which a RecordSet may never have had its record."""
-QUOTA_REMEDY = "The team can delete RecordSets, or the Zone's owner can raise the quota."
+QUOTA_REMEDY = (
+    "The team can delete RecordSets, or the Zone's owner can raise the quota. "
+    "A held deletion makes no room until the owner confirms it."
+)
 _NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY}
 
 

@@ -71,6 +71,8 @@ class PlannedChange:
     """True if `key` is a source object, and the specs are those of one of its record sets."""
     is_assumed: bool = False
     """True if it rests on an assumed pipeline."""
+    may_be_refused: bool = False
+    """True if it gets no record, but the source object may be meant for another controller. The plan does not fail."""
     lacks_address: bool = False
     """True if the address is not known yet. `after` then has no values, and its type is a guess."""
     is_refused_by_core: bool = False

@@ -45,8 +45,9 @@ def _pieces(changes: Sequence[PlannedChange], domains: Domains, notes: Sequence[
     yield from ((f"\n\n{_code(note)}", "") for note in notes)
     shown = told(changes)
     yield from _list("Refused", [one for one in shown if one.verdict is PlanVerdict.REFUSED], domains)
+    yield from _list("May be refused", [one for one in shown if one.may_be_refused], domains)
     for action in (PlannedAction.DELETE, PlannedAction.CHANGE, PlannedAction.CREATE, PlannedAction.NONE):
-        listed = [one for one in shown if one.action is action and one.verdict is not PlanVerdict.REFUSED]
+        listed = [one for one in shown if one.action is action and not (one.is_refused or one.may_be_refused)]
         yield from _list(TITLES.get(action, "Unchanged"), listed, domains)
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from kubectl_dns.objects import claims, grants, ledgers, problems, quotas
+from kubectl_dns.objects import claims, grants, ledgers, problems, quotas, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import holds, rules
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
@@ -13,10 +13,13 @@ from kubectl_dns.plans.pairs import PairRules
 from kubectl_dns.plans.surroundings import Surroundings
 from kubectl_dns.terminal.output import count
 from libdnsapi.api._lifecycle import ItemState, state_of
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zone import Quota
+from libdnsapi.api.states import summarise
 from libdnsapi.dns._quotas import Limit, describe_full_limit, list_limits, select_quotas
 
 WAITS = "A quota is full, so it waits until deleted records are gone."
+ZONE_IS_FULL = "The zone is full at its provider, so a new record waits until there is room."
 MAY_ADOPT = "It can pass if the record that it adopts exists."
 ONLY_NEW = "No existing record becomes disposable."
 _LEFT_OVER = {ItemState.KEPT, ItemState.RESERVED, ItemState.ORPHANED}
@@ -33,7 +36,18 @@ def judge_changes(changes: Sequence[PlannedChange], pairs: PairRules, around: Su
                 _edits_quotas(one) or holds.is_new(one, around) or one.action is PlannedAction.DELETE for one in own
             ):
                 result |= {one.key: one for one in _Room(key, own, around).judge(pairs)}
+        new = [one for one in own if holds.is_new(one, around) and not result[one.key].is_refused]
+        if new and _is_full(key, {one.key[1] for one in new}, around):
+            result |= {one.key: result[one.key].warned(ZONE_IS_FULL) for one in new}
     return list(result.values())
+
+
+def _is_full(key: ZoneKey, teams: set[str], around: Surroundings) -> bool:
+    """Return True if the provider has no room. A team that may not read the Zone learns it from its RecordSets."""
+    if zone := around.zone(key):
+        return bool(zone_facts.why_full(zone))
+    stored = (one for one in around.all_record_sets(teams) if claims.zone_of(one) == key)
+    return any(summarise(one).waits_for == WaitCause.ROOM for one in stored)
 
 
 def _edits_quotas(one: PlannedChange) -> bool:
@@ -80,7 +94,7 @@ class _Room:
             change, notes = self._changes[key], (problems.QUOTA_REMEDY, *[MAY_ADOPT] * ("adoption" in specs[key]))
             yield change.refused(full[key], *notes) if full[key] else change.warned(WAITS)
         if self._edit:
-            yield self._edit.noted(*self._describe_edit(over, sum(not full.get(key) for key in waited)))
+            yield self._edit.noted(*self._describe_edit(over, len(waited.difference(late))))
 
     def _read(self) -> tuple[list[Document], list[Document]]:
         """Find the limits. Return the counted records, and the RecordSets that wait for room, the oldest first."""

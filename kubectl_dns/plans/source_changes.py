@@ -53,7 +53,8 @@ class Draft:
             change = replace(change, is_disposable=found.is_disposable)
             change = change.noted(*notes, *[_COMES_BACK.format(change.key[0])] * is_undone)
         if self.may_be_unread and change.verdict is not PlanVerdict.ACCEPTED:
-            return replace(change.untried(), action=PlannedAction.NONE).warned(_IF_READ, *change.notes)
+            unread = replace(change.untried(), action=PlannedAction.NONE, may_be_refused=True)
+            return unread.warned(_IF_READ, *change.notes)
         return change
 
 

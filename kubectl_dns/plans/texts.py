@@ -33,7 +33,9 @@ def summary(changes: Sequence[PlannedChange]) -> str:
     for verdict, word in ((PlanVerdict.REFUSED, "refused"), (PlanVerdict.UNKNOWN, "could not be checked")):
         if number := sum(one.verdict is verdict for one in changes):
             parts.append(f"{number} {word}")
-    unchanged = f"{actions[PlannedAction.NONE]} unchanged"
+    if doubtful := sum(one.may_be_refused for one in changes):
+        parts.append(f"{doubtful} may be refused")
+    unchanged = f"{actions[PlannedAction.NONE] - doubtful} unchanged"
     return ", ".join([*parts, unchanged]) + "."
 
 
@@ -64,7 +66,7 @@ def lines(changes: Sequence[PlannedChange], domains: Domains) -> Iterator[str]:
             "!"
             if one.verdict is PlanVerdict.REFUSED
             else "?"
-            if one.verdict is PlanVerdict.UNKNOWN
+            if one.verdict is PlanVerdict.UNKNOWN or one.may_be_refused
             else SIGNS[one.action]
         )
         yield f"  {sign} {described(one, domains)}"

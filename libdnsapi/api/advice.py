@@ -65,6 +65,7 @@ ADVICE: dict[Reason, Advice] = {
     _R.QUOTA_EXCEEDED: Advice(
         "A quota of the Zone has no room for this new record. Deleted records count while they are still published.",
         "Delete RecordSets that you do not need, or ask the Zone's owner to raise the quota. "
+        "A held deletion makes no room until the owner confirms it. "
         "The record is published by itself when there is room.",
     ),
     _R.ZONE_CLASS_NOT_ACCEPTED: Advice(

@@ -4,8 +4,8 @@
 - An Event that equals one from the last six minutes is added to a series. The first repetition is written at once,
   later ones at most once a minute.
 - `emit_if_it_stays` waits some seconds and emits the Event only if it is still true.
-- Each object can have 25 new Events at once and then one every five minutes, as in client-go. All objects together have
-  a limit per second.
+- Each object can have 25 new Events of each type at once and then one every five minutes, so Normal Events never
+  displace a Warning. All objects together have a limit per second.
 """
 
 import asyncio
@@ -173,7 +173,7 @@ class EventRecorder:
             known.count, known.last, known.seen_at = known.count + 1, moment, now
             if known.count == 2 or self._is_due(known):  # noqa: PLR2004 — the first repetition
                 await self._repeat(event, known)
-        elif self._spam_filter(event.regarding).try_take(now):
+        elif self._spam_filter(event).try_take(now):
             await self._write_new(event, moment)
         else:
             self._count("dropped-rate")
@@ -261,8 +261,8 @@ class EventRecorder:
     def _is_due(self, series: _Series) -> bool:
         return self._clock.monotonic() - series.written_at >= self._limits.series_period.total_seconds()
 
-    def _spam_filter(self, regarding: ObjectReference) -> TokenBucket:
-        mark = fingerprint(regarding)
+    def _spam_filter(self, event: Event) -> TokenBucket:
+        mark = fingerprint(event.regarding) + event.type.encode()
         bucket = self._spam.get(mark)
         if bucket is None:
             bucket = self._spam[mark] = TokenBucket(self._limits.object_rate, self._limits.object_burst)

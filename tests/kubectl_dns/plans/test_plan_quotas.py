@@ -7,13 +7,15 @@ import pytest
 
 from kubectl_dns.check import findings
 from kubectl_dns.objects.claims import Document, read_quota_refusal
+from kubectl_dns.plans.surroundings import Absent, Surroundings
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.explain.test_explain_waits import waiting as with_wait
 from tests.kubectl_dns.many_teams import SharedCluster, make_records, publish, share_zone
-from tests.kubectl_dns.memory_cluster import member
+from tests.kubectl_dns.memory_cluster import LIVE, MemoryCluster, claim, member
 from tests.kubectl_dns.plans import test_plan_offline as offline
 from tests.kubectl_dns.plans import test_plan_protection as protection
 from tests.kubectl_dns.plans.live_cluster import key_of
@@ -134,3 +136,41 @@ def test_a_chosen_deletion_is_not_held_and_a_confirmed_one_has_no_delay(
 
     assert ("It waits" in said, "held" in said) == (waits, False)
     assert "Held" not in called("records", "-A").out
+
+
+@pytest.mark.slow
+def test_an_edit_does_not_make_the_room_of_a_deleted_record(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    with share_zone(monkeypatch) as (s, cluster):
+        cluster.apply(edit_zone(s, perNamespace=2))
+        publish(s, *make_records("a b"))
+        s.tenants.delete("team-a/a")
+        assert all(map(cluster.apply, make_records("c d")))
+        s.time.wait(30)
+
+        assert "makes room" not in plan(cluster, tmp_path, [edit_zone(s, perNamespace=2, total=100)], [])
+        assert "room for 1 waiting" in plan(cluster, tmp_path, [edit_zone(s, perNamespace=3)], [])
+        assert "until the owner confirms" in cluster.run("wait", "d", "-n=team-a").err
+        cluster.apply(edit_zone(s, perNamespace=3))
+        s.time.wait(30)
+        assert list_refused(s) == {"d"}
+
+
+@pytest.mark.parametrize("cause", ["ZoneFull", "Room", "Queue"])
+def test_a_new_record_is_warned_of_a_full_zone(cause: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    stored = with_wait(claim("other", spec__name="other"), cause)
+    if cause == "ZoneFull":
+        stored = changed(with_wait(protection.ZONE, cause), status__conditions=LIVE)
+    else:
+        monkeypatch.setattr(Surroundings, "stored", lambda *_: Absent.UNKNOWN)
+
+    done = protection.online(tmp_path, monkeypatch, [protection.WWW], stored)
+
+    assert ("1 to create" in done.err, "The zone is full" in done.out) == (True, cause != "Queue"), done.out
+
+
+def test_wait_asks_for_room_in_a_full_zone(monkeypatch: pytest.MonkeyPatch) -> None:
+    MemoryCluster(monkeypatch, with_wait(claim("www"), "Room"))
+
+    done = called("wait", "www", "-n=team-a")
+
+    assert (done.status, "must make room" in done.err, "does not help" in done.err) == (1, True, False)

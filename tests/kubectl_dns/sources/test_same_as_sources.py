@@ -214,3 +214,18 @@ async def test_a_plan_says_that_an_address_is_not_known_yet(start: Callable[...,
 
     assert (change["action"], change["name"], change["addressKnown"]) == ("create", "a.example.com", False)
     assert change["after"]["values"] == []
+
+
+async def test_a_first_plan_does_not_call_a_bad_host_unchanged(start: Callable[..., Beside], tmp_path: Path) -> None:
+    cluster = start()
+    await cluster.apply()
+    cluster.tenant = TEAM
+    ingress = manifest(INGRESSES, "web", {"rules": [{"host": "a.example.com"}]}, {"target": "a.example.com"})
+    (tmp_path / "new.json").write_text(json.dumps(ingress))
+
+    done = called("plan", f"--namespace={TEAM}", "-f", tmp_path / "new.json")
+
+    assert (done.status, done.err) == (0, "1 may be refused, 0 unchanged.\n")
+    assert "? a.example.com" in done.out
+    comment = called("plan", f"--namespace={TEAM}", "-f", tmp_path / "new.json", "-o=markdown").out
+    assert ("**May be refused**" in comment, "Unchanged" in comment) == (True, False)

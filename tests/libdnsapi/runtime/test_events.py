@@ -270,3 +270,11 @@ async def test_a_recorder_that_ends_leaves_nothing_behind() -> None:
     gc.collect()
     await settle()
     assert unheard == []
+
+
+async def test_normal_events_do_not_use_up_the_limit_for_warnings(scene: Scene) -> None:
+    for number in range(40):
+        scene.recorder.emit(Event(ZONE, "Normal", "Created", f"n{number}", "Program"))
+        await settle(100)
+    await scene.emit()
+    assert sorted(str(event["type"]) for event in scene.events()) == ["Normal"] * 25 + ["Warning"]
