@@ -25,7 +25,9 @@ MASKS = {
 _BLOCK = re.compile(r"^```(?P<language>yaml|console)\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
 _FILE_NAME = re.compile(r"# ([\w-]+\.yaml)\n")
 _APPLY = re.compile(r"kubectl apply .*--filename (\S+\.yaml)")
-_FAILURE = re.compile(r"^(error|Error)\b|\bFAIL\b| is not live\b|^Waiting does not help", re.MULTILINE)
+_FAILURE = re.compile(
+    r"^(error|Error)\b|\bFAIL\b| is not live\b|^Waiting does not help|Somebody must make room", re.MULTILINE
+)
 _SECONDS = 300
 
 
