@@ -344,7 +344,7 @@
   new: return False and
   provider: route53-delegation
 - rule: A RecordSet that went in spite of its new finalizer leaves no record
-  function: core.late_finalizers:_is_admitted
+  function: core.late_finalizers:is_admitted
   old: is_added and
   new: False and
   provider: rfc2136

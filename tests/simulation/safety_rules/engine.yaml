@@ -331,8 +331,8 @@
 - rule: The ledger gets the engine's finalizer
   story: test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down
   function: engine.apply.writes:LedgerWriter.hold
-  old: if ledger_object is None or
-  new: if True or
+  old: if each and not
+  new: if False and not
   provider: cloudflare
 
 # Delegations
