@@ -2,7 +2,7 @@
 
 import pytest
 
-from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
+from core_controller.zoneunit.pacing.limits import NAMES_A_PASS, TURN
 from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -176,6 +176,7 @@ async def test_one_name_that_always_fails_does_not_keep_the_others_from_their_tu
     for _ in range(6):
         await world.sync()
         await world.reconcile()
+        world.clock.jump(TURN)  # the last names of a flood are collected for one turn
     assert words(world, ObjectKey("platform", f"n{NAMES_A_PASS + 4:04}"))["Accepted"] == ("Unknown", "Reconciling")
     assert words(world, ObjectKey("platform", "n0000")) == {}
 
