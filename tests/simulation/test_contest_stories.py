@@ -315,3 +315,20 @@ def test_a_cname_stays_for_an_address_whose_object_name_is_still_in_use() -> Non
         s.tenants.replace("team-a/www-cname", "AAAA")
         s.time.wait(700)  # the lost edit is not repeated, so it may arrive for ten minutes
         assert answers(s) == NEW
+
+
+@pytest.mark.parametrize("protected", [False, True])
+@pytest.mark.parametrize("arrives", [False, True])
+def test_a_name_without_a_delay_goes_on_soon_after_an_unanswered_creation(protected: bool, arrives: bool) -> None:
+    with Simulation("route53", protected=protected) as s:
+        s.time.wait(30)
+        if arrives:
+            s.provider.apply_late(20)
+        else:
+            s.provider.lose_call("write")
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(3)
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.tenants.delete_at_once("team-a/www-a")
+        s.time.wait(120 if arrives else 60)  # a change that arrives must propagate first
+        assert answers(s) == ["192.0.2.1"]

@@ -101,7 +101,7 @@ def _is_given_up(name: NameState, place: PlacedItem, item: RecordSetItem) -> boo
         return False  # its claim may have come back since the backup
     if item.is_leaving:
         return place.cause == WaitCause.DELETION and not foreign_successors(name, item)
-    is_lost = place.cause == WaitCause.EARLIER_CHANGE and not (place.is_marked or item.skips_delay)  # never counted
+    is_lost = place.cause == WaitCause.EARLIER_CHANGE and not place.is_marked  # the guard never counted it
     is_checked = is_lost or _has_passed_guard(name, place)
     return is_checked and not (item.is_revoked or item.replaced_by) and is_due(name.snapshot, item)
 
