@@ -4,6 +4,7 @@ A listener sees the old and the new object, so a reference that moved marks both
 """
 
 from collections.abc import Callable, Iterable
+from functools import partial
 
 from core_controller.zoneunit.caches import (
     BY_CLAIM,
@@ -66,7 +67,7 @@ class Mappers:
     ) -> None:
         """Store the caches, the dirty names, and the functions that queue a unit or a collector."""
         self.collector = Collector(self._queue_changes, collect, clock)
-        self.edits = EditCollector(self._queue_changes, collect_edits, clock)
+        self.edits = EditCollector(partial(self._queue_changes, is_edit=True), collect_edits, clock)
         self.long_series = Collector(self.queue_names, collect_series, clock)
         self.delays = DelayWatches(caches, self.queue_names, self._all)
         self._caches = caches
@@ -119,7 +120,7 @@ class Mappers:
         namespace, unit, name = new.key.namespace, new.zone_key, new.spec.name
         if self._may_shift(new):
             self.edits.flush(namespace, unit)
-            self._queue_changes(unit, (name,))
+            self._queue_changes(unit, (name,), is_edit=True)
         elif is_preview(old.spec.adoption):  # like a new RecordSet, it has no record that could be outdated
             self.collector.add(namespace, unit, name)
         else:
@@ -259,11 +260,11 @@ class Mappers:
         self._dirty.mark(unit, names)
         self._enqueue(unit)
 
-    def _queue_changes(self, unit: ObjectKey, names: Iterable[str]) -> None:
+    def _queue_changes(self, unit: ObjectKey, names: Iterable[str], *, is_edit: bool = False) -> None:
         """Queue new or edited RecordSets. One that comes alone does not wait for the finalizers of a bulk."""
         names = tuple(names)
         if len(names) == 1:
-            self._dirty.mark_urgent(unit, *names)
+            self._dirty.mark_urgent(unit, *names, is_edit=is_edit)
         self.queue_names(unit, names)
 
     def _all(self, unit: ObjectKey) -> None:

@@ -153,9 +153,9 @@ class CoreReconciler:
 
     def _take(self, key: ObjectKey) -> tuple[str, ...]:
         """Return the owner names of this pass; if there are more, queue the unit again."""
-        if urgent := self._dirty.take_urgent(key):
+        if edited := self._dirty.take_edits(key):
             self._queue.add(key)
-            return urgent
+            return edited
         changed = self._dirty.take(key)
         if key in self._timers:
             changed.names.update(dict.fromkeys(self._timers[key].take(self._clock.now())))

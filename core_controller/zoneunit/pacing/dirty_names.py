@@ -15,15 +15,17 @@ class ChangedNames:
     everything: bool = False
     is_rest: bool = False
     """True if these names did not fit into the last pass, and nothing has changed since."""
-    urgent: set[str] = field(default_factory=set)
-    """The names of single changes, which should not wait for a bulk."""
+    edited: set[str] = field(default_factory=set)
+    """The names of single edits. Only they overtake: a deletion or a new RecordSet may depend on earlier changes."""
+    single: set[str] = field(default_factory=set)
+    """The names of single new or deleted RecordSets."""
     is_overtaken: bool = False
-    """True if the last pass had only urgent names. The others are next, so that they cannot starve."""
+    """True if the last pass had only edits. The other names are next, so that they cannot starve."""
 
     @property
     def is_urgent(self) -> bool:
-        """True if a few single changes wait. Many of them are a bulk themselves."""
-        return 0 < len(self.urgent) <= AT_ONCE
+        """True if the running pass should end early. Many single RecordSets are a bulk themselves."""
+        return bool(self.edited) or 0 < len(self.single) <= AT_ONCE
 
 
 class DirtyNames:
@@ -44,9 +46,10 @@ class DirtyNames:
         changed.names.update(dict.fromkeys(names))
         changed.is_rest = False
 
-    def mark_urgent(self, unit: ObjectKey, name: str) -> None:
-        """Ask the running pass of a unit to end early, and the next one to begin with this name."""
-        self._units.setdefault(unit, ChangedNames()).urgent.add(name)
+    def mark_urgent(self, unit: ObjectKey, name: str, *, is_edit: bool = False) -> None:
+        """Ask the running pass of a unit to end early. After an edit, the next one begins with this name."""
+        changed = self._units.setdefault(unit, ChangedNames())
+        (changed.edited if is_edit else changed.single).add(name)
 
     def postpone(self, unit: ObjectKey, names: Iterable[str]) -> bool:
         """If an urgent change waits, mark these names of the running pass again and return True."""
@@ -71,23 +74,23 @@ class DirtyNames:
         """Mark all DNS names of a ZoneUnit as changed."""
         self._units.setdefault(unit, ChangedNames()).everything = True
 
-    def take_urgent(self, unit: ObjectKey) -> tuple[str, ...]:
-        """Return and clear a ZoneUnit's urgent names if they get a pass of their own, because many others wait."""
+    def take_edits(self, unit: ObjectKey) -> tuple[str, ...]:
+        """Return and clear a ZoneUnit's single edits if they get a pass of their own, because many others wait."""
         changed = self._units.get(unit)
-        if changed is None or not changed.is_urgent or changed.is_overtaken:
+        if changed is None or not changed.edited or changed.is_overtaken:
             return ()
-        if len(changed.names) <= AT_ONCE * len(changed.urgent):
+        if len(changed.names) <= AT_ONCE * len(changed.edited) or len(changed.edited) > AT_ONCE:
             return ()
-        names, changed.urgent, changed.is_overtaken = tuple(sorted(changed.urgent)), set(), True
+        names, changed.edited, changed.is_overtaken = tuple(sorted(changed.edited)), set(), True
         for name in names:
             changed.names.pop(name, None)
         return names
 
     def take(self, unit: ObjectKey) -> ChangedNames:
-        """Return and clear the changed DNS names of a ZoneUnit, the urgent ones first."""
+        """Return and clear the changed DNS names of a ZoneUnit, the single edits first."""
         changed = self._units.pop(unit, None) or ChangedNames()
-        if changed.is_urgent:
-            changed.names = dict.fromkeys(sorted(changed.urgent)) | changed.names
+        if changed.edited:
+            changed.names = dict.fromkeys(sorted(changed.edited)) | changed.names
         if not changed.is_rest:
             changed.names.update(self._waiting.pop(unit, {}))
         return changed

@@ -257,18 +257,32 @@ async def test_an_edit_interrupts_the_finalizers_of_a_bulk_in_its_zone_and_none_
 
 
 @pytest.mark.parametrize(("singles", "overtake"), [(1, True), (20, True), (21, False)])
-def test_a_few_single_changes_get_a_pass_of_their_own_but_not_twice_in_a_row(singles: int, overtake: bool) -> None:
+def test_a_few_single_edits_get_a_pass_of_their_own_but_not_twice_in_a_row(singles: int, overtake: bool) -> None:
     dirty, bulk = DirtyNames(), [f"bulk-{number}" for number in range(500)]
     urgent = sorted(f"single-{number}" for number in range(singles))
     dirty.mark(ZONE, [*bulk, *urgent])
     for name in urgent:
-        dirty.mark_urgent(ZONE, name)
+        dirty.mark_urgent(ZONE, name, is_edit=True)
 
-    assert list(dirty.take_urgent(ZONE)) == (urgent if overtake else [])
-    dirty.mark_urgent(ZONE, "next")
+    assert list(dirty.take_edits(ZONE)) == (urgent if overtake else [])
+    dirty.mark_urgent(ZONE, "next", is_edit=True)
     dirty.mark(ZONE, ["next"])
-    assert dirty.take_urgent(ZONE) == ()
-    assert list(dirty.take(ZONE).names) == (["next", *bulk] if overtake else [*bulk, *urgent, "next"])
+    assert dirty.take_edits(ZONE) == ()
+    assert list(dirty.take(ZONE).names) == (["next", *bulk] if overtake else ["next", *urgent, *bulk])
+
+
+@pytest.mark.parametrize(("singles", "interrupts"), [(1, True), (20, True), (21, False)])
+def test_new_and_deleted_record_sets_keep_their_order_and_hide_no_edit(singles: int, interrupts: bool) -> None:
+    dirty, names = DirtyNames(), [f"r{number}" for number in range(500)]
+    dirty.mark(ZONE, names)
+    for name in names[-singles:]:
+        dirty.mark_urgent(ZONE, name)
+    assert (dirty.postpone(ZONE, ()), dirty.take_edits(ZONE)) == (interrupts, ())
+
+    dirty.mark_urgent(ZONE, "edited", is_edit=True)
+
+    assert (dirty.postpone(ZONE, ()), dirty.take_edits(ZONE)) == (True, ("edited",))
+    assert list(dirty.take(ZONE).names) == names
 
 
 @pytest.mark.parametrize(("earlier", "waits"), [(99, False), (100, True)])
