@@ -1,0 +1,79 @@
+"""Builds each command that we print for the user to run. It goes to the caller's cluster, with the caller's identity.
+
+Build a command when it is needed, never in a constant: the caller is not known while modules are imported.
+"""
+
+import shlex
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
+
+HIDDEN = "<AS_BEFORE>"
+"""Stands for a secret. If --token were left out, the command would run as the user of the kubeconfig."""
+_USE_OWN_NAMESPACE = {"check", "create", "explain", "history", "plan", "records", "set", "undo", "wait", "zones"}
+"""The commands that get the caller's --namespace. The others are about a Zone or a pipeline, which may be elsewhere."""
+_HELM_FLAGS = {
+    "--kubeconfig": "--kubeconfig",
+    "--context": "--kube-context",
+    "--token": "--kube-token",
+    "--as": "--kube-as-user",
+    "--as-group": "--kube-as-group",
+}
+_caller = ContextVar[tuple[Sequence[str], str]]("caller", default=((), ""))
+
+
+@contextmanager
+def repeat_connection(flags: Sequence[str], namespace: str) -> Iterator[None]:
+    """Give the caller's flags, each as --NAME=VALUE, to the commands that this thread builds."""
+    shown = [f"--token={HIDDEN}" if flag.startswith("--token=") else flag for flag in flags]
+    before = _caller.set((shown, namespace))
+    try:
+        yield
+    finally:
+        _caller.reset(before)
+
+
+def spell_dns(command: str, /, *arguments: str, **options: str | bool | Sequence[str]) -> str:
+    """Return one of our commands, such as `spell_dns("set", name, "TXT", value, ttl="1h", wait=True)`.
+
+    Options are always keywords, because an argument may begin with a dash. An empty or false option is left out, and a
+    list repeats its option. The caller's --namespace applies unless `namespace` or `all_namespaces` is given.
+    """
+    flags, namespace = _caller.get()
+    if command in _USE_OWN_NAMESPACE and not options.get("all_namespaces"):
+        options.setdefault("namespace", namespace)
+    named = list[str]()
+    for name, given in options.items():
+        named += _spell_option(f"--{name.replace('_', '-')}", given)
+    has_dash = any(argument.startswith("-") for argument in arguments)
+    words = [*named, *flags, "--", *arguments] if has_dash else [*arguments, *named, *flags]
+    return _join_words("kubectl", "dns", *command.split(), *words)
+
+
+def spell_kubectl(*words: str) -> str:
+    """Return one of kubectl's own commands. The words must include --namespace if the command needs it."""
+    flags, _ = _caller.get()
+    return _join_words("kubectl", *words, *flags)
+
+
+def spell_helm(*words: str) -> str:
+    """Return a command of Helm, which has other names for the connection flags."""
+    flags, _ = _caller.get()
+    pairs = [flag.split("=", 1) for flag in flags]
+    if any(name in {"--cluster", "--user"} for name, _ in pairs):  # Helm has these only as parts of a context
+        pairs = [pair for pair in pairs if pair[0] != "--context"] + [["--context", "<WITH_THIS_CLUSTER_AND_USER>"]]
+    return _join_words(
+        "helm", *words, *(f"{_HELM_FLAGS[name]}={value}" for name, value in pairs if name in _HELM_FLAGS)
+    )
+
+
+def _spell_option(option: str, given: str | bool | Sequence[str]) -> Iterator[str]:
+    if given is True:
+        yield option
+    elif given:
+        for value in [given] if isinstance(given, str) else given:
+            yield from [f"{option}={value}"] if value.startswith("-") and value != "-" else [option, value]
+
+
+def _join_words(*words: str) -> str:
+    return shlex.join(words)
