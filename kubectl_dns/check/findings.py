@@ -14,6 +14,7 @@ from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.problems.finding import find_problems
 from kubectl_dns.problems.model import ProblemList
 from kubectl_dns.terminal import manual, output
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
 from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._waits import WaitCause
@@ -23,7 +24,6 @@ from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
 
 KINDS = {"providers", "recordsets", "zoneclasses", "zones", "zoneunits", "zoneunitslices"}
 INVALID = 422
-ALL_ZONES = "kubectl dns zones --all-namespaces"
 
 
 def findings(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[Finding]:
@@ -98,7 +98,7 @@ def zones(cluster: Cluster) -> Finding:
     message = f"the provider does not find the zone of {names}. If it was deleted, none of its names resolve"
     message += "" if others.result is ExplanationResult.OK else f". Of the other Zones, {others.message}"
     namespace, name = claims.key_of(lost[0])
-    hint = f"kubectl describe zones.{GROUP} {name} --namespace {namespace}"
+    hint = spell_kubectl("describe", f"zones.{GROUP}", name, "--namespace", namespace)
     return Finding("zones", ExplanationResult.FAIL, message, "reference/missing.md", hint)
 
 
@@ -121,7 +121,8 @@ def _ready_zones(found: Sequence[Document]) -> Finding:
     message = f"{len(wrong)} of {len(found)} are not ready: {some([f'{one} {reasons[one]}'.rstrip() for one in named])}"
     result = ExplanationResult.FAIL if reasons[named[0]] in problems.NO_ACCESS else ExplanationResult.WAIT
     message += f"; {held.message}" if held else ""
-    return Finding("zones", result, message, "runbooks/DnsapiZoneNotProgrammed.md", ALL_ZONES)
+    hint = spell_dns("zones", all_namespaces=True)
+    return Finding("zones", result, message, "runbooks/DnsapiZoneNotProgrammed.md", hint)
 
 
 def signing(cluster: Cluster, namespace: str) -> Iterator[Finding]:
@@ -169,7 +170,8 @@ def _held(found: Sequence[Document]) -> Finding | None:
             said.append(f"{name} cannot be read at its provider")
         if _zone_summary(zone).waits_for == WaitCause.ZONE_FULL:
             said.append(f"{name} is full, so new records wait")
-    return Finding("zones", ExplanationResult.WAIT, some(said), hint=ALL_ZONES) if said else None
+    hint = spell_dns("zones", all_namespaces=True)
+    return Finding("zones", ExplanationResult.WAIT, some(said), hint=hint) if said else None
 
 
 def _warned(found: Iterable[Document], *reasons: WarningReason) -> list[str]:
@@ -183,7 +185,7 @@ def records(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[
     troubles = find_problems(view, "" if view.whole else namespace, () if ask else None)
     found = _record_sets(view, troubles)
     if said := _warned(view.zones.values(), WarningReason.RESTORE_UNFINISHED, WarningReason.RECORD_SETS_MISSING):
-        message, hint = f"{some(said)}; {found.message}", "kubectl dns restore --dry-run"
+        message, hint = f"{some(said)}; {found.message}", spell_dns("restore", dry_run=True)
         found = Finding("records", ExplanationResult.WAIT, message, "how-to/restore.md", hint)
     yield found
     if full := [one for one in troubles.items if one.reason == Reason.QUOTA_EXCEEDED]:
@@ -212,5 +214,5 @@ def _record_sets(view: View, troubles: ProblemList) -> Finding:
     requests = sum(one.record is None for one in troubles.items)
     where += f" and {output.count(requests, 'request')} without a record" if requests else ""
     message = f"of {len(found)} RecordSets{where}: {'; '.join(filter(None, (', '.join(wrong), person)))}"
-    hint = f"kubectl dns records --problems {'--all-namespaces' if whole else f'--namespace {namespace}'}"
+    hint = spell_dns("records", problems=True, all_namespaces=whole, namespace="" if whole else namespace)
     return Finding("records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", hint if needing else "")

@@ -9,6 +9,7 @@ from kubectl_dns.check.finding import Finding
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi import __version__
 from libdnsapi.api.names import GROUP
@@ -49,7 +50,7 @@ def failed_starts(pods: Sequence[Document]) -> Iterator[Finding]:
         for container in (*status.get("initContainerStatuses", ()), *status.get("containerStatuses", ())):
             reason = container.get("state", {}).get("waiting", {}).get("reason")
             if reason not in _STARTING:
-                command = f"kubectl describe pod {metadata['name']} --namespace {metadata['namespace']}"
+                command = spell_kubectl("describe", "pod", metadata["name"], "--namespace", metadata["namespace"])
                 yield Finding("pods", ExplanationResult.WAIT, f"a container cannot start ({reason}); see `{command}`")
 
 

@@ -8,6 +8,7 @@ from kubectl_dns.check.finding import Finding, some
 from kubectl_dns.client.cluster import Cluster, conditions
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.condition_types import ConditionType
@@ -71,8 +72,8 @@ def accounts(cluster: Cluster, providers: Sequence[InstalledProvider]) -> Findin
         message = "; ".join((f"{len(wrong)} of {len(found)} are not ready: {named}", *unread))
         first, provider = wrong[0]
         result = ExplanationResult.WAIT if _summary(first).state.passes else ExplanationResult.FAIL
-        where = f" --namespace {namespace}" if (namespace := first["metadata"].get("namespace")) else ""
-        hint = f"kubectl describe {first['kind'].lower()} {first['metadata']['name']}{where}"
+        where = ["--namespace", namespace] if (namespace := first["metadata"].get("namespace")) else []
+        hint = spell_kubectl("describe", first["kind"].lower(), first["metadata"]["name"], *where)
         # An instance cannot tell a denial from other failures, so it has no alert for it.
         alert = "Unavailable" if provider.row and provider.row.has_instances else "Denied"
         page = "troubleshooting.md" if _unclaimed(first, provider) else provider.page(alert)

@@ -1,11 +1,13 @@
 """Whether the API server reaches the ACME solver, and whether the controller for Challenges runs."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.check.leaders import SOURCES, leader
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError
 from libdnsapi.api.names import GROUP, VERSION
 
@@ -19,7 +21,6 @@ UNAVAILABLE = Finding(
     "the API server cannot reach it, so certificates wait and no namespace can finish deletion. "
     "If the webhook runs, check that the firewall admits its port (webhook.acmePort, default 9444)",
     "troubleshooting.md",
-    f"kubectl describe apiservice {SOLVER_VERSION}.{SOLVER_GROUP}",
 )
 
 
@@ -29,7 +30,7 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
         cluster.request("GET", f"/apis/{SOLVER_GROUP}/{SOLVER_VERSION}")
     except RequestError as error:
         if error.status >= SERVER_FAULT:
-            yield UNAVAILABLE
+            yield replace(UNAVAILABLE, hint=spell_kubectl("describe", "apiservice", f"{SOLVER_VERSION}.{SOLVER_GROUP}"))
         elif error.status != NOT_FOUND:
             yield Finding(UNAVAILABLE.id, ExplanationResult.UNKNOWN, error.message)
     else:

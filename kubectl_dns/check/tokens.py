@@ -8,6 +8,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api._certificates import REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL, GROUP
@@ -43,9 +44,8 @@ def _finding(zone: tuple[str, str], waiting: list[Document]) -> Finding:
     message = f"certificates wait for TXT records that no RecordSet owns, at {', '.join(sorted(codes or found))}. "
     if not codes:
         return Finding("acme-tokens", ExplanationResult.WAIT, f"{message}Look at them at the provider", PAGE)
-    hint = (
-        f"kubectl annotate zones.{GROUP} {zone[1]} --namespace {zone[0]} --overwrite "
-        f"{REMOVE_TOKENS_ANNOTATION}={','.join(sorted(codes.values()))} --field-manager=dnsapi"
-    )
+    target = f"zones.{GROUP}", zone[1], "--namespace", zone[0]
+    request = f"{REMOVE_TOKENS_ANNOTATION}={','.join(sorted(codes.values()))}"
+    hint = spell_kubectl("annotate", *target, "--overwrite", request, "--field-manager=dnsapi")
     advice = "They are ACME tokens. If no other client uses them, they are left over, and this command removes them"
     return Finding("acme-tokens", ExplanationResult.WAIT, message + advice, PAGE, hint)

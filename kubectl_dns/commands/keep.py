@@ -14,17 +14,11 @@ from kubectl_dns.keeping.selection import Hold
 from kubectl_dns.objects import claims, ledgers, rivals, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.choices import ONLY_HELP
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 SHOWN = 20
-PAUSED = (
-    "It is paused: deletions wait until you resume it. To list them: kubectl dns records -A --zone {zone} --problems",
-    "To keep a record, annotate its deleted RecordSet before you resume:",
-    f"  kubectl annotate recordsets.dns.appthrust.io NAME -n NAMESPACE --overwrite {DELETION_POLICY_ANNOTATION}=Retain"
-    " --field-manager=dnsapi",
-    f"For RecordSets of other namespaces, the Zone needs the annotation {ALLOW_RETAIN_ANNOTATION}=true.",
-)
 
 
 @click.command
@@ -114,7 +108,8 @@ def _keep(cluster: Cluster, hold: Hold, patience: float) -> int:
     # Afterwards, only a reservation in the ledger tells a kept record from a deleted one.
     ended = 0 if hold.reserves and not hold.gone.unseen else waiting.ended(cluster, key, hold.gone)
     if left := waiting.keep(cluster, key, hold.gone, patience) or release(cluster, key, entries, patience):
-        output.say(f"Timed out with {output.count(left, 'RecordSet')} left. Check the controllers: kubectl dns check")
+        check = spell_dns("check")
+        output.say(f"Timed out with {output.count(left, 'RecordSet')} left. Check the controllers: {check}")
         return ExitCode.TIMEOUT
     lost = waiting.lost(cluster, hold.zone, hold.gone) if hold.reserves else []
     for one in lost:
@@ -137,8 +132,14 @@ def _say_nothing_is_held(hold: Hold, only: tuple[str, ...]) -> None:
     output.say(f"No deletions are held for a confirmation in Zone {zone}, so nothing was kept.")
     if (hold.zone.get("status") or {}).get("waitingDeletions"):
         output.say("To keep a record that waits for a successor, apply its RecordSet again and delete the successor.")
-    for line in PAUSED if zone_facts.is_paused(hold.zone) else ():
-        output.say(line.format(zone=zone))
+    if zone_facts.is_paused(hold.zone):
+        listing = spell_dns("records", all_namespaces=True, zone=zone, problems=True)
+        target = "recordsets.dns.appthrust.io", "NAME", "-n", "NAMESPACE"
+        retain = f"{DELETION_POLICY_ANNOTATION}=Retain"
+        output.say(f"It is paused: deletions wait until you resume it. To list them: {listing}")
+        output.say("To keep a record, annotate its deleted RecordSet before you resume:")
+        output.say(f"  {spell_kubectl('annotate', *target, '--overwrite', retain, '--field-manager=dnsapi')}")
+        output.say(f"For RecordSets of other namespaces, the Zone needs the annotation {ALLOW_RETAIN_ANNOTATION}=true.")
 
 
 def _show(hold: Hold, only: tuple[str, ...], *, everything: bool) -> None:

@@ -9,13 +9,13 @@ import click
 from kubectl_dns.inputs.options import ConnectionOptions, connected, seconds
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.start.program import called
 from kubectl_dns.takeover import pipelines, report
 from kubectl_dns.takeover.comparison import Comparison, compare
 from kubectl_dns.takeover.pipelines import PipelineRef, annotations, status
 from kubectl_dns.takeover.removal import ZoneRemoval, remove
 from kubectl_dns.takeover.results import Result
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import REMOVE_MARKERS_ANNOTATION
 
@@ -80,7 +80,7 @@ def _check(found: Comparison, zones: Iterable[Document]) -> None:
         raise CommandError("no removal was started, because the comparison is incomplete", *problems, code=found.code)
     for metadata in (zone["metadata"] for zone in zones if status(zone).get("paused")):
         name = f"{metadata['namespace']}/{metadata['name']}"
-        raise CommandError(f"Zone {name} is paused", f"To resume it: {called()} resume {name}", code=ExitCode.NO)
+        raise CommandError(f"Zone {name} is paused", f"To resume it: {spell_dns('resume', name)}", code=ExitCode.NO)
 
 
 def _announce(found: Comparison, zones: Sequence[ZoneRemoval], shape: str) -> None:
@@ -134,10 +134,8 @@ def _conclude(found: Comparison, zones: Sequence[ZoneRemoval]) -> ExitCode:
     if unfinished := [one for one in zones if not one.is_done]:
         for one in unfinished:
             name = "/".join(one.key)
-            held = (
-                f"Zone {name} holds the deletions, because there are unusually many. Confirm them: {called()} confirm "
-                f"{name}"
-            )
+            confirm = spell_dns("confirm", name)
+            held = f"Zone {name} holds the deletions, because there are unusually many. Confirm them: {confirm}"
             late = f"Timed out; Zone {name} continues the removal. {one.report.get('waiting', '')}".rstrip()
             output.say(held if one.is_held else late)
         output.say(f"Then run this command again. To cancel, remove the Zone's annotation {REMOVE_MARKERS_ANNOTATION}.")

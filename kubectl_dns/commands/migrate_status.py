@@ -33,5 +33,5 @@ def command(connection: ConnectionOptions, *, pipeline: str, timeout: str, shape
     if shape == "json":
         output.document("MigrationStatus", report.as_json(found))
     else:
-        report.show(found, connection.flags)
+        report.show(found)
     return found.code

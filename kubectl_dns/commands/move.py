@@ -57,7 +57,7 @@ def command(
         if dry_run:
             from kubectl_dns.moves.script import moving  # noqa: PLC0415 — only a dry run needs PyYAML
 
-            click.echo("\n".join(moving(moves, connection.flags)))
+            click.echo("\n".join(moving(moves)))
             output.say(f"RecordSet {'/'.join(old)} may move to {target}. Nothing was changed.")
             return ExitCode.DONE
         _hand_over(cluster, moves)

@@ -6,6 +6,7 @@ from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.objects.zone_actions import PAUSE, annotate
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 
 
 @click.command
@@ -16,4 +17,4 @@ def command(connection: ConnectionOptions, zone: str) -> None:
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
         annotate(cluster, "zones", key, PAUSE)
-    output.say(f"Zone {'/'.join(key)} is paused. To resume: kubectl dns resume {'/'.join(key)}")
+    output.say(f"Zone {'/'.join(key)} is paused. To resume: {spell_dns('resume', '/'.join(key))}")

@@ -27,6 +27,7 @@ from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State
 
@@ -175,10 +176,11 @@ def _sum_up(
     )
     if full := dict.fromkeys(one.summary.message for one in found.items if one.problem == Reason.QUOTA_EXCEEDED):
         _say_all([*full, QUOTA_REMEDY])
+    explain = spell_dns("explain", "NAME")
     if problems and (causes := _causes(found.items)):
-        output.say(f"Waiting for: {causes}. To see who can act: kubectl dns explain NAME")
+        output.say(f"Waiting for: {causes}. To see who can act: {explain}")
     if number := sum(bool(one.unclaimed) for one in found.items):
-        output.say(f"{output.count(number, 'has', 'have')} no RecordSet. To see why: kubectl dns explain NAME")
+        output.say(f"{output.count(number, 'has', 'have')} no RecordSet. To see why: {explain}")
 
 
 def _causes(shown: Sequence[ClaimedRecord]) -> str:

@@ -16,12 +16,12 @@ from kubectl_dns.restores import finishing, next_steps, questions, review, takeo
 from kubectl_dns.restores.questions import Dialogue
 from kubectl_dns.restores.review import Review
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 2.0
 ACTIONS = ("write", "delete", "release", "compare", "leave")
-NEXT = f"Nothing is written at the provider yet. {next_steps.FINISH}"
 
 
 @click.command
@@ -69,7 +69,7 @@ def command(  # noqa: PLR0913 — one argument an option
     if not (yes or dry_run or codes or sys.stdin.isatty()):
         raise CommandError("without a terminal, use --dry-run, and then --yes or --confirm")
     with connection.open() as cluster:
-        dialogue = Dialogue(cluster, connection.namespace, patience, connection.flags)
+        dialogue = Dialogue(cluster, connection.namespace, patience)
         if codes and not (yes or dry_run):
             listed = dialogue.look(codes).listed
             questions.show(takeovers.named_by(codes, listed)[0])
@@ -91,7 +91,7 @@ def _review(dialogue: Dialogue, codes: Collection[str], *, adopts: bool, dry_run
     if not (found or listed):
         output.say("No restore waits, no name is reserved for a missing RecordSet, and nothing can be taken over.")
     if dry_run:
-        dialogue.say_how(listed, [*["--adopt-matching"] * adopts, "--yes"] if ready else [])
+        dialogue.say_how(listed, adopt_matching=adopts and bool(ready), yes=bool(ready))
         return code
     if ready and not (yes or click.confirm(f"Finish the restore of {output.count(len(ready), 'Zone')}?", err=True)):
         output.say("Nothing was changed.")
@@ -117,7 +117,7 @@ def _finish(cluster: Cluster, shown: list[Review], now: list[Review], patience: 
             continue
         finishing.finish(cluster, new, patience, adopts=adopts)
         done += 1
-    rest = "To see what is left to do: kubectl dns records -A --problems"
+    rest = f"To see what is left to do: {spell_dns('records', all_namespaces=True, problems=True)}"
     output.say(f"Finished the restore of {output.count(done, 'Zone')}. {rest}" if done else "Nothing was changed.")
     return ExitCode.DONE if done == len(shown) else ExitCode.NO
 
@@ -134,14 +134,17 @@ def _begin(connection: ConnectionOptions, file: str | None, *, dry_run: bool) ->
         for one in chosen:
             if saved and not loading.can_load(cluster, one):
                 output.say(f"Zone {'/'.join(one.key)} is left out: it has a ledger already, which may be newer.")
-                for text in next_steps.with_ledger(cluster.get("zoneunits", one.key[1], one.key[0])):
+                for text in next_steps.with_ledger(
+                    cluster.get("zoneunits", one.key[1], one.key[0]), connection.namespace
+                ):
                     output.say(text)
                 continue
             if not dry_run:
                 (loading.load if saved else loading.distrust)(cluster, one)
             output.line(f"Zone {'/'.join(one.key)}: {output.count(len([*one.pairs()]), 'record set')}")
             begun += 1
-    output.say(NEXT if begun and not dry_run else "Nothing was changed.")
+    next_step = f"Nothing is written at the provider yet. {next_steps.advise_finish(connection.namespace)}"
+    output.say(next_step if begun and not dry_run else "Nothing was changed.")
     return ExitCode.DONE if begun == len(chosen) else ExitCode.NO
 
 
@@ -178,7 +181,7 @@ def _show(found: list[Review], *, adopts: bool, can_choose: bool) -> ExitCode:
             output.say(f"{called} is left out: {one.obstacle}")
             code = max(code, ExitCode.NO)
         elif not one.is_complete:
-            output.say(f"{called} is left out: it is not compared with the provider yet. {finishing.AGAIN}")
+            output.say(f"{called} is left out: it is not compared with the provider yet. {finishing.advise_retry()}")
             code = ExitCode.TIMEOUT
         else:
             _show_rows(called, _listed(one, adopts=adopts))

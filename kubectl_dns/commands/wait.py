@@ -15,6 +15,7 @@ from kubectl_dns.objects import claims, grants, problems, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import Reason, WarningReason
@@ -278,8 +279,8 @@ def _print(rows: Sequence[Row], code: ExitCode | None) -> None:
     if code is ExitCode.NO and all(one.reason == Reason.QUOTA_EXCEEDED for one in rows if one.state in FINAL):
         output.say(problems.QUOTA_REMEDY)
     elif code is ExitCode.NO and all(_lacks_room(one) for one in rows if one.state in FINAL):
-        output.say("Somebody must make room first. Run kubectl dns explain to see who can act.")
+        output.say(f"Somebody must make room first. Run {spell_dns('explain', 'NAME')} to see who can act.")
     elif code is ExitCode.NO:
-        output.say("Waiting does not help. Run kubectl dns explain to see who can act.")
+        output.say(f"Waiting does not help. Run {spell_dns('explain', 'NAME')} to see who can act.")
     elif code is None:
         output.say("Timed out; it may still succeed.")

@@ -15,6 +15,7 @@ from kubectl_dns.objects import grants, problems
 from kubectl_dns.problems.finding import find_problems
 from kubectl_dns.problems.model import ProblemList
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.states import State
 
 HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "STATE", "RECORDS", "LIVE", "OTHER", "PROTECTION", "NOTICE")
@@ -75,11 +76,11 @@ def _say_problems(found: ProblemList, listed: Sequence[ListedZone], namespace: s
     for zone in listed:
         if zone.unmanaged:
             number, key = output.count(zone.unmanaged, "unmanaged record set"), "/".join(zone.key)
-            output.say(f"{key} has {number}: kubectl dns records --unmanaged --zone {key}")
+            output.say(f"{key} has {number}: {spell_dns('records', unmanaged=True, zone=key)}")
     if found.items:
         is_own = namespace and all(one.subject.namespace == namespace for one in found.items)
-        scope = f"--namespace {namespace}" if is_own else "--all-namespaces"
-        output.say(f"{output.count(len(found.items), 'problem')}: kubectl dns records --problems {scope}")
+        listing = spell_dns("records", problems=True, namespace=namespace if is_own else "", all_namespaces=not is_own)
+        output.say(f"{output.count(len(found.items), 'problem')}: {listing}")
     for sentence in found.unseen if listed or found.items else ():  # a list of grants says nothing of health
         output.say(sentence)
 

@@ -12,6 +12,7 @@ from kubectl_dns.objects import claims, ledgers, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.choices import Only
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.terminal.commands import complete_advice, spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api._deletion_delay import ALL_NAMES, end_wait
 from libdnsapi.api._domains import is_subdomain, relative_name
@@ -42,11 +43,12 @@ def read(cluster: Cluster, zone: Document, name: str) -> Deletions:
     needs_ledger = is_restored or zone_facts.delays_deletions(zone)
     ledger = ledgers.readable(cluster, key) if needs_ledger else None
     if name and zone_facts.held_deletions(zone):
-        hint = f"To confirm only this name, run: kubectl dns confirm {'/'.join(key)} --only {name}"
+        hint = f"To confirm only this name, run: {spell_dns('confirm', '/'.join(key), only=name)}"
         raise CommandError("this Zone holds its deletions, and they are confirmed together", hint, code=ExitCode.NO)
     found = _delayed(zone, ledger, _relative(name, zone) if name else "")
     if is_restored:
-        found = replace(found, notes=[RESTORED] if ledger else [UNSEEN, RESTORED])
+        restored = complete_advice(RESTORED)
+        found = replace(found, notes=[restored] if ledger else [UNSEEN, restored])
     if name or not (held := status.get("heldDeletions")):
         return found
     going = [one for one in selection.listed_in(cluster, key) if one["metadata"].get("deletionTimestamp")]

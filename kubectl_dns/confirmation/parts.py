@@ -14,6 +14,7 @@ from kubectl_dns.objects.choices import NEEDS_LEDGER, Only
 from kubectl_dns.objects.claimed_record import UNGUARDED
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api import _chosen_deletions as chosen
 from libdnsapi.api._deletion_delay import ended_waits
@@ -68,7 +69,7 @@ def submit_part(cluster: Cluster, key: ZoneKey, part: Part) -> None:
         if left != before:
             before, until = left, time.monotonic() + PATIENCE_SECONDS
         if time.monotonic() >= until:
-            hint = "The request stays in the Zone. Check that core runs and is up to date: kubectl dns check"
+            hint = f"The request stays in the Zone. Check that core runs and is up to date: {spell_dns('check')}"
             raise CommandError("core has not answered for all deletions", hint, code=ExitCode.TIMEOUT)
         time.sleep(selection.PAUSE_SECONDS)
 

@@ -12,6 +12,7 @@ from kubectl_dns.objects import claims, followers, ledgers, waiting, zone_facts
 from kubectl_dns.objects.choices import count_namespaces, list_namespaces
 from kubectl_dns.objects.claimed_record import DUE_AT, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.output import count
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import WarningReason
@@ -61,7 +62,7 @@ def review_part(zone: Document, part: Part) -> Confirmation:
     if part.still_held:
         notes.append(f"Still held afterwards: {count(part.still_held, 'deletion')}.")
     if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
-        notes.append("Deletions from a backup cannot be chosen or released. See `kubectl dns restore`.")
+        notes.append(f"Deletions from a backup cannot be chosen or released. See `{spell_dns('restore')}`.")
     return Confirmation(going, claims.records(going.record_sets, claims.domains([zone])), notes)
 
 
@@ -71,7 +72,7 @@ def resumption(cluster: Cluster, key: ZoneKey) -> Resumption:
     if zone is None:
         return Resumption(effect)
     if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
-        effect = "Changes still wait for a restore. To finish it: kubectl dns restore"
+        effect = f"Changes still wait for a restore. To finish it: {spell_dns('restore')}"
     listed = selection.listed_in(cluster, key) if zone_facts.is_paused(zone) else []
     ledger = ledgers.readable(cluster, key) if zone_facts.waiting_deletions(zone) else None
     delayed = waiting.beside(listed, waiting.of(ledger)) if ledger else []
@@ -87,7 +88,7 @@ def _next_steps(cluster: Cluster, leader: ZoneKey) -> Iterator[str]:
             name = "/".join(claims.key_of(zone))
             yield (
                 f"The follower {name} has its own guard, which may hold the same deletions. "
-                f"When the records are gone here, run: kubectl dns confirm {name}"
+                f"When the records are gone here, run: {spell_dns('confirm', name)}"
             )
 
 
@@ -101,7 +102,8 @@ def _name_namespaces(going: Deletions, zone: Document) -> Iterator[str]:
         if len(going.record_sets) < going.count and (summary := zone_facts.sum_up_hold(zone)):
             yield f"The list is incomplete. The Zone holds deletions of {summary}."
         if max(held.get("namespaceCount", 0), len(count_namespaces(going.record_sets))) > 1:
-            yield f"To confirm only some, run: kubectl dns confirm {'/'.join(claims.key_of(zone))} --only NAMESPACE"
+            command = spell_dns("confirm", "/".join(claims.key_of(zone)), only="NAMESPACE")
+            yield f"To confirm only some, run: {command}"
 
 
 def _notes(going: Deletions, zone: Document) -> Iterator[str]:

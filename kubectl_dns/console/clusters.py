@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.console.session import Session
 from kubectl_dns.objects import claims
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 
 MOST_RECORDS = 20_000
@@ -71,7 +72,7 @@ class CachingCluster(LiveCluster):
         if self._session.only_home and not namespace:
             self.is_narrowed = True
             return RequestError(message, FORBIDDEN)
-        return CommandError(message, "Choose a part with --zone or --namespace, or use `kubectl dns records`.")
+        return CommandError(message, f"Choose a part with --zone or --namespace, or use `{spell_dns('records')}`.")
 
 
 def _trim(metadata: Document) -> None:

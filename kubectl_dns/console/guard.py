@@ -5,6 +5,8 @@ import threading
 from email.message import Message
 from http import HTTPStatus
 
+from kubectl_dns.terminal.commands import spell_dns
+
 HOST = "127.0.0.1"
 BODY_LIMIT = 2**20
 HEADERS = {
@@ -72,7 +74,7 @@ class Guard:
         if not length.isdecimal() or "Transfer-Encoding" in headers:
             raise RefusedError("The request needs a Content-Length.", HTTPStatus.LENGTH_REQUIRED)
         if len(length) > len(str(BODY_LIMIT)) or int(length) > BODY_LIMIT:
-            message = "The form is larger than 1 MiB. For large manifests, run: kubectl dns plan --filename FILE"
+            message = f"The form is larger than 1 MiB. For large manifests, run: {spell_dns('plan', filename='FILE')}"
             raise RefusedError(message, HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
         return int(length)
 

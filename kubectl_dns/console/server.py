@@ -13,6 +13,7 @@ from kubectl_dns.console.rendering import render
 from kubectl_dns.console.session import Session
 from kubectl_dns.console.snapshot import Snapshots
 from kubectl_dns.console.visit import TEXT, Response
+from kubectl_dns.terminal.commands import repeat_connection
 from kubectl_dns.terminal.errors import CommandError
 
 _MOST_FIELDS = 32
@@ -45,8 +46,10 @@ class _Exchange(BaseHTTPRequestHandler):
             super().handle()
 
     def do_GET(self) -> None:
+        session = self.server.snapshots.session
         try:
-            self._send(self._response())
+            with repeat_connection(session.flags, session.home if session.only_home else ""):
+                self._send(self._response())
         except RefusedError as error:
             self._send(Response(f"{error}\n", TEXT, error.status))
             self._discard_body()

@@ -9,6 +9,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
 from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.terminal.commands import list_flags
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 
 
@@ -45,7 +46,7 @@ def begin(
         zone=typed_names.find_zone(cluster, zone, home) if zone else None,
         servers=servers,
         allow_changes=allow_changes,
-        flags=[flag for flag in connection.flags if not flag.startswith("--token=")],
+        flags=list_flags(),
     )
 
 

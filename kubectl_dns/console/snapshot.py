@@ -18,6 +18,7 @@ from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.problems.finding import find_problems
 from kubectl_dns.problems.model import Problem
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 
 T = TypeVar("T")
@@ -89,7 +90,7 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
 
 
 def _no_zone(key: ZoneKey) -> CommandError:
-    return CommandError(f"you can see no Zone {'/'.join(key)}", "To list your Zones: kubectl dns zones")
+    return CommandError(f"you can see no Zone {'/'.join(key)}", f"To list your Zones: {spell_dns('zones')}")
 
 
 def _unless_forbidden(reading: Callable[[], T]) -> T | None:

@@ -1,6 +1,5 @@
 """A request as the pages see it, and their answers."""
 
-import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from http import HTTPStatus
@@ -11,6 +10,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.console.session import Session
 from kubectl_dns.console.snapshot import Snapshot
 from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.references import is_namespace_name, is_object_name
 
@@ -85,12 +85,9 @@ class Visit:
         """The field `zone` if there is one, or else the Zone of --zone, or ""."""
         return "/".join(self.zone if self.text("zone") else self.session.zone or ())
 
-    def command(self, *words: str, **options: str) -> str:
+    def command(self, command: str, *arguments: str, **options: str | bool | Sequence[str]) -> str:
         """Return a command line with those options that have a value. The namespace "" means all."""
-        given = [part for name, value in options.items() if value for part in (f"--{name.replace('_', '-')}", value)]
-        given += ["--all-namespaces"] if options.get("namespace") == "" else []
-        end = words.index("--") if "--" in words else len(words)
-        return shlex.join(["kubectl", "dns", *words[:end], *given, *self.session.flags, *words[end:]])
+        return spell_dns(command, *arguments, **options, all_namespaces=options.get("namespace") == "")
 
     def rows(self, items: Sequence[T], name: str = "page") -> Rows[T]:
         """Return the part of a list that the field `name` asks for."""

@@ -17,6 +17,7 @@ from kubectl_dns.explain.subjects import Subject
 from kubectl_dns.explain.view import View
 from kubectl_dns.objects import claims, grants, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
@@ -100,7 +101,7 @@ def _offer(
     """Say whether a namespace may use a name, unless the provider is known to have a record in the way."""
     place, asked = found.place, type_ or type_to_offer(name, found.place)
     if any(one.zone == place.zone and (one.type == asked or "CNAME" in {asked, one.type}) for one in unmanaged):
-        return f"To adopt it, print its manifest: kubectl dns import --zone {'/'.join(place.zone)}"
+        return f"To adopt it, print its manifest: {spell_dns('import', zone='/'.join(place.zone))}"
     if found.is_delegated:
         return f"Resolvers would not see a record for it in {place}. Create it in the zone of that delegation."
     doubt = " Unless the answer is a wildcard's, its record is in the way: ask the Zone's owner." * found.is_unexplained
@@ -123,7 +124,7 @@ def _notes(subject: Subject, view: View) -> Iterator[str]:
     shown = {one.zone for _, one in subject.found}
     yield from relations.undelegated(subject.name, (one for key, one in view.zones.items() if key not in shown))
     for key in subject.certificates[: served.SHOWN]:
-        typed = f"kubectl dns explain certificate/{key.name} --namespace {key.namespace}"
+        typed = spell_dns("explain", f"certificate/{key.name}", namespace=key.namespace)
         yield f"{key} is for this name, and is not issued. To see why: {typed}"
     if view.doubt and any(one.summary.state is State.REFUSED and not claims.has_name(c) for c, one in subject.found):
         yield f"{view.doubt} In a protected Zone, a refused RecordSet does not stop their deletion."

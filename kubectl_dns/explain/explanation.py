@@ -1,17 +1,17 @@
 """Explains why a record set is live or not: the steps from its Zone to the provider, and who can act."""
 
-import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from kubectl_dns.explain.waits import CONFIRM_PART, QUEUE_ADVICE, WAIT_ADVICE
+from kubectl_dns.explain.waits import CONFIRM_PART, QUEUE_ADVICE, WAIT_ADVICE, fill_advice
 from kubectl_dns.objects import problems, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.terminal import manual
+from kubectl_dns.terminal.commands import complete_advice, spell_dns
 from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, OPERATOR, ZONE_OWNER
@@ -104,12 +104,13 @@ class Explanation:
         if self.record.due_at:
             return [*self._while_it_waits()]
         if self.record.unclaimed and self.record.deleted:
-            confirm = f"To delete them: kubectl dns confirm {'/'.join(self.record.zone)}"
+            confirm = f"To delete them: {spell_dns('confirm', '/'.join(self.record.zone))}"
             return [Action(ZONE_OWNER, f"{unclaimed.RETAIN_ZONE} {confirm}")]
         if problems.awaits_takeover(self.record.summary):
             return [*self._before_the_takeover()]
         if self.record.unclaimed:
-            return [_UNCLAIMED[self.record.unclaimed][1]]
+            action = _UNCLAIMED[self.record.unclaimed][1]
+            return [Action(action.who, complete_advice(action.text))]
         return [*map(self._at_the_source, self._remedies()), *self.source_actions]
 
     def _at_the_source(self, action: Action) -> Action:
@@ -119,7 +120,7 @@ class Explanation:
 
     def _before_the_takeover(self) -> Iterator[Action]:
         yield Action(NOBODY, "Wait. This RecordSet takes over when the old record is due.")
-        command = shlex.join(["kubectl", "dns", "confirm", "/".join(self.record.zone), "--only", self.record.name])
+        command = spell_dns("confirm", "/".join(self.record.zone), only=self.record.name)
         yield Action(ZONE_OWNER, f"If deletions are held, review this one: {command}")
 
     def _while_it_waits(self) -> Iterator[Action]:
@@ -135,7 +136,7 @@ class Explanation:
                 again = f"RecordSet {'/'.join(one.owner)} is refused, so it does not stop the deletion: {refusal}."
         yield Action(AUTHOR, f"{again} If the namespace is being deleted, the Zone's owner can run `kubectl dns keep`.")
         if record.summary.waits_for == WaitCause.DELETION_DELAY:
-            command = shlex.join(["kubectl", "dns", "confirm", "/".join(record.zone), record.name])
+            command = spell_dns("confirm", "/".join(record.zone), record.name)
             yield Action(ZONE_OWNER, f"To delete it now: {command}")
         else:
             yield from self._remedies()
@@ -148,7 +149,7 @@ class Explanation:
             if advice := WAIT_ADVICE.get(self.record.summary.waits_for):
                 has_parts = self.record.summary.waits_for == WaitCause.CONFIRMATION and not self.zone_deleted
                 text = advice[1] + CONFIRM_PART * has_parts
-                return [Action(advice[0], text.format(zone="/".join(self.record.zone), namespace=self.record.owner[0]))]
+                return [Action(advice[0], fill_advice(text, "/".join(self.record.zone), self.record.owner[0]))]
             if not stopped.reason and self.record.problem:  # a deletion that the provider cannot finish
                 stopped = next((one for one in self.steps if one.stops and one.id == "provider"), None)
         if stopped is None or stopped.reason not in set(Reason):
@@ -168,7 +169,7 @@ class Explanation:
         if reason is Reason.EXTERNAL_RESOURCE_NOT_FOUND and self.zone_missing:
             zone, page = "/".join(self.record.zone), manual.page("reference/missing.md")
             return Action(ZONE_OWNER, f"Follow the message in the status of Zone {zone}, and see {page}.")
-        return Action(ACTORS[reason], _OWN_ADVICE.get(reason, ADVICE[reason].action))
+        return Action(ACTORS[reason], complete_advice(_OWN_ADVICE.get(reason, ADVICE[reason].action)))
 
     def _is_queued(self, step: Step) -> bool:
         return step.id == "provider" and problems.is_queued(self.record.summary)
@@ -178,9 +179,9 @@ class Explanation:
         """The advice for a record set whose status is fine, but whose DNS answer is wrong."""
         zone = "/".join(self.record.zone)
         if self.paused:
-            then = f"The Zone is paused, so nothing is restored until: kubectl dns resume {zone}"
+            then = f"The Zone is paused, so nothing is restored until: {spell_dns('resume', zone)}"
         else:
-            then = f"To compare with the provider now: kubectl dns reconcile {zone}"
+            then = f"To compare with the provider now: {spell_dns('reconcile', zone)}"
         return (
             "Somebody may have changed the record at the provider, or this name server lags. "
             f"To keep such a change, put it into RecordSet {'/'.join(self.record.owner)} first. {then}"
@@ -285,7 +286,7 @@ def _deletion(record: ClaimedRecord, zone: Document | None) -> Step:
         return Step("deletion", ExplanationResult.WAIT, "the RecordSet is being deleted")
     noun, verb, them = ("deletion", "is", "it") if deletions["count"] == 1 else ("deletions", "are", "them")
     message = f"{deletions['count']} {noun} in this Zone {verb} held until its owner confirms {them}"
-    message += f": kubectl dns confirm {'/'.join(record.zone)} (or `keep`, to keep the records)"
+    message += f": {spell_dns('confirm', '/'.join(record.zone))} (or `keep`, to keep the records)"
     return Step("deletion", ExplanationResult.WAIT, message, Reason.PROVIDER_CHANGE_DEFERRED)
 
 

@@ -10,6 +10,7 @@ from kubectl_dns.objects import claims, grants
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.source_kinds import CERTIFICATE, SourceName
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.advice import AUTHOR, OPERATOR, ZONE_OWNER
 from libdnsapi.api.reasons import Reason
@@ -89,7 +90,7 @@ def usable(namespace: str, known: Sequence[Place]) -> list[Step]:
         f"{namespace} may use {one.domain}, {one}: {grants.allowed(one.grant) if one.grant else 'all names'}"
         for one in own[:SHOWN]
     ]
-    lines += [f"and {len(own) - SHOWN} more: see `kubectl dns zones`"] if own[SHOWN:] else []
+    lines += [f"and {len(own) - SHOWN} more: see `{spell_dns('zones')}`"] if own[SHOWN:] else []
     lines = lines or [f"you can see no ZoneGrant in namespace {namespace}"]
     return [Step("grant", ExplanationResult.INFO, line) for line in lines]
 

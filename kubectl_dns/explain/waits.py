@@ -2,19 +2,20 @@
 
 from collections.abc import Mapping
 
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import AUTHOR, OPERATOR, ZONE_OWNER
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
-_CONFIRM = ZONE_OWNER, "Delete the held records with `kubectl dns confirm {zone}`, or run `kubectl dns keep {zone}`."
+_CONFIRM = ZONE_OWNER, "Delete the held records with `{confirm}`, or run `{keep}`."
 _MAKE_ROOM = ZONE_OWNER, "Delete records, or have the quota raised. The status of Zone {zone} names its largest users."
-CONFIRM_PART = " For this namespace alone, run `kubectl dns confirm {zone} --only {namespace}`."
+CONFIRM_PART = " For this namespace alone, run `{confirm_part}`."
 
 WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
-    WaitCause.RESUME: (ZONE_OWNER, "To send all waiting changes and deletions: kubectl dns resume {zone}"),
+    WaitCause.RESUME: (ZONE_OWNER, "To send all waiting changes and deletions: {resume}"),
     WaitCause.CONFIRMATION: _CONFIRM,
     WaitCause.RESTORED_DELETION: _CONFIRM,
-    WaitCause.RESTORE: (OPERATOR, "Review and finish the restore: kubectl dns restore"),
+    WaitCause.RESTORE: (OPERATOR, "Review and finish the restore: {restore}"),
     WaitCause.SUCCESSOR: (AUTHOR, "Correct the new RecordSet. To give up the record, delete all its successors."),
     WaitCause.MEMBER: (AUTHOR, "Correct or delete the member that the message names."),
     WaitCause.DELEGATION: (AUTHOR, "Create or correct the NS RecordSet of this name."),
@@ -34,9 +35,16 @@ WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
         f"Zone's namespace, the Zone needs {ALLOW_RETAIN_ANNOTATION}=true.",
     ),
 }
-"""The actor, and a template for `str.format`."""
+"""The actor, and a template for `fill_advice`."""
 QUEUE_ADVICE: Mapping[str, str] = {
     WaitCause.CHILD_KEYS: "Wait, unless status.dnssec of the child Zone asks its owner to act.",
     WaitCause.CACHED_DELEGATION: "Wait. The change is sent when the earlier DS or NS has left all caches.",
 }
 """The advice for waits that need nobody, but can take days."""
+
+
+def fill_advice(template: str, zone: str, namespace: str) -> str:
+    """Put the Zone and the commands for it into a template."""
+    commands = {command: spell_dns(command, zone) for command in ("confirm", "keep", "resume")}
+    confirm_part = spell_dns("confirm", zone, only=namespace)
+    return template.format(zone=zone, restore=spell_dns("restore"), confirm_part=confirm_part, **commands)

@@ -8,6 +8,7 @@ from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import ZoneKey, named
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 
 
@@ -30,11 +31,12 @@ def check_kind(cluster: Cluster, text: str, namespace: str) -> None:
     if kind is None or ("/" not in rest and _has_namespace(cluster, before, rest)):
         return
     namespace, name = named(rest, namespace)
-    typed, flag = f"{before}/{name}", f"--namespace {namespace}"
-    hints = [f"Write its full DNS names: kubectl dns wait NAME... {flag}"]
-    hints += [f"To see them: kubectl dns explain {typed} {flag}"]
+    typed = f"{before}/{name}"
+    hints = [f"Write its full DNS names: {spell_dns('wait', 'NAME...', namespace=namespace)}"]
+    hints += [f"To see them: {spell_dns('explain', typed, namespace=namespace)}"]
     if kind is source_kinds.CERTIFICATE:
-        hints = [f"To wait until it is issued: kubectl wait --for=condition=Ready {typed} {flag}"]
+        command = spell_kubectl("wait", "--for=condition=Ready", typed, "--namespace", namespace)
+        hints = [f"To wait until it is issued: {command}"]
     other = f"For a RecordSet in a namespace called {before}, write rset/{typed}."
     raise CommandError(f"wait takes RecordSets and DNSEndpoints, but no {kind.name}", *hints, other)
 

@@ -13,9 +13,9 @@ import click
 
 from kubectl_dns.client.cluster import Cluster, connect
 from kubectl_dns.start.program import KUBECTL
-from kubectl_dns.terminal.commands import repeat_connection
+from kubectl_dns.terminal.commands import notice_commands, repeat_connection
 from kubectl_dns.terminal.errors import CommandError
-from kubectl_dns.terminal.output import YAML
+from kubectl_dns.terminal.output import YAML, say
 from libdnsapi.api._durations import TIMEOUT, read_seconds
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -57,8 +57,17 @@ def connected(command: F, namespace_help: str = "The namespace. Default: that of
         named = {name: options.pop(_parameter(name)) for name, _ in KUBECTL}
         flags = [f"{name}={value}" for name, value in named.items() if value]
         flags += [f"--as-group={group}" for group in as_group]
-        with repeat_connection(flags, namespace or ""):
-            return command(*args, connection=ConnectionOptions(tuple(flags), namespace or ""), **options)
+        with repeat_connection(flags, namespace or "") as caller:
+            try:
+                result = command(*args, connection=ConnectionOptions(tuple(flags), namespace or ""), **options)
+            except CommandError as error:
+                for line in (error.message, *error.hints):
+                    notice_commands(line)
+                error.hints += caller.reminder
+                raise
+        for line in caller.reminder:
+            say(line)
+        return result
 
     for name, text in reversed(KUBECTL):
         type_ = FILE if name == "--kubeconfig" else str

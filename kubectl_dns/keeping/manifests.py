@@ -11,6 +11,7 @@ from kubectl_dns.objects import claims, followers, sharing, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.zone_facts import allows
 from kubectl_dns.terminal import output, yaml_output
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
@@ -37,7 +38,7 @@ def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
     if copies := sum(_is_left_to_core(one, hold.zone) for one in hold.listed):
         yield (
             f"{output.count(copies, 'copy gets', 'copies get')} no manifest. Restore the originals, and core copies "
-            f"them again: kubectl dns undo --zone {'/'.join(followers.leader_of(hold.zone) or ())} --since WHEN"
+            f"them again: {spell_dns('undo', zone='/'.join(followers.leader_of(hold.zone) or ()), since='WHEN')}"
         )
     if not hold.reserves and (made := sum(map(is_made_by_source, hold.record_sets))):
         yield (

@@ -12,6 +12,7 @@ from kubectl_dns.objects.choices import Only
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.waiting import beside
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
@@ -70,10 +71,10 @@ def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
             left = [one for one in blocked if claims.key_of(one)[0] not in ending]
             return Hold(zone, sorted(kept, key=claims.key_of), max(count - len(found), 0), left, gone)
         if zone_facts.is_paused(zone):
-            hint = f"Resume it first; the hold stays: kubectl dns resume {'/'.join(key)}"
+            hint = f"Resume it first; the hold stays: {spell_dns('resume', '/'.join(key))}"
             raise CommandError("the Zone is paused, so it does not say which deletions are held now", hint)
         if time.monotonic() > until:
-            hint = "Nothing was changed. Check the controllers (kubectl dns check), then try again."
+            hint = f"Nothing was changed. Check the controllers ({spell_dns('check')}), then try again."
             raise CommandError("the list of held deletions is still changing", hint, code=ExitCode.TIMEOUT)
         if is_first:
             output.say("Waiting until the list of held deletions is complete...")

@@ -10,6 +10,7 @@ from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.problems.model import ProblemList
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._deletion_delay import DEFAULT_DELAY
 from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._waits import WaitCause
@@ -198,7 +199,7 @@ def _notices(zone: Document) -> list[str]:
         found.append(f"{last['state']}{until}, and edits are no longer copied")
     if hold := status.get("heldDeletions"):
         deletions, key = output.count(hold["count"], "deletion"), "/".join(claims.key_of(zone))
-        found.append(f"{deletions} held: kubectl dns confirm {key}, or kubectl dns keep {key}")
+        found.append(f"{deletions} held: {spell_dns('confirm', key)}, or {spell_dns('keep', key)}")
     elif delayed := status.get("waitingDeletions"):
         found.append(f"{output.count(delayed['count'], 'deletion')} waiting")
     if full := zone_facts.why_full(zone):

@@ -1,4 +1,4 @@
-"""Builds the command to run next, with the options that were missing. It repeats no possible secret. Pure."""
+"""Builds the command to run next, with the options that were missing. It repeats no possible secret."""
 
 import shlex
 from collections.abc import Iterator, Sequence
@@ -10,13 +10,10 @@ from kubectl_dns.migration.request import BLANK, Request, scoped
 from kubectl_dns.migration.table.bridge import URL
 from kubectl_dns.migration.table.lookup import FLAGS, row_of
 from kubectl_dns.migration.versions import TAG
-
-_HIDDEN = "<AS_BEFORE>"
-_NAMES = {"--as", "--as-group", "--cluster", "--context", "--kubeconfig", "--user"}
-"""kubectl's flags whose values are only names."""
+from kubectl_dns.terminal.commands import HIDDEN, list_flags
 
 
-def lines(program: str, connection: Sequence[str], request: Request, drafts: Sequence[Draft]) -> Iterator[str]:
+def lines(program: str, request: Request, drafts: Sequence[Draft]) -> Iterator[str]:
     """Yield the command to run next, if additional options would let an ExternalDNS installation be translated."""
     helped = [one for one in drafts if one.lacks_only_options]
     added = dict.fromkeys(
@@ -30,7 +27,7 @@ def lines(program: str, connection: Sequence[str], request: Request, drafts: Seq
     replaced = {_setting(*pair) for pair in added}
     kept = [word for pair in _given(request) if _setting(*pair) not in replaced for word in pair]
     switches = {"--protect": request.protect, "--create-zones": request.create_zones, "--offline": request.offline}
-    words = [*request.deployments, *map(_connection, connection), *kept, *filter(switches.get, switches)]
+    words = [*request.deployments, *list_flags(), *kept, *filter(switches.get, switches)]
     command = [f"{program} {shlex.join(words)}".rstrip(), *(f"  {shlex.join(pair)}" for pair in added)]
     yield ""
     yield "Replace each <BLANK>, and run:" if any(map(BLANK.search, command)) else "Run:"
@@ -50,11 +47,6 @@ def _setting(option: str, value: str) -> tuple[str, str]:
     return option, value.partition("=")[0]
 
 
-def _connection(flag: str) -> str:
-    name, _, value = flag.partition("=")
-    return flag if name in _NAMES or is_harmless(name, value) else f"{name}={_HIDDEN}"
-
-
 def _given(request: Request) -> Iterator[tuple[str, str]]:
     plain: dict[str, Sequence[str | None]] = {
         "--filename": request.files,
@@ -72,7 +64,7 @@ def _given(request: Request) -> Iterator[tuple[str, str]]:
         for key, value in ((key, value) for key, values in pairs.items() for value in values):
             name = scoped(key)[1].removeprefix("--")
             is_known = name == TAG if option == "--var" else _is_public(name) or value in row_of(name).idle
-            yield option, f"{key}={value if is_known or is_harmless(name, value) else _HIDDEN}"
+            yield option, f"{key}={value if is_known or is_harmless(name, value) else HIDDEN}"
 
 
 def _is_public(flag: str) -> bool:

@@ -1,13 +1,13 @@
 """The report on standard error: the outcome for each setting, the rights, the chart values and the next steps. Pure."""
 
 import re
-import shlex
 from collections.abc import Iterator, Sequence
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.terminal import manual, yaml_output
+from kubectl_dns.terminal.commands import spell_dns, spell_helm, spell_kubectl
 from kubectl_dns.terminal.steps import Step, indented, numbered, wrapped
 from libdnsapi import __version__
 
@@ -80,20 +80,20 @@ def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
         yield Step("Grant the rights above.")
     file = drafts[0].request.values_file
     chart = f"dnsapi-{__version__}.tgz"
-    upgrade = ["helm", "upgrade", "--install", "dnsapi", chart, "--namespace", drafts[0].release_namespace]
+    upgrade = ["upgrade", "--install", "dnsapi", chart, "--namespace", drafts[0].release_namespace]
     yield Step(
         f"Set the values{'' if file else ' (--values-file FILE writes them)'}. Helm replaces lists as a whole. "
         f"If you installed dnsapi from another chart than {chart}, name that chart instead:",
-        (shlex.join([*upgrade, "--reset-then-reuse-values", "--values", file or "FILE"]),),
+        (spell_helm(*upgrade, "--reset-then-reuse-values", "--values", file or "FILE"),),
     )
     yield from (step for one in drafts for step in one.steps)
     yield Step("Apply this command's output with kubectl apply. It is a preview, and changes nothing at the provider.")
-    yield Step("See what the switch would change:", tuple(f"kubectl dns migrate status {one.name}" for one in drafts))
+    yield Step("See what the switch would change:", tuple(spell_dns("migrate status", one.name) for one in drafts))
     found = [one.installation for one in drafts]
-    stops = tuple(shlex.join(["kubectl", *_STOPS[one.kind], one.name, *one.in_namespace]) for one in found)
+    stops = tuple(spell_kubectl(*_STOPS[one.kind], one.name, *one.in_namespace) for one in found)
     yield Step("Stop ExternalDNS, also in Helm or GitOps, and wait until its pod is gone:", stops)
-    patch = """kubectl patch clusterdnsprovider %s --type merge --patch '{"spec":{"preview":null}}'"""
+    patch = "--type", "merge", "--patch", '{"spec":{"preview":null}}', "--field-manager=dnsapi"
     yield Step(
         f"Switch. To finish or go back, see {manual.page('how-to/migrate.md')}:",
-        tuple(f"{patch % one.name} --field-manager=dnsapi" for one in drafts),
+        tuple(spell_kubectl("patch", "clusterdnsprovider", one.name, *patch) for one in drafts),
     )

@@ -47,7 +47,7 @@ def run(connection: ConnectionOptions, request: Request) -> int:
         installed.unchecked.append(f"The steps assume that dnsapi runs in the namespace {manual.NAMESPACE}")
     for line in report.lines(drafts, values, installed.unchecked):
         output.say(line)
-    for line in next_call.lines(f"{called()} migrate external-dns", connection.flags, request, drafts):
+    for line in next_call.lines(f"{called()} migrate external-dns", request, drafts):
         output.say(line)
     return ExitCode.NO if any(one.has(Fate.REFUSED) or one.has(Fate.WIDER) for one in drafts) else ExitCode.DONE
 

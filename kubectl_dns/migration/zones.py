@@ -1,6 +1,5 @@
 """Keeps a pipeline from creating a second Zone for a zone that has one. Pure."""
 
-import shlex
 from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Document
@@ -11,6 +10,7 @@ from kubectl_dns.migration.providers.aws import MATCH_PARENT
 from kubectl_dns.migration.reading.shapes import at, mapping, text, texts
 from kubectl_dns.migration.table.lookup import FLAGS, VARIABLES
 from kubectl_dns.migration.target import Target
+from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.steps import Step
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
@@ -55,12 +55,12 @@ def use_named(draft: Draft, target: Target) -> None:
     closed = [
         key for key in keys if mapping(known.get(key), "metadata.annotations").get(ALLOW_ADOPTION_ANNOTATION) != "true"
     ]
-    annotate = ["kubectl", "annotate", "--overwrite", "--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace"]
-    lines = tuple(shlex.join([*annotate, *key.split("/"), f"{ALLOW_ADOPTION_ANNOTATION}=true"]) for key in closed)
+    annotate = ["annotate", "--overwrite", "--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace"]
+    lines = tuple(spell_kubectl(*annotate, *key.split("/"), f"{ALLOW_ADOPTION_ANNOTATION}=true") for key in closed)
     draft.steps += [Step("Allow other namespaces to take over records in the Zones:", lines)] if lines else []
     if draft.request.protect and (bare := [key for key in keys if at(known.get(key), "spec.protection") is None]):
-        patch = ["kubectl", "patch", "--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace"]
-        lines = tuple(shlex.join([*patch, *key.split("/"), "--type=merge", "--patch", _PROTECT]) for key in bare)
+        patch = ["patch", "--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace"]
+        lines = tuple(spell_kubectl(*patch, *key.split("/"), "--type=merge", "--patch", _PROTECT) for key in bare)
         draft.steps.append(Step("Protect the Zones, also in their manifests or in the pipeline that made them:", lines))
     draft.note(Fate.REMARK, "--zone", "the Zones' allowedRecordSets must admit the namespaces, names and types")
 

@@ -1,6 +1,5 @@
 """Checks a move before anything changes. The Zone must allow both the old and the new RecordSet."""
 
-import shlex
 from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Cluster
@@ -9,6 +8,7 @@ from kubectl_dns.moves.selection import Move, is_made_by_source, wanted
 from kubectl_dns.objects import claims, ledgers, members, rivals, sharing, unclaimed, waiting
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.zone_facts import allows, is_protected
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import ZoneSpec
@@ -55,7 +55,7 @@ def _check_ledger(cluster: Cluster, olds: Sequence[Document], target: str) -> No
     for one in (*waiting.of(ledger), *unclaimed.reserved(ledger)):
         if claims.key_of(one)[0] != target and any(_belong_together(one["spec"], old["spec"]) for old in olds):
             record = claims.record(one, ledger.domains)
-            confirm = shlex.join(["kubectl", "dns", "confirm", "/".join(ledger.key), record.name])
+            confirm = spell_dns("confirm", "/".join(ledger.key), record.name)
             raise CommandError(
                 f"the deleted RecordSet {'/'.join(record.owner)} still has {record.title} at this name "
                 f"({record.why_unclaimed}), so {target} cannot get the name",
@@ -76,7 +76,8 @@ def _belong_together(spec: Document, other: Document) -> bool:
 def _check_object(move: Move, before: Document) -> None:
     if not before["metadata"].get("deletionTimestamp") and summarise(before).state is not State.LIVE:
         message = f"RecordSet {'/'.join(move.old)} is not live, so there is no record to hand over"
-        raise CommandError(message, "See: kubectl dns explain")
+        explain = spell_dns("explain", f"rset/{move.old[1]}", namespace=move.old[0])
+        raise CommandError(message, f"See: {explain}")
     if move.after is None and is_made_by_source(before):
         raise CommandError(
             f"RecordSet {'/'.join(move.old)} is made by a source, which would create it again",

@@ -7,6 +7,7 @@ from kubectl_dns.client.cluster import Cluster, collection
 from kubectl_dns.objects import claims, sharing, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.states import State
 
@@ -59,7 +60,8 @@ def differences(
 def limits(cluster: Cluster, zone: Document) -> str:
     """Return why differences are not corrected in this Zone, if they are not."""
     if zone_facts.is_paused(zone):
-        return f"It is paused, so nothing is corrected. To resume: kubectl dns resume {'/'.join(claims.key_of(zone))}"
+        resume = spell_dns("resume", "/".join(claims.key_of(zone)))
+        return f"It is paused, so nothing is corrected. To resume: {resume}"
     if claims.is_preview(zone):
         return "It is a preview, so nothing is corrected."
     if sharing.is_shared(cluster, zone):

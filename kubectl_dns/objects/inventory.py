@@ -8,6 +8,7 @@ from kubectl_dns.objects import claims, members, zone_facts
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api._inventory import INVENTORY_LABEL, LIST_UNMANAGED_ANNOTATION
@@ -81,7 +82,7 @@ def read(cluster: Cluster, zone: Document) -> Inventory:
     if number == 0:
         return Inventory()
     if not zone_facts.allows(zone, LIST_UNMANAGED_ANNOTATION):
-        command = f"kubectl annotate zone {key[1]} --namespace {key[0]} {LIST_UNMANAGED_ANNOTATION}=true"
+        command = spell_kubectl("annotate", "zone", key[1], "--namespace", key[0], f"{LIST_UNMANAGED_ANNOTATION}=true")
         return Inventory(doubt=f"{describe_count(zone)}, and does not list them. To have them listed: {command}")
     try:
         pages = cluster.list("zoneinventories", key[0], selector=f"{INVENTORY_LABEL}={history_label(key[1])}")
@@ -123,6 +124,6 @@ def _read_entry(entry: Document, zone: Document, page: Document) -> Unmanaged:
 def _find_doubt(zone: Document, pages: Sequence[Document], listed: int) -> str:
     omitted = sum(page["omitted"] for page in pages)
     if {page["pages"] for page in pages} != {len(pages)} or listed + omitted != count(zone):
-        again = f"kubectl dns reconcile {'/'.join(claims.key_of(zone))}"
+        again = spell_dns("reconcile", "/".join(claims.key_of(zone)))
         return f"{describe_count(zone)}, and their list is being written. Try again. If that does not help: {again}"
     return f"{describe_count(zone)}. Their list is cut: it has room for {listed}." if omitted else ""

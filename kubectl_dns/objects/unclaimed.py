@@ -1,6 +1,5 @@
 """Records that only a ledger has: their RecordSet ended with its namespace, is missing, or was deleted a while ago."""
 
-import shlex
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
@@ -8,6 +7,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims, grants, ledgers, waiting
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, UNCLAIMED, WAITING, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi.api._lifecycle import delay_in, fields_of
 from libdnsapi.api._waits import WaitCause
@@ -72,7 +72,7 @@ def ways_back(records: Iterable[ClaimedRecord]) -> list[str]:
     deleted = [one for one in records if one.deleted and one.has_full_name and one.unclaimed in {"", WAITING}]
     restore = {f"To undo the deletion of {one.name}, restore {SOURCE_OBJECT}." for one in deleted if one.of_source}
     deleted = [one for one in deleted if not one.of_source]
-    commands = {shlex.join(["kubectl", "dns", "undo", one.name, "--namespace", one.owner[0]]) for one in deleted}
+    commands = {spell_dns("undo", one.name, namespace=one.owner[0]) for one in deleted}
     return [f"To print the manifests that undo the deletion: {command}" for command in sorted(commands)] + sorted(
         restore
     )

@@ -12,6 +12,7 @@ from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.plans import forms
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.surroundings import Surroundings
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.output import count
 from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
 from libdnsapi.api._transitions import guard
@@ -74,13 +75,15 @@ def notes(
     lost = [one for one in lost if not one.get(UNGUARDED) and claims.key_of(one) not in disposable]
     held = sum(DUE_AT in one for one in lost)
     if len(lost) > held and (verb := _holds(zone, own, lost, around)):
-        yield f"Zone {name} {verb} hold {count(len(lost), 'deletion')} until its owner runs: kubectl dns confirm {name}"
+        confirm = spell_dns("confirm", name)
+        yield f"Zone {name} {verb} hold {count(len(lost), 'deletion')} until its owner runs: {confirm}"
     if waiting:
         due = f", due from {min(waiting)}" if zone_facts.is_protected(zone) else ""
         when = (
             (f", {held} held" if held < len(waiting) else ", held") if held and zone_facts.held_deletions(zone) else due
         )
-        yield f"Zone {name} has {count(len(waiting), 'waiting record set')}{when}: kubectl dns records -A"
+        listing = spell_dns("records", all_namespaces=True)
+        yield f"Zone {name} has {count(len(waiting), 'waiting record set')}{when}: {listing}"
     elif ledger is None and (number := zone_facts.waiting_deletions(zone)):
         yield f"Zone {name} has {count(number, 'waiting record set')} that you may not read. New names may wait."
 

@@ -9,6 +9,7 @@ from kubectl_dns.objects.inventory import Inventory, Unmanaged
 from kubectl_dns.plans import differences
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.evaluation import Planned
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.dns.names import fqdn
 
@@ -49,7 +50,7 @@ class _Zone:
             return change
         for other in self._by_name.get(name, ()):
             if obstacle := _find_obstacle(spec, other):
-                again = f"If that has changed: kubectl dns reconcile {'/'.join(zone)}"
+                again = f"If that has changed: {spell_dns('reconcile', '/'.join(zone))}"
                 return change.refused(f"{obstacle} {again}")
         found = self._published.predict(fqdn(name, self._domain), type_)
         if found.origin is Origin.DELEGATION:

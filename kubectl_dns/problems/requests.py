@@ -12,6 +12,7 @@ from kubectl_dns.explain.view import View
 from kubectl_dns.objects.claims import ALIAS
 from kubectl_dns.objects.source_kinds import USUAL_KINDS, Request
 from kubectl_dns.problems.model import Problem, ProblemList
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi._sources.forecast.outcomes import DELIBERATE, Fate, Outcome
 from libdnsapi.api.advice import AUTHOR, OPERATOR
 
@@ -28,7 +29,7 @@ def check_requests(requests: Sequence[Request], view: View, servers: Sequence[st
     ]
     names = sorted(check.untold)
     shown = ", ".join(names[:SHOWN]) + (f" and {len(names) - SHOWN} more" if names[SHOWN:] else "")
-    way = "To see why: kubectl dns explain NAME" if servers is not None else "To ask DNS: kubectl dns explain NAME"
+    way = ("To see why: " if servers is not None else "To ask DNS: ") + spell_dns("explain", "NAME")
     return ProblemList(items, [f"Cannot tell whether DNS gives what objects ask for at {shown}. {way}"] * bool(names))
 
 

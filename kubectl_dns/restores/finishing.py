@@ -7,22 +7,27 @@ from kubectl_dns.keeping.release import CONFLICT, release
 from kubectl_dns.objects import claims, ledgers
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores.review import Review
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.names import RESTORE_ANNOTATION
 
 ATTEMPTS = 10
-AGAIN = "Check the controllers (kubectl dns check), then run the command again."
+
+
+def advise_retry() -> str:
+    """Return the advice for a step that the controllers have not finished."""
+    return f"Check the controllers ({spell_dns('check')}), then run the command again."
 
 
 def finish(cluster: Cluster, review: Review, patience: float, *, adopts: bool) -> None:
     """Finish a ledger's restore as shown to the user. The ZoneUnit is written last, because that ends the pause."""
     ledger, released = review.ledger, left_over(review)
     if (uids := deleted_uids(review)) and release(cluster, ledger.key, uids, patience):
-        raise CommandError("core has not released the deleted RecordSets", AGAIN, code=ExitCode.TIMEOUT)
+        raise CommandError("core has not released the deleted RecordSets", advise_retry(), code=ExitCode.TIMEOUT)
     for one in reversed(ledger.objects):
         if not any(_write(cluster, one, released, adopts=adopts) for _ in range(ATTEMPTS)):
-            raise CommandError(f"{one['kind']} {'/'.join(claims.key_of(one))} keeps changing", AGAIN)
+            raise CommandError(f"{one['kind']} {'/'.join(claims.key_of(one))} keeps changing", advise_retry())
 
 
 def left_over(review: Review) -> set[ZoneKey]:

@@ -10,13 +10,13 @@ from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import RESOURCES, Ledger
 from kubectl_dns.objects.zone_actions import MERGE, annotate
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import unfit_fields
 from libdnsapi.api.names import RESTORE_ANNOTATION, RESTORED_ANNOTATION
 
-HINT = "A backup is the output of: kubectl get zoneunits,zoneunitslices --all-namespaces --output json"
 NEW = "true"
 """The value of the annotation `restored` until core has marked the items."""
 
@@ -26,12 +26,12 @@ def parse(content: bytes) -> list[Ledger]:
     try:
         document = orjson.loads(decoded(content))
     except orjson.JSONDecodeError as error:
-        raise CommandError(f"line {error.lineno}: the backup is not JSON, or is cut off", HINT) from None
+        raise CommandError(f"line {error.lineno}: the backup is not JSON, or is cut off", _advise_backup()) from None
     listed = document.get("items", [document]) if isinstance(document, dict) else document
     numbered = enumerate(listed if isinstance(listed, list) else ())
     found = ledgers.grouped(_checked(place, one) for place, one in numbered if _is_ledger(one))
     if not found:
-        raise CommandError("the backup has no ZoneUnit", HINT)
+        raise CommandError("the backup has no ZoneUnit", _advise_backup())
     return found
 
 
@@ -39,13 +39,18 @@ def _is_ledger(one: object) -> bool:
     return isinstance(one, dict) and str(one.get("kind")) in RESOURCES
 
 
+def _advise_backup() -> str:
+    command = spell_kubectl("get", "zoneunits,zoneunitslices", "--all-namespaces", "--output", "json")
+    return f"A backup is the output of: {command}"
+
+
 def _checked(place: int, one: Document) -> Document:
     try:
         key = (ZoneUnit if one["kind"] == "ZoneUnit" else ZoneUnitSlice).model_validate(one, by_name=False).key
     except ValidationError as error:
-        raise CommandError(f"items[{place}].{unfit_fields(error)[0]}: missing or invalid", HINT) from None
+        raise CommandError(f"items[{place}].{unfit_fields(error)[0]}: missing or invalid", _advise_backup()) from None
     if not all(key):
-        raise CommandError(f"items[{place}].metadata: needs a namespace and a name", HINT)
+        raise CommandError(f"items[{place}].metadata: needs a namespace and a name", _advise_backup())
     return one
 
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from kubectl_dns.objects import ledgers
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.commands import spell_dns
 
-FINISH = "Apply today's manifests, then run: kubectl dns restore"
 MAY_ADOPT = (
     "Some RecordSets find a record that the backup does not prove to be theirs. If the lost cluster wrote all of "
     "these records, finish with --adopt-matching."
@@ -16,9 +16,14 @@ ADOPTS = (
 )
 
 
-def with_ledger(unit: Document) -> Iterator[str]:
+def advise_finish(namespace: str) -> str:
+    """Return the step that follows the beginning of a restore. `namespace` is "" for all."""
+    return f"Apply today's manifests, then run: {spell_dns('restore', namespace=namespace)}"
+
+
+def with_ledger(unit: Document, namespace: str) -> Iterator[str]:
     """Yield restore advice for a Zone whose ledger is in use."""
     if ledgers.is_in_review(unit):
-        yield f"  Its restore has begun. {FINISH}"
+        yield f"  Its restore has begun. {advise_finish(namespace)}"
     else:
-        yield f"  If it was applied before its ledger, go on without the backup. {FINISH}"
+        yield f"  If it was applied before its ledger, go on without the backup. {advise_finish(namespace)}"

@@ -1,7 +1,6 @@
 """Shows what can be taken over, and takes over what a person confirms: by an answer, or by the codes of a list."""
 
-import shlex
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 
@@ -12,20 +11,12 @@ from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.restores import confirming, survey, takeovers
 from kubectl_dns.restores.survey import Survey
 from kubectl_dns.restores.takeovers import Takeover
-from kubectl_dns.start.program import called
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 
 INDENT = " " * (takeovers.CODE_DIGITS + 4)
 WARNING = "A record that differs is overwritten. Leave out what another cluster, tool or person still uses."
-
-
-def command_for(codes: Iterable[str], namespace: str, flags: Sequence[str]) -> str:
-    """Return the command that confirms these codes. `flags` are those of the connection."""
-    where = ["--namespace", namespace] if namespace else []
-    given = (word for code in codes for word in ("--confirm", code))
-    shown = (flag for flag in flags if not flag.startswith("--token="))
-    return f"{called()} restore {shlex.join([*where, *given, *shown])}"
 
 
 def described(one: Takeover) -> Iterator[str]:
@@ -71,7 +62,6 @@ class Dialogue:
     cluster: Cluster
     namespace: str
     patience: float
-    flags: Sequence[str]
 
     def look(self, codes: Collection[str] = ()) -> Survey:
         """Return the present list. With `codes`, wait only until they are all in it."""
@@ -81,10 +71,10 @@ class Dialogue:
 
         return survey.settled(self.cluster, self.namespace, self.patience, has_all)
 
-    def say_how(self, listed: Sequence[Takeover], options: Sequence[str] = ()) -> None:
+    def say_how(self, listed: Sequence[Takeover], **switches: bool) -> None:
         """Name the command that confirms a list without a terminal."""
         if ordinary := sum(not one.is_doubtful for one in listed):
-            command = command_for([takeovers.code_of_list(listed)], self.namespace, [*options, *self.flags])
+            command = spell_dns("restore", namespace=self.namespace, confirm=takeovers.code_of_list(listed), **switches)
             output.say(f"{WARNING} To take over {ordinary} of {len(listed)} as listed, run")
             output.say(f"  {command}")
         if listed:

@@ -10,6 +10,7 @@ from kubectl_dns.objects import claims, followers, ledgers
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api._lifecycle import fields_of
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RESTORED_ANNOTATION
@@ -142,12 +143,13 @@ def _obstacle(one: Review, unfinished: Container[ZoneKey], by_zone: Mapping[Zone
     """Return why a follower may have outdated copies, or "". No manifest updates or prunes a copy."""
     if (leader := followers.leader_of(one.zone)) is None:
         return ""
-    where, way_out = f"--namespace {leader[0]}", "If the leader is lost for good, remove spec.follows instead."
+    way_out = "If the leader is lost for good, remove spec.follows instead."
     if leader in unfinished:
-        return f"its leader {'/'.join(leader)} comes first. Then run `kubectl dns restore {where}` again. {way_out}"
+        command = spell_dns("restore", namespace=leader[0])
+        return f"its leader {'/'.join(leader)} comes first. Then run `{command}` again. {way_out}"
     staying = (key for key, claim in by_zone.get(leader, {}).items() if "deletionTimestamp" not in claim["metadata"])
     if stale := one.stale_copies({"/".join(key) for key in staying}):
-        command = f"kubectl delete recordset {' '.join(stale)} {where} --wait=false"
+        command = spell_kubectl("delete", "recordset", *stale, "--namespace", leader[0], "--wait=false")
         return f"copies without an original would bring their records back. First run `{command}`. {way_out}"
     return ""
 

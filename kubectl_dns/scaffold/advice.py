@@ -9,6 +9,7 @@ from kubectl_dns.scaffold import teams
 from kubectl_dns.scaffold.model import ZoneRequest
 from kubectl_dns.scaffold.providers.table import SETUPS
 from kubectl_dns.terminal import manual
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.steps import Step, numbered, wrapped
 from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
 from libdnsapi.api.names import GROUP
@@ -83,13 +84,14 @@ def _needs(request: ZoneRequest) -> Iterator[Step]:
     if request.secret and setup.secret_step:
         if request.creates_namespace:
             words = "If you have not applied the manifests yet, create the namespace. The next two steps need it:"
-            yield Step(words, (f"kubectl create namespace {request.namespace} --save-config",))
+            yield Step(words, (spell_kubectl("create", "namespace", request.namespace, "--save-config"),))
         yield setup.secret_step(request)
     options = " ".join(_helm_options(_values(request)))
     words = "Give the chart dnsapi these values, with helm install or with helm upgrade --reset-then-reuse-values."
     yield Step(words + " Helm replaces a list, so add its present entries." * ("{" in options), (options,))
     if request.follows:
-        yield Step("Save the manifests, and see which records cannot be copied:", ("kubectl dns plan -f FILE",))
+        command = spell_dns("plan", filename="FILE")
+        yield Step("Save the manifests, and see which records cannot be copied:", (command,))
     yield Step("Apply the manifests. If kubectl said that the Provider does not exist, apply them again now.")
 
 
@@ -114,26 +116,26 @@ def _helm_options(values: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
 
 
 def _next_steps(request: ZoneRequest) -> Iterator[Step]:
-    zone, where = f"zones.{GROUP}/{request.name}", f"--namespace {request.namespace}"
+    zone = f"zones.{GROUP}/{request.name}", "--namespace", request.namespace
     words = "Wait for the Zone. If that fails, `kubectl dns check` says why:"
-    yield Step(words, (f"kubectl wait {zone} {where} --for=condition=Programmed --timeout=5m",))
+    yield Step(words, (spell_kubectl("wait", *zone, "--for=condition=Programmed", "--timeout=5m"),))
     if request.follows:
-        yield Step("Wait until it is Equal. This also names the records that differ:", (f"kubectl dns zones {where}",))
+        command = spell_dns("zones", namespace=request.namespace)
+        yield Step("Wait until it is Equal. This also names the records that differ:", (command,))
         yield Step(
             "To answer from both providers, set spec.follows.serve to Together, and wait until it is Serving. To "
             "change providers, or for a second domain, delegate the domain to the Zone's status.nameServers."
         )
     elif SETUPS[request.provider].zone_ids and not request.zone_id:
-        command = f"kubectl get {zone} {where} --output 'jsonpath={{.status.nameServers}}'"
+        command = spell_kubectl("get", *zone, "--output", "jsonpath={.status.nameServers}")
         yield Step("When the zone has all its records, delegate the domain to these name servers:", (command,))
     if request.dnssec:
         words = (
             "When the domain is delegated and signing is Ready, which can take two days, enter the value of `ds` at "
             "the registrar or in the parent zone. `kubectl dns check` then compares it with public DNS:"
         )
-        yield Step(words, (f"kubectl get {zone} {where} --output 'jsonpath={{.status.dnssec}}'",))
+        yield Step(words, (spell_kubectl("get", *zone, "--output", "jsonpath={.status.dnssec}"),))
     if not (request.follows or fqdn_problem("test", request.domain)):
-        chosen = f" --zone {request.name}" * (request.name != request.domain)
-        yield Step(
-            "Publish a record:", (f"kubectl dns create test.{request.domain} A 192.0.2.10 {where}{chosen} --wait",)
-        )
+        record, chosen = (f"test.{request.domain}", "A", "192.0.2.10"), request.name * (request.name != request.domain)
+        command = spell_dns("create", *record, namespace=request.namespace, zone=chosen, wait=True)
+        yield Step("Publish a record:", (command,))

@@ -1,15 +1,15 @@
 """Commands that store credentials in a Secret. They read files, so no value is in the shell's history."""
 
-import shlex
 from collections.abc import Iterable
 
+from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.steps import Step
 
 
 def create_command(name: str, namespace: str, keys: Iterable[str] = ()) -> str:
     """Return the command that creates a Secret, with a FILE for each key."""
     files = (f"--from-file={key}=FILE" for key in keys)
-    return shlex.join(["kubectl", "create", "secret", "generic", name, "--namespace", namespace, *files])
+    return spell_kubectl("create", "secret", "generic", name, "--namespace", namespace, *files)
 
 
 def store_step(what: str, name: str, namespace: str, keys: Iterable[str]) -> Step:

@@ -7,11 +7,13 @@ import os
 import re
 import sys
 from collections.abc import Sequence
+from itertools import pairwise
 
 import click
 
 from kubectl_dns.start.program import COMMANDS, HANDED_OVER, PRINTING, called, command_in
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import repeat_connection, spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi import __version__
 
@@ -68,8 +70,9 @@ def run() -> int:
     """Run a command and return its exit code. All exit codes are decided here."""
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # a locale may lack characters that users wrote
-    given = [re.sub(r"^(-[a-zA-Z])=", r"\1", one) for one in sys.argv[1:]]  # kubectl takes -o=json, click -ojson
-    arguments = ordered([one for one in given if one != "--debug"])
+    end = [*sys.argv, "--"].index("--")  # only values follow it
+    given = [re.sub(r"^(-[a-zA-Z])=", r"\1", one) for one in sys.argv[1:end]]  # kubectl takes -o=json, click -ojson
+    arguments = ordered([one for one in given if one != "--debug"]) + sys.argv[end:]
     try:
         result = program.main(arguments, prog_name=called(), standalone_mode=False)
     except CommandError as error:
@@ -80,7 +83,7 @@ def run() -> int:
             return ExitCode.UNKNOWN
         context = getattr(error, "ctx", None)
         hints = [f"See: {context.command_path} --help"] if context else []
-        return _failed(arguments, CommandError(error.format_message(), *_advice(arguments[0], error), *hints))
+        return _failed(arguments, CommandError(error.format_message(), *_advice(arguments, error), *hints))
     except (click.Abort, KeyboardInterrupt):
         return 130
     except Exception as error:
@@ -90,14 +93,29 @@ def run() -> int:
     return int(result or 0)
 
 
-def _advice(command: str, error: click.ClickException) -> list[str]:
+def _advice(arguments: Sequence[str], error: click.ClickException) -> list[str]:
     """Return the next step for a common mistake in a command line."""
+    command = arguments[0]
     if command in {"delete", "remove", "rm"}:
-        find = "To delete a record, find its RecordSet in the column OWNER of: kubectl dns records"
-        return [find, "Then run: kubectl delete rset OBJECT --namespace NAMESPACE"]
+        with repeat_connection(*_read_connection(arguments)) as caller:
+            find = f"To delete a record, find its RecordSet in the column OWNER of: {spell_dns('records')}"
+            delete = spell_kubectl("delete", "rset", "OBJECT", "--namespace", caller.namespace or "NAMESPACE")
+        return [find, f"Then run: {delete}"]
     if command in {"create", "set"} and isinstance(error, click.NoSuchOption) and error.option_name[:2] != "--":
         return ["If that is a part of a value, put the whole value in quotes: TXT 'v=spf1 mx -all'"]
     return []
+
+
+def _read_connection(arguments: Sequence[str]) -> tuple[list[str], str]:
+    """Return the connection flags and the namespace of a command that click does not know."""
+    flags, namespace = list[str](), ""
+    for word, following in pairwise([*arguments, ""]):
+        name, _, value = re.sub(r"^-n", "--namespace=", word).partition("=")
+        if name == "--namespace":
+            namespace = value or following
+        elif name in HANDED_OVER:
+            flags.append(f"{name}={value or following}")
+    return flags, namespace
 
 
 def _failed(arguments: Sequence[str], error: CommandError) -> int:

@@ -1,16 +1,14 @@
 """Prints a comparison: a row for each name and type, warnings, a summary and the next step."""
 
-import shlex
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 
 from kubectl_dns.client.cluster import conditions
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.restores.questions import command_for
-from kubectl_dns.start.program import called
 from kubectl_dns.takeover.comparison import Comparison
 from kubectl_dns.takeover.pipelines import status
 from kubectl_dns.takeover.results import CHANGING, WORDS, Result, Row
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.externaldns._compatibility import MAX_OMITTED
@@ -43,8 +41,8 @@ def as_json(found: Comparison) -> Document:
     }
 
 
-def show(found: Comparison, flags: Sequence[str]) -> None:
-    """Print the table on standard output, and all else on standard error. `flags` are those of the connection."""
+def show(found: Comparison) -> None:
+    """Print the table on standard output, and all else on standard error."""
     if found.rows:
         headings, cells = identities(found)
         said = ((*first, WORDS[row.result], _detail(row)) for first, row in zip(cells, found.rows, strict=True))
@@ -60,7 +58,7 @@ def show(found: Comparison, flags: Sequence[str]) -> None:
         output.say(f"warning: {warning}")
     for problem in problems(found):
         output.say(f"error: {problem}")
-    for line in _conclusion(found, flags):
+    for line in _conclusion(found):
         output.say(line)
 
 
@@ -162,7 +160,7 @@ def settings_hint(found: Comparison) -> str | None:
     return f"No marker names the owner {owner}. Check spec.takeOver.txtOwnerId.{seen}"
 
 
-def _unmarked(found: Comparison, flags: Sequence[str]) -> Iterator[str]:
+def _unmarked(found: Comparison) -> Iterator[str]:
     """Yield one command for each record without a marker, because each may be somebody else's."""
     listed = [row.takeover for row in found.rows if row.takeover]
     records = f"{output.count(len(listed), 'record')} without a marker"
@@ -173,10 +171,11 @@ def _unmarked(found: Comparison, flags: Sequence[str]) -> Iterator[str]:
         yield "If a record is somebody else's, stop publishing its name. If it is yours, the Zone's owner runs"
         for one in listed:
             effect = "overwrites" if one.wanted else "keeps"
-            yield f"  {command_for([one.code], one.zone[0], flags)}   # {effect} {one.name} {one.title}"
+            command = spell_dns("restore", namespace=one.zone[0], confirm=one.code)
+            yield f"  {command}   # {effect} {one.name} {one.title}"
 
 
-def _conclusion(found: Comparison, flags: Sequence[str]) -> Iterator[str]:
+def _conclusion(found: Comparison) -> Iterator[str]:
     counts, ref = found.counts, found.ref
     changes = output.count(sum(counts[result] for result in CHANGING), "answer")
     if found.code not in {ExitCode.DONE, ExitCode.CHANGES}:
@@ -188,14 +187,13 @@ def _conclusion(found: Comparison, flags: Sequence[str]) -> Iterator[str]:
         yield f"The switch is not complete: {changes} will still change."
     if stale := counts[Result.BLOCKED] + counts[Result.UNMANAGED]:
         yield f"dnsapi does not update the {output.count(stale, 'record')} listed as blocked or no longer managed."
-    yield from _unmarked(found, flags)
-    shown = [flag for flag in flags if not flag.startswith("--token=")]
+    yield from _unmarked(found)
     if found.is_preview:
         where = ["-n", ref.namespace] if ref.namespace else []
-        patch = ["kubectl", "patch", ref.kind.lower(), ref.name, *where, "--field-manager=dnsapi"]
-        patch += ["--type=merge", "-p", _SWITCH, *shown]
+        patch = ["patch", ref.kind.lower(), ref.name, *where, "--field-manager=dnsapi"]
+        patch += ["--type=merge", "-p", _SWITCH]
         yield "Next, if the list is right: stop ExternalDNS, then remove preview from the pipeline's manifest, or run"
-        yield f"  {shlex.join(patch)}"
+        yield f"  {spell_kubectl(*patch)}"
     elif found.total("count") > found.total("keptCount") and not counts[Result.UNMARKED]:
         yield "Next, when you no longer want to go back to ExternalDNS, run"
-        yield f"  {called()} migrate remove-markers {shlex.join([ref.path, *shown])}"
+        yield f"  {spell_dns('migrate remove-markers', ref.path)}"

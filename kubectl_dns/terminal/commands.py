@@ -3,10 +3,12 @@
 Build a command when it is needed, never in a constant: the caller is not known while modules are imported.
 """
 
+import re
 import shlex
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
+from dataclasses import dataclass
 
 HIDDEN = "<AS_BEFORE>"
 """Stands for a secret. If --token were left out, the command would run as the user of the kubeconfig."""
@@ -19,18 +21,50 @@ _HELM_FLAGS = {
     "--as": "--kube-as-user",
     "--as-group": "--kube-as-group",
 }
-_caller = ContextVar[tuple[Sequence[str], str]]("caller", default=((), ""))
+_COMMAND = re.compile(r"kubectl (?:dns|annotate|apply|delete)\b")
+
+
+@dataclass(slots=True)
+class Caller:
+    """The options of the running command, and the lines that must follow its output."""
+
+    flags: Sequence[str]
+    namespace: str
+    reminder: tuple[str, ...] = ()
+
+
+_caller = ContextVar("caller", default=Caller((), ""))  # noqa: B039 — it has no flags, so it never changes
 
 
 @contextmanager
-def repeat_connection(flags: Sequence[str], namespace: str) -> Iterator[None]:
+def repeat_connection(flags: Sequence[str], namespace: str) -> Iterator[Caller]:
     """Give the caller's flags, each as --NAME=VALUE, to the commands that this thread builds."""
     shown = [f"--token={HIDDEN}" if flag.startswith("--token=") else flag for flag in flags]
-    before = _caller.set((shown, namespace))
+    before = _caller.set(Caller(shown, namespace))
     try:
-        yield
+        yield _caller.get()
     finally:
         _caller.reset(before)
+
+
+def list_flags() -> Sequence[str]:
+    """Return the caller's connection flags, without secrets."""
+    return _caller.get().flags
+
+
+def notice_commands(text: str) -> None:
+    """Ask for a reminder if a printed text has a command without the caller's flags.
+
+    The messages of controllers have such commands. They are never rewritten, because they also quote users.
+    """
+    flags = shlex.join(list_flags())
+    if flags and len(_COMMAND.findall(text)) > text.count(flags):
+        _caller.get().reminder = (f"Where a command above lacks your options, add: {flags}",)
+
+
+def complete_advice(constant: str) -> str:
+    """Build the commands in a constant text of ours. Only those that need no argument can be run as they stand."""
+    return re.sub(r"kubectl dns (check|restore)\b", lambda found: spell_dns(found[1]), constant)
 
 
 def spell_dns(command: str, /, *arguments: str, **options: str | bool | Sequence[str]) -> str:
@@ -39,9 +73,9 @@ def spell_dns(command: str, /, *arguments: str, **options: str | bool | Sequence
     Options are always keywords, because an argument may begin with a dash. An empty or false option is left out, and a
     list repeats its option. The caller's --namespace applies unless `namespace` or `all_namespaces` is given.
     """
-    flags, namespace = _caller.get()
+    flags = list_flags()
     if command in _USE_OWN_NAMESPACE and not options.get("all_namespaces"):
-        options.setdefault("namespace", namespace)
+        options.setdefault("namespace", _caller.get().namespace)
     named = list[str]()
     for name, given in options.items():
         named += _spell_option(f"--{name.replace('_', '-')}", given)
@@ -52,14 +86,12 @@ def spell_dns(command: str, /, *arguments: str, **options: str | bool | Sequence
 
 def spell_kubectl(*words: str) -> str:
     """Return one of kubectl's own commands. The words must include --namespace if the command needs it."""
-    flags, _ = _caller.get()
-    return _join_words("kubectl", *words, *flags)
+    return _join_words("kubectl", *words, *list_flags())
 
 
 def spell_helm(*words: str) -> str:
     """Return a command of Helm, which has other names for the connection flags."""
-    flags, _ = _caller.get()
-    pairs = [flag.split("=", 1) for flag in flags]
+    pairs = [flag.split("=", 1) for flag in list_flags()]
     if any(name in {"--cluster", "--user"} for name, _ in pairs):  # Helm has these only as parts of a context
         pairs = [pair for pair in pairs if pair[0] != "--context"] + [["--context", "<WITH_THIS_CLUSTER_AND_USER>"]]
     return _join_words(

@@ -10,6 +10,7 @@ from typing import Any
 import click
 import orjson
 
+from kubectl_dns.terminal.commands import notice_commands
 from libdnsapi.api.printable import printable
 
 API_VERSION = "cli.dns.appthrust.io/v1"
@@ -40,7 +41,7 @@ def table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
         cells = (_cell(line[column], width, coloured=coloured) for column, width in kept.items())
         text.append((" " * GAP).join(cells).rstrip())
         text += [f"  {head[column].lower()}: {line[column]}" for column in below if number and line[column]]
-    click.echo("\n".join(text))
+    _echo("\n".join(text))
 
 
 def _too_wide(row: Sequence[str], widths: Mapping[int, int], room: int) -> list[int]:
@@ -77,7 +78,7 @@ def json_text(kind: str, fields: Mapping[str, Any]) -> str:
 def line(*parts: str) -> None:
     """Print one line of the result. Control characters in it are escaped."""
     coloured = _in_colour()
-    click.echo("".join(_cell(_shown(part), 0, coloured=coloured) for part in parts))
+    _echo("".join(_cell(_shown(part), 0, coloured=coloured) for part in parts))
 
 
 def _in_colour() -> bool:
@@ -100,7 +101,12 @@ def _cell(text: str, width: int, *, coloured: bool) -> str:
 
 def say(text: str) -> None:
     """Print one line for the user on standard error."""
-    click.echo(printable(text), err=True)
+    _echo(printable(text), err=True)
+
+
+def _echo(text: str, *, err: bool = False) -> None:
+    notice_commands(text)
+    click.echo(text, err=err)
 
 
 def count(number: int, one: str, many: str = "") -> str:

@@ -11,6 +11,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.objects import ledgers
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.commands import complete_advice
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 
 PAGE = "how-to/rollback.md"
@@ -28,10 +29,11 @@ def findings(cluster: Cluster, release: str) -> Iterator[Finding]:
             found[hazard].add(title)
     for hazard in filter(found.get, Hazard):
         name, titles = hazard.name.lower().replace("_", "-"), sorted(found[hazard])
+        advice = complete_advice(hazard.value)
         if hazard in WARNINGS:
-            yield Finding(name, ExplanationResult.WAIT, f"{some(titles)}: {hazard.value}")
+            yield Finding(name, ExplanationResult.WAIT, f"{some(titles)}: {advice}")
         else:
-            yield from (Finding(name, ExplanationResult.FAIL, f"{title}: {hazard.value}") for title in titles)
+            yield from (Finding(name, ExplanationResult.FAIL, f"{title}: {advice}") for title in titles)
     if found.keys() <= WARNINGS:
         yield Finding("rollback", ExplanationResult.OK, f"no object of dnsapi blocks a rollback to {release}", PAGE)
     else:

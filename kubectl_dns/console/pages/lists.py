@@ -27,7 +27,7 @@ def start(visit: Visit) -> Page:
     snapshot = visit.snapshot
     zones = sorted(snapshot.zones or (), key=lambda one: not one.needs_attention)
     commands = [
-        visit.command("records", "--problems", zone=visit.chosen_zone, namespace=snapshot.namespace),
+        visit.command("records", problems=True, zone=visit.chosen_zone, namespace=snapshot.namespace),
         visit.command("zones", namespace=snapshot.namespace),
     ]
     values = {
@@ -94,8 +94,8 @@ def _readings(search: str, chosen: RecordFilter) -> list[RecordFilter]:
 
 
 def _records_command(visit: Visit, chosen: RecordFilter, **where: str) -> str:
-    words = filter(None, [chosen.pattern, "--problems" * chosen.problems])
-    return visit.command("records", *words, points_to=chosen.points_to, type=chosen.type, state=chosen.state, **where)
+    filters = {"points_to": chosen.points_to, "type": chosen.type, "state": chosen.state}
+    return visit.command("records", *filter(None, [chosen.pattern]), problems=chosen.problems, **filters, **where)
 
 
 def deletions(visit: Visit) -> Page:
@@ -103,7 +103,7 @@ def deletions(visit: Visit) -> Page:
     snapshot = visit.snapshot
     deleted = sorted((one for one in snapshot.records or () if one.deleted), key=lambda one: one.due_at)
     zones = visit.rows([one for one in snapshot.zones or () if one.held or one.waiting], "zones")
-    commands = [visit.command("confirm", "/".join(one.key), "--dry-run") for one in zones.shown]
+    commands = [visit.command("confirm", "/".join(one.key), dry_run=True) for one in zones.shown]
     commands += [visit.command("records", zone=visit.chosen_zone, namespace=snapshot.namespace)]
     rows, began = visit.rows(deleted), dict[str, datetime]()
     for claim, record in snapshot.view.pairs:

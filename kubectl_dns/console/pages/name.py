@@ -16,9 +16,8 @@ def explain(visit: Visit) -> Page:
     found = diagnose(visit.cached, visit.snapshot.view.through(visit.cached), name, "", servers)
     if zone and not (found.records or found.requests or found.offers):
         raise CommandError(f"{name} is not in Zone {zone}", "To see other Zones, start the console without --zone.")
-    dns = ["--no-dns"] if servers is None else [f"--name-server={one}" for one in servers]
     commands = [
-        visit.command("explain", name, *dns, zone=zone, namespace=home),
+        visit.command("explain", name, no_dns=servers is None, name_server=servers or (), zone=zone, namespace=home),
         visit.command("history", name, zone=zone, namespace=home),
     ]
     owners = (one.record for one, _ in found.records if not (one.sources or one.stopped or one.record.unclaimed))

@@ -11,6 +11,7 @@ from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import manifests, planning, texts
 from kubectl_dns.plans.manifests import Manifests
 from kubectl_dns.terminal import yaml_output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns._rdata import TYPES
 
@@ -23,9 +24,8 @@ def form(visit: Visit, **outcome: object) -> Page:
     commands = [visit.command("plan", filename="FILE", namespace=visit.text("namespace") or visit.session.home)]
     if "manifest" in outcome:
         words = [visit.text("name"), visit.text("type"), *_values(visit)]
-        words = ["--", *words] if any(one.startswith("-") for one in words) else words
         options = {"ttl": visit.text("ttl"), "zone": visit.chosen_zone, "namespace": visit.namespace}
-        commands.insert(0, visit.command("create", "--dry-run=client", *words, **options, output="yaml"))
+        commands.insert(0, visit.command("create", *words, dry_run="client", **options, output="yaml"))
     zones = sorted("/".join(one.zone) for one in visit.snapshot.view.known)
     return Page("preview", "Preview", commands, {"types": [*TYPES], "zones": zones, "ttl": DEFAULT_TTL, **outcome})
 
@@ -83,6 +83,6 @@ def _pasted(visit: Visit) -> Manifests:
     if not number:
         raise CommandError("the pasted text has no Zone, ZoneClass, RecordSet or source object")
     if number > MOST_OBJECTS:
-        hint = "For more, run: kubectl dns plan --filename FILE"
+        hint = f"For more, run: {spell_dns('plan', filename='FILE')}"
         raise CommandError(f"a preview takes at most {MOST_OBJECTS} objects, and these are {number}", hint)
     return found

@@ -7,6 +7,7 @@ from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.source_kinds import Request, items, token_name
 from kubectl_dns.sources.reading import SourceReader
 from kubectl_dns.terminal import manual
+from kubectl_dns.terminal.commands import spell_kubectl
 from libdnsapi.api.advice import AUTHOR
 from libdnsapi.api.names import GROUP
 
@@ -22,7 +23,7 @@ def judged(request: Request, reader: SourceReader) -> Finding:
         found = conditions(request.source.document)
         said = (found.get("Issuing") or found.get("Ready") or {}).get("message") or "cert-manager has not answered"
         step = Step("source", ExplanationResult.WAIT, f"{key} waits, and you can see no Challenge for it: {said}")
-        command = f"kubectl describe certificate {key.name} --namespace {key.namespace}"
+        command = spell_kubectl("describe", "certificate", key.name, "--namespace", key.namespace)
         page = manual.page("how-to/certificates.md")
         return Finding(step, Action(AUTHOR, f"Check its issuer and its Events: `{command}`. See {page}."))
     said = "".join(items(challenge, "status", "reason")) or "it has not started"

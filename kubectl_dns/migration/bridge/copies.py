@@ -5,7 +5,6 @@ No value passes through this program. The copies have new names, so that they re
 
 import json
 import re
-import shlex
 from dataclasses import dataclass, field
 from itertools import pairwise
 
@@ -14,6 +13,7 @@ from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.reading.shapes import text, texts
 from kubectl_dns.migration.reading.workloads import TEMPLATES
+from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.steps import Step
 
 _ALL = '{{$s := ""}}{{range $k, $v := .%s}}{{$s}}{{printf "%%q:%%q" $k $v}}{{$s = ","}}{{end}}'
@@ -96,6 +96,6 @@ class Copies:
         head = json.dumps({"apiVersion": "v1", "kind": new_kind, "metadata": {"name": new_name}}, separators=(",", ":"))
         template = head[:-1] + "".join(f',"{part}":{{ {content} }}' for part, content in parts.items()) + "}"
         namespace = self.draft.installation.in_namespace
-        read = ["kubectl", "get", kind.lower(), name, *namespace, "--output", f"go-template={template}"]
-        write = ["kubectl", "apply", "--server-side", "--namespace", self.draft.release_namespace, "-f", "-"]
-        return f"{shlex.join(read)} | {shlex.join(write)}"
+        read = ["get", kind.lower(), name, *namespace, "--output", f"go-template={template}"]
+        write = ["apply", "--server-side", "--namespace", self.draft.release_namespace, "-f", "-"]
+        return f"{spell_kubectl(*read)} | {spell_kubectl(*write)}"

@@ -1,13 +1,13 @@
 """Commands that copy credentials into the pipeline's Secret. No value passes through this program. Pure."""
 
 import json
-import shlex
 from collections.abc import Mapping
 
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import PREFIX
 from kubectl_dns.migration.installation import Installation, SecretKey, unresolved
 from kubectl_dns.scaffold.secrets import create_command, store_step
+from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.steps import Step
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 
@@ -77,19 +77,10 @@ def _copies(found: Installation, stored: Mapping[str, SecretKey], name: str, hom
         )
         head = json.dumps({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}}, separators=(",", ":"))
         template = f'{head[:-1]},"data":{{{",".join(data)}}}}}'
-        apply = [
-            "kubectl",
-            "apply",
-            "--server-side",
-            f"--field-manager=migrate-{number}",
-            "--namespace",
-            home,
-            "-f",
-            "-",
-        ]
-        commands.append(f"{_get(found, 'secret', source, template)} | {shlex.join(apply)}")
+        apply = ["apply", "--server-side", f"--field-manager=migrate-{number}", "--namespace", home, "-f", "-"]
+        commands.append(f"{_get(found, 'secret', source, template)} | {spell_kubectl(*apply)}")
     return commands
 
 
 def _get(found: Installation, kind: str, name: str, template: str) -> str:
-    return shlex.join(["kubectl", "get", kind, name, *found.in_namespace, "--output", f"go-template={template}"])
+    return spell_kubectl("get", kind, name, *found.in_namespace, "--output", f"go-template={template}")

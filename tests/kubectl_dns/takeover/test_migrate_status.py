@@ -179,7 +179,7 @@ def test_the_printed_switch_reaches_the_same_cluster_and_shows_no_token(world: W
     del world
     last = migrate("status", "--context=prod", "--token=secret").err.splitlines()[-1]
 
-    assert last.endswith("""--type=merge -p '{"spec":{"preview":null}}' --context=prod""")
+    assert last.endswith("""--type=merge -p '{"spec":{"preview":null}}' --context=prod '--token=<AS_BEFORE>'""")
 
 
 def test_a_status_that_comes_after_the_answer_of_the_zone_counts(world: World) -> None:

@@ -10,6 +10,7 @@ from hypothesis import example, given
 
 from kubectl_dns.moves.script import moving
 from kubectl_dns.moves.selection import Move
+from kubectl_dns.terminal.commands import repeat_connection
 from tests.apiserver.manifests import RECORD_SET, changed
 from tests.kubectl_dns.calls import PIECES, TEXTS, called
 from tests.kubectl_dns.imports.test_import import ZONE_RESOURCE, resource, terraform_state
@@ -52,8 +53,9 @@ def test_what_kubectl_would_take_for_a_number_or_a_truth_value_is_in_quotes(text
 def test_the_script_of_a_move_hands_every_text_to_kubectl_as_it_is() -> None:
     before = changed(RECORD_SET, spec__txt={"values": [ALL, "x\nEND\necho no", "a\x85b"]})
     move = Move(("a", "$(echo x)"), ("b", "`echo y`"), before, None)
-    script = "\n".join(moving([move], ["--context=it's; mine"]))
-    kubectl = 'kubectl() { if [ "$1" = create ]; then cat; else echo "$3 $6" >&2; fi; }\n'
+    with repeat_connection(["--context=it's; mine"], ""):
+        script = "\n".join(moving([move]))
+    kubectl = 'kubectl() { if [ "$1" = create ]; then cat; else for last; do :; done; echo "$3 $last" >&2; fi; }\n'
     done = subprocess.run(["/bin/sh", "-c", kubectl + script], capture_output=True, text=True, check=True)  # noqa: S603 — ours
 
     assert yaml.safe_load(done.stdout) == move.copy
