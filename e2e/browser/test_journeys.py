@@ -309,7 +309,8 @@ def test_markup_stays_text_and_every_page_fits_a_dark_phone(sign_in: SignIn, kub
         owner.click(*clicks)
         shows(page, text)
     owner.search(MARKUP)
-    shows("search", "0 record sets")
+    shows("search", "1 record set")
+    assert owner.table("Matching values", "Name") == [(f"{name}.{DOMAIN}",)]
     owner.search(typed := f'"{MARKUP}{CONTROLS}')
     expect(owner.page.get_by_role("searchbox")).to_have_value(typed)
     shows("error", MARKUP + SPELT_OUT)

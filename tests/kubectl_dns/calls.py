@@ -31,7 +31,7 @@ class Ended:
 def called(*arguments: object) -> Ended:
     """Run a command. A fault of the program is raised."""
     out, err = io.TextIOWrapper(io.BytesIO(), "utf-8", newline=""), io.StringIO()
-    argv = ["kubectl-dns", *map(str, arguments), "--debug"]
+    argv = ["kubectl-dns", "--debug", *map(str, arguments)]
     with mock.patch.object(sys, "argv", argv), contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
         status = main.run()
     out.seek(0)

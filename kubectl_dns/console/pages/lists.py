@@ -19,6 +19,7 @@ PROBLEMS = "Needs attention"
 """A choice beside the states."""
 _DOUBTS = 3
 """For how many Zones a search says that it lacks their unmanaged records."""
+_ONLY_IN_VALUES = re.compile(r'[ =;:+"]')
 _URL = re.compile(r"^https?://([^/:?#]+).*")
 
 
@@ -46,11 +47,17 @@ def names(visit: Visit) -> Page:
     chosen = RecordFilter(type=visit.text("type"), state="" if state == PROBLEMS else state, problems=state == PROBLEMS)
     readings = _readings(search := _URL.sub(r"\1", visit.text("q")), chosen)
     alternatives = [one.tests() for one in readings]
-    within = (one for one in (visit.snapshot.records_in(zone) if zone else every) if namespace in ("", one.owner[0]))
+    within = [one for one in (visit.snapshot.records_in(zone) if zone else every) if namespace in ("", one.owner[0])]
     every = [*every, *visit.snapshot.copies]
 
     def is_found(record: ClaimedRecord) -> bool:
         return any(all(test(record) for test in tests) for tests in alternatives)
+
+    part, filters = search.casefold().removesuffix("."), chosen.tests()
+
+    def has_part(record: ClaimedRecord) -> bool:
+        is_in_value = part != "" and any(part in value.casefold() for value in record.values)
+        return is_in_value and all(test(record) for test in filters)
 
     found = [*filter(is_found, within)]
     where = {"zone": zone, "namespace": namespace or visit.snapshot.namespace}
@@ -66,7 +73,8 @@ def names(visit: Visit) -> Page:
     others = (record for inventory in listed for record in inventory.records)
     values = {
         "rows": visit.rows(found),
-        "unmanaged": visit.rows([one for one in others if is_found(one)], "unmanaged"),
+        "in_values": visit.rows([one for one in within if has_part(one) and not is_found(one)], "in_values"),
+        "unmanaged": visit.rows([one for one in others if is_found(one) or has_part(one)], "unmanaged"),
         "doubts": [inventory.doubt for inventory in listed if inventory.doubt][:_DOUBTS],
         "choices": choices,
         "search": search,
@@ -82,10 +90,15 @@ def _read_inventories(visit: Visit) -> list[Inventory]:
 
 
 def _readings(search: str, chosen: RecordFilter) -> list[RecordFilter]:
-    """Return what a search can mean: an address or network, a pattern, or else a part of a name and a target."""
+    """Return what a search can mean: an address or network, a pattern, or else a part of a name and a target.
+
+    A text that only a value can contain has none of these meanings.
+    """
     with suppress(ValueError):
         ipaddress.ip_network(search, strict=False)
         return [replace(chosen, points_to=search)]
+    if search.isprintable() and _ONLY_IN_VALUES.search(search):
+        return []
     if not search or "*" in search:
         return [replace(chosen, pattern=search)]
     search = dns_name(search)

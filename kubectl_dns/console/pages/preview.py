@@ -3,9 +3,12 @@
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
+from typing import NamedTuple
 
 from kubectl_dns.console.visit import Page, Visit
 from kubectl_dns.creation import neighbours, placement, results, submission, values
+from kubectl_dns.editing import edit, selection, writers
+from kubectl_dns.exports.manifests import written_metadata
 from kubectl_dns.imports.files import decoded
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import manifests, planning, texts
@@ -13,19 +16,24 @@ from kubectl_dns.plans.manifests import Manifests
 from kubectl_dns.terminal import yaml_output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.dns._rdata import TYPES
+from libdnsapi.dns import _quoting
+from libdnsapi.dns._rdata import TYPES, is_text
 
 MOST_OBJECTS = 100
 DEFAULT_TTL = "300"
 
 
-def form(visit: Visit, **outcome: object) -> Page:
+class RecordDraft(NamedTuple):
+    """The manifest for the form's record, and the command that makes the same record."""
+
+    claim: Document
+    warnings: list[str]
+    command: str
+
+
+def form(visit: Visit, *commands: str, **outcome: object) -> Page:
     """Show both forms, with what the user has entered."""
-    commands = [visit.command("plan", filename="FILE", namespace=visit.text("namespace") or visit.session.home)]
-    if "manifest" in outcome:
-        words = [visit.text("name"), visit.text("type"), *_values(visit)]
-        options = {"ttl": visit.text("ttl"), "zone": visit.chosen_zone, "namespace": visit.namespace}
-        commands.insert(0, visit.command("create", *words, dry_run="client", **options, output="yaml"))
+    commands += (visit.command("plan", filename="FILE", namespace=visit.text("namespace") or visit.session.home),)
     zones = sorted("/".join(one.zone) for one in visit.snapshot.view.known)
     return Page("preview", "Preview", commands, {"types": [*TYPES], "zones": zones, "ttl": DEFAULT_TTL, **outcome})
 
@@ -33,9 +41,11 @@ def form(visit: Visit, **outcome: object) -> Page:
 def result(visit: Visit) -> Page:
     """Show the verdict above the forms, and for a record its manifest."""
     outcome: dict[str, object] = {"warnings": ()}
+    commands = list[str]()
     try:
         if "type" in visit.fields:
-            claim, outcome["warnings"] = _record_set(visit)
+            claim, outcome["warnings"], command = _draft_record(visit)
+            commands.append(command)
             new, outcome["manifest"] = manifests.of([claim]), yaml_output.joined([claim])
         else:
             new = _pasted(visit)
@@ -45,22 +55,46 @@ def result(visit: Visit) -> Page:
     changes = [(one, texts.described(one, plan.domains)) for one in texts.told(plan.changes)]
     touched = {one.place[0] for one in plan.changes if one.place}
     paused = [one for one in visit.snapshot.zones or () if one.paused and one.key in touched]
-    return form(visit, plan=plan, changes=changes, paused=paused, **outcome)
+    return form(visit, *commands, plan=plan, changes=changes, paused=paused, **outcome)
 
 
-def _record_set(visit: Visit) -> tuple[Document, list[str]]:
-    """Return the manifest that `create` would send, and how it differs from what was typed."""
+def _draft_record(visit: Visit) -> RecordDraft:
+    """Return what `create` would send, or `set` if the namespace has the record already."""
     if not (given := _values(visit)):
         raise CommandError("the record has no value", "Write one value in each line.")
+    if visit.text("name").startswith("rset/"):
+        return _draft_edit(visit, visit.chosen_zone)
     name, type_ = values.full_name(visit.text("name")), visit.text("type")
-    example = '"one text"' if type_ == "TXT" else values.EXAMPLES.get(type_, "192.0.2.10")
+    example = values.EXAMPLES.get(type_, "192.0.2.10")
     with _advice(f"Write a TTL such as 300 or 1h, and one value in each line, such as: {example}"):
         found = values.read(name, type_, given, visit.text("ttl") or DEFAULT_TTL)
     place, own = placement.find(visit.live, found.name, placement.ZoneOptions(visit.namespace, visit.chosen_zone))
     claim = submission.manifest(found, place, visit.namespace, "", own)
-    with _advice("To try a change of it, paste its edited manifest."):
+    try:
         neighbours.check_unclaimed(claim, own)
-    return claim, [*results.warnings(found.changes), *neighbours.excluding(claim, own)[:1]]
+    except CommandError:
+        return _draft_edit(visit, "/".join(place.zone))
+    warnings = [*results.warnings(found.changes), *neighbours.excluding(claim, own)[:1]]
+    return RecordDraft(claim, warnings, _spell_dry_run(visit, "create", visit.chosen_zone))
+
+
+def _draft_edit(visit: Visit, zone: str) -> RecordDraft:
+    words = [visit.text("type"), *_values(visit)]
+    request = selection.read(visit.text("name"), words, visit.namespace, visit.text("ttl"), zone)
+    stored, record = selection.find(visit.live, request)
+    change = edit.planned(stored, record.name, request)
+    warnings = [f"This replaces all values of RecordSet {'/'.join(record.owner)}, which has: {record.shown}"]
+    warnings += results.warnings(change.adjustments)
+    if warning := writers.warning(stored):
+        warnings.append(f"Warning: {warning}")
+    head = {"apiVersion": stored["apiVersion"], "kind": stored["kind"], "metadata": written_metadata(stored)}
+    return RecordDraft(head | {"spec": change.result["spec"]}, warnings, _spell_dry_run(visit, "set", zone))
+
+
+def _spell_dry_run(visit: Visit, command: str, zone: str) -> str:
+    words = [visit.text("name"), visit.text("type"), *_values(visit)]
+    options = {"ttl": visit.text("ttl"), "zone": zone, "namespace": visit.namespace}
+    return visit.command(command, *words, dry_run="client", **options, output="yaml")
 
 
 @contextmanager
@@ -73,7 +107,11 @@ def _advice(text: str) -> Iterator[None]:
 
 
 def _values(visit: Visit) -> list[str]:
-    return [line for line in re.split(r"\r?\n", visit.fields.get("values", "")) if line.strip()]
+    """Return the lines as arguments. Several texts get quotes, without which they could be the words of one."""
+    lines = [line for line in re.split(r"\r?\n", visit.fields.get("values", "")) if line.strip()]
+    if len(lines) > 1 and visit.text("type") in TYPES and is_text(visit.text("type")):
+        return [line if line.lstrip("( \t").startswith('"') else _quoting.zone_strings(line) for line in lines]
+    return lines
 
 
 def _pasted(visit: Visit) -> Manifests:

@@ -107,6 +107,49 @@ def test_names_lists_what_records_finds(client: Client, fields: Document, first_
     assert {row[0].partition(".")[0] for row in rows} == first_labels
 
 
+MAIL = record("mail", spec__type="TXT", spec__txt={"values": ["v=spf1 include:_spf.Example.net ip4:192.0.2.2 -all"]})
+
+
+def test_a_search_finds_parts_of_values(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    client = start(RecordedCluster(monkeypatch, DELAYING, MAIL, record("api", "192.0.2.2")))
+
+    def search(text: str, **filters: str) -> list[str]:
+        rows = client.get("names", q=text, **filters).table("Matching values")
+        return [row[0].partition(".")[0] for row in rows]
+
+    for text in ("SPF", "example.net.", "v=spf1 include:", "-all", "192.0.2.2"):
+        assert search(text) == ["mail"]
+    assert search("192.0.2") == ["api", "mail"]
+    assert search("192.0.2", type="A") == ["api"]
+    assert search("spf", namespace="team-b") == search("") == []
+
+
+def test_the_tree_shows_values_and_says_what_is_a_namespace(owner: Client) -> None:
+    assert "shop CNAME api.example.com namespace team-a" in owner.get("zone", zone=ZONE).text
+
+
+def test_each_line_of_a_preview_is_one_text(owner: Client) -> None:
+    seen = owner.post("preview", name="new.example.com", type="TXT", values='v=spf1 -all\r\n"a" "b"\r\n-k=a; "b"')
+
+    assert set(yaml.safe_load(seen.manifest)["spec"]["txt"]["values"]) == {"v=spf1 -all", "ab", '-k=a; "b"'}
+    assert yaml.safe_load(seen.manifest) == yaml.safe_load(seen.run().out)
+
+
+@pytest.mark.parametrize(("name", "typed", "ttl"), [("api.example.com", "", 77), ("rset/api", "1h", 3600)])
+def test_a_preview_of_an_existing_record_is_an_edit(
+    start: Start, monkeypatch: pytest.MonkeyPatch, name: str, typed: str, ttl: int
+) -> None:
+    cluster = RecordedCluster(monkeypatch, DELAYING, record("api", spec__ttl=77, metadata__labels={"app": "shop"}))
+    seen = start(cluster, flags=["--context=prod"]).post("preview", name=name, type="A", values="192.0.2.9", ttl=typed)
+    manifest = yaml.safe_load(seen.manifest)
+
+    assert seen.table("Changes")[0][:2] == ["accepted", "update"]
+    assert manifest["metadata"] == {"namespace": "team-a", "name": "api", "labels": {"app": "shop"}}
+    assert (manifest["spec"]["ttl"], manifest["spec"]["a"]["addresses"]) == (ttl, ["192.0.2.9"])
+    assert manifest["spec"] == yaml.safe_load(seen.run().out)["spec"]
+    assert all(command.endswith(" --context=prod") for command in seen.commands)
+
+
 def test_a_search_finds_unmanaged_records_or_says_that_it_lacks_them(
     start: Start, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -195,7 +238,7 @@ def test_a_preview_has_the_manifest_of_create_and_the_verdict_of_plan(
     [
         ({"type": "A", "name": "new.example.com", "values": " "}, "has no value"),
         ({"type": "A", "name": "new.example.org", "values": "192.0.2.1"}, "in no Zone that you can see"),
-        ({"type": "A", "name": "api.example.com", "values": "192.0.2.1"}, "already has this name and type"),
+        ({"type": "A", "name": "rset/typo", "values": "192.0.2.1"}, "does not exist"),
         ({"yaml": "a:\n\tb: ["}, "line 2"),
         ({"type": "MX", "name": "example.com", "values": "mx.example.com"}, "such as: 10 mail.example.com"),
         ({"yaml": "kind: Secret"}, "has no Zone"),
