@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns.history import reading, timeline
+from kubectl_dns.history import events, reading, timeline
 from kubectl_dns.history.timeline import Timeline
 from kubectl_dns.history.writes import Subject, Write, shown_content, shown_time, start_of
 from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
@@ -12,6 +12,7 @@ from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 
 HEAD = ("TIME", "NAME", "TYPE", "CAUSE", "OLD", "NEW", "RECORDSET", "GENERATION", "ZONE")
@@ -31,7 +32,7 @@ def command(
 
     NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or NAMESPACE/OBJECT. Without NAME and
     --zone, it shows the namespace's Zones and RecordSets. If you may not read a Zone's history, it shows the Events of
-    your RecordSets, and your deletions that still wait.
+    your RecordSets, the last edit of each, and your deletions that still wait.
 
     Exit status: 0 shown, 1 nothing is known about NAME, 2 unknown.
     """
@@ -50,7 +51,7 @@ def command(
         output.say(f"{output.count(len(found.writes), 'write')}, {output.count(len(found.gaps), 'gap')}.")
     for note in found.hidden:
         output.say(note)
-    if found.hidden and found.events is None and not (found.writes or found.deletions):
+    if found.hidden and found.events is None and not (found.writes or found.deletions or found.edits):
         return ExitCode.UNKNOWN
     if name and not found.is_known:
         hint = "Write a full name such as www.example.com, or NAMESPACE/OBJECT."
@@ -67,6 +68,7 @@ def _as_json(found: Timeline) -> Document:
         "gaps": [{"zone": as_reference(gap.zone), **gap.stored} for gap in found.gaps],
         "events": found.events and [one.as_json() for one in found.events],
         "deletions": [{"deletedAt": time, **one.as_json()} for time, one in found.deletions],
+        "lastEdits": [edit.as_json() for edit in found.edits],
     }
 
 
@@ -75,7 +77,8 @@ def _print_deletions(deleted: Sequence[tuple[str, ClaimedRecord]], name: str) ->
         what = f"{one.name} {one.title} ({one.shown}) is {one.why_unclaimed or 'waiting'}"
         output.line(f"RecordSet {one.owner[1]} was deleted at {time}. Its record {what}.")
     if deleted:
-        output.say(f"To print the manifests: kubectl dns undo {name or f'--since {deleted[0][0]}'}")
+        undo = spell_dns("undo", name) if name else spell_dns("undo", since=deleted[0][0])
+        output.say(f"To print the manifests: {undo}")
 
 
 def _print(found: Timeline) -> None:
@@ -84,9 +87,12 @@ def _print(found: Timeline) -> None:
         output.table(HEAD[:columns], (_row(key, write)[:columns] for key, write in found.writes))
     for gap in found.gaps:
         output.line(output.Sign("! "), str(gap))
-    if found.events:
-        rows = ((shown_time(one.time), one.record_set[1], one.reason, one.message) for one in found.events)
+    if shown := list(events.drop_progress(found.events or ())):
+        rows = ((shown_time(one.time), one.record_set[1], one.reason, one.message) for one in shown)
         output.table(("TIME", "RECORDSET", "REASON", "MESSAGE"), rows)
+    for edit in found.edits:
+        for line in edit.describe():
+            output.line(line)
 
 
 def _row(zone: ZoneKey, write: Write) -> tuple[str, ...]:

@@ -26,8 +26,8 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
     --zone and --since. A change that still waits, as in a paused or protected Zone, counts too. The result is checked
     as `plan` does it.
 
-    --since alone undoes the deletions of the namespace. If you may not read a Zone's history, only your deletions that
-    still wait can be undone.
+    --since alone undoes the deletions of the namespace. If you may not read a Zone's history, you can undo your
+    deletions that still wait, and the last edit of each RecordSet.
 
     Exit status: 0 the manifests undo everything, 1 standard error lists further steps, refusals or doubts, 2
     unknown.

@@ -1,7 +1,7 @@
 """The Events of a namespace's RecordSets, for those who may not read a Zone's history."""
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -12,6 +12,10 @@ from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from libdnsapi.api.reasons import Reason
+
+_WRITE = "RecordSetChangeSubmitted"
+"""The end of the reason of a write's Event. It begins with the provider's name."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +64,19 @@ def selected(
     owners -= {key for key, one in existing.items() if not is_wanted(claims.zone_of(one))}
     found = [_event(one, key) for key, one in listed if key in owners]
     return sorted((one for one in found if since is None or _time(one) >= since), key=_time)
+
+
+def drop_progress(events: Iterable[Event]) -> Iterator[Event]:
+    """Leave one Event for each write. Problems stay, and so does the Programmed that ends one."""
+    last_reasons: dict[ZoneKey, str] = {}
+    for event in events:
+        if event.reason in {Reason.ACCEPTED, Reason.PROVIDER_CHANGE_PENDING} or event.reason.endswith("ChangeInSync"):
+            continue
+        before = last_reasons.get(event.record_set, Reason.PROGRAMMED)
+        last_reasons[event.record_set] = event.reason
+        ends_write = before.endswith(_WRITE) and event.reason in {Reason.PROGRAMMED, "ExternalResourceDeleted"}
+        if not (ends_write or event.reason == before == Reason.PROGRAMMED):
+            yield event
 
 
 def _is_about(event: Document, key: ZoneKey, subject: Subject) -> bool:

@@ -9,6 +9,7 @@ from kubectl_dns.history.writes import History, Subject
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims, unclaimed
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.dns._history_pages import history_selector
@@ -60,7 +61,8 @@ def read(
     if zone and any(one.zone is None and not one.pages for one in found.readable):
         typed = "/".join(keys[0])
         similar = get_close_matches(typed, ["/".join(key) for key in zones], n=1)
-        hint = f"Did you mean {similar[0]}?" if similar else "To list the Zones: kubectl dns zones --all-namespaces"
+        listing = spell_dns("zones", all_namespaces=True)
+        hint = f"Did you mean {similar[0]}?" if similar else f"To list the Zones: {listing}"
         raise CommandError(f"there is no Zone {typed}, and no history of it", hint)
     return found
 

@@ -7,11 +7,11 @@ from datetime import datetime
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.history import events, reading
 from kubectl_dns.history.events import Event
+from kubectl_dns.history.last_edits import Edit, list_edits
 from kubectl_dns.history.writes import Subject, Write, shown_gap, shown_time
 from kubectl_dns.objects import claims, waiting
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.terminal import output
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +38,8 @@ class Timeline:
     """None if Events were not needed, or may not be listed."""
     deletions: Sequence[tuple[str, ClaimedRecord]]
     """The waiting deletions in Zones whose history may not be read, each with its time."""
+    edits: Sequence[Edit]
+    """The last edit of each RecordSet in those Zones."""
     hidden: Sequence[str]
     """What the user may not read."""
     is_known: bool
@@ -62,12 +64,14 @@ def read(cluster: Cluster, subject: Subject, zone: str, namespace: str, since: d
         if (listed := events.read(cluster, found.home)) is not None:
             told = events.selected(listed, own, subject, since, found.forbidden.__contains__)
         own = [one for one in own if subject.has(reading.full_name(one), claims.key_of(one))]
+    unrecorded = [claim for claim in own if claims.zone_of(claim) in found.forbidden]
     return Timeline(
         zones=len(found.readable),
         writes=sorted((one for one in writes if since is None or one[1].time >= since), key=lambda one: one[1].time),
         gaps=[Gap(one.key, gap) for one in found.readable for gap in one.gaps(since)],
         events=told,
-        deletions=_deletions([one for one in own if claims.zone_of(one) in found.forbidden], since),
+        deletions=_deletions(unrecorded, since),
+        edits=list_edits(unrecorded, cluster.now(), since) if unrecorded else [],
         hidden=[*_hidden(found, subject, told)] if is_hidden else [],
         is_known=bool(writes or told or own),
     )
@@ -86,8 +90,7 @@ def _hidden(found: reading.Histories, subject: Subject, told: Sequence[Event] | 
         ask = "Ask for the role dnsapi-tenant-view, or ask the Zone's owner to run this command."
         yield f"You may not list the Events of {found.home}, which show your recent changes. {ask}"
     else:
-        gaps = "Events last about an hour. A change of many records at once has none."
-        yield f"{output.count(len(told), 'Event')} of your RecordSets. {gaps}"
+        yield "The Events of your RecordSets last about an hour. A change of many records at once has none."
     if found.own.omitted:
         yield found.own.doubt
 

@@ -23,7 +23,7 @@ def notes(cluster: Cluster, found: UndoPlan, gone: frozenset[str]) -> Iterator[N
     except CommandError as error:  # in an outage, the manifests are still of use
         yield Note(Step.UNCHECKED, f"all: {error.message}")
         return
-    # Where only waiting deletions come back, the namespace still has their names, so nothing else can block them.
+    # For waiting deletions and edits, the namespace still has the names, so nothing else can block them.
     hidden = (note.line for note in found.notes if note.kind in {Remark.ONLY_WAITING, Step.NO_HISTORY})
     needless = {protection.UNSEEN.format(zone=zone) for zone in hidden}
     yield from (Note(Remark.PLANNED, line) for line in (*of_zones, *changes.guarded(planned)) if line not in needless)

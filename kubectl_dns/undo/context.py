@@ -21,14 +21,14 @@ def changes(reversal: Reversal, now: datetime) -> Iterator[Note]:
     """Yield the changes that are undone. Each line starts with its time, so that sorting puts the oldest first."""
     record, name = reversal.record, title(reversal)
     for write in reversal.undone:
-        yield Note(Remark.UNDOES, f"{_when(write.time, now)}: {write.entry['cause']} {name}")
+        yield Note(Remark.UNDOES, f"{show_age(write.time, now)}: {write.entry['cause']} {name}")
     if record.leaving:
         deleted = datetime.fromisoformat(record.leaving["metadata"]["deletionTimestamp"])
-        yield Note(Remark.UNDOES, f"{_when(deleted, now)}: Deleted the RecordSet of {name}")
+        yield Note(Remark.UNDOES, f"{show_age(deleted, now)}: Deleted the RecordSet of {name}")
     elif not reversal.undone:
         verb = "Applied" if record.is_unwritten else "Edited" if record.holder else "Deleted"
         time = times.edited(record.holder) if record.holder else None
-        yield Note(Remark.UNDOES, f"{_when(time, now) if time else 'Time unknown'}: {verb} the RecordSet of {name}")
+        yield Note(Remark.UNDOES, f"{show_age(time, now) if time else 'Time unknown'}: {verb} the RecordSet of {name}")
     if any(write.old is None and write.entry["cause"] == "Restored" for write in reversal.undone[:1]):
         yield Note(Remark.DRIFT_DELETION, name)
 
@@ -93,7 +93,8 @@ def _is_a_return(reversal: Reversal) -> bool:
     return looks_like(reversal.record.key[1], content_of(holder), earlier.old)
 
 
-def _when(moment: datetime, now: datetime) -> str:
+def show_age(moment: datetime, now: datetime) -> str:
+    """Return a time, and how long ago it was."""
     seconds = max(int((now - moment).total_seconds()), 0)
     unit, length = next((one for one in _UNITS if seconds >= one[1]), ("second", 1))
     return f"{shown_time(moment)} ({output.count(seconds // length, unit)} ago)"

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from kubectl_dns.editing import writers
 from kubectl_dns.history.writes import History, Write, key_of, shown_content
 from kubectl_dns.objects import claims, followers, members, origins, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT, as_reference
@@ -180,19 +181,28 @@ def _edit(goal: _Goal, holder: Document, content: Document) -> Results:
     content = manifests.following(content, _child_zone(goal), holder["metadata"]["namespace"], goal.history.key)
     if content == content_of(holder):
         return
-    plain = manifests.edited(holder, content)
-    complete = manifests.for_apply(holder, plain)
     yield from _remarks(goal, content)
     if not goal.reversal.record.is_ahead and (said := summarise(holder)).state is State.CONFLICT:
         yield Note(Step.CONFLICT, f"{title(goal.reversal)}: {said.message}")
     if (earlier := goal.owner["namespace"]) != holder["metadata"]["namespace"]:
         yield Note(Remark.MOVED, f"{title(goal.reversal)}: from {earlier} to {'/'.join(claims.key_of(holder))}")
-    if managers := [one for one in manifests.server_side_managers(holder) if one != "kubectl"]:
-        yield Note(Remark.MANAGED, f"{'/'.join(claims.key_of(holder))}: {', '.join(managers)}")
+    yield from restore_content(holder, content, title(goal.reversal))
+
+
+def restore_content(holder: Document, content: Document, shown: str) -> Iterator[Note | Document]:
+    """Yield the manifest that gives a RecordSet this content, and what its tools need. `shown` names it in notes."""
+    plain = manifests.edited(holder, content)
+    annotations = holder["metadata"].get("annotations") or {}
+    if kept := {name: value for name, value in annotations.items() if name != manifests.LAST_APPLIED}:
+        plain["metadata"]["annotations"] = kept  # also requests such as move-to, which apply would remove
+    complete = manifests.for_apply(holder, plain)
+    managers = [one for one in manifests.server_side_managers(holder) if one != "kubectl"]
+    if tool := writers.warning(plain) or ", ".join(managers):
+        yield Note(Remark.MANAGED, f"{'/'.join(claims.key_of(holder))}: {tool}")
     if complete is None:
         yield Note(Step.PATCH, manifests.patch_command(holder, content))
     elif complete != plain:
-        yield Note(Remark.NULLS, title(goal.reversal))
+        yield Note(Remark.NULLS, shown)
     yield complete or plain
 
 

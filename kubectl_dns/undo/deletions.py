@@ -1,6 +1,5 @@
 """The RecordSets that an undo has to delete, and the commands for that."""
 
-import shlex
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
@@ -8,6 +7,7 @@ from datetime import datetime
 from kubectl_dns.history.writes import History, RecordKey
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.undo import manifests, times
 from kubectl_dns.undo.notes import Deletion, Note, Step
 from kubectl_dns.undo.records import Record, Reversal, asking, excludes
@@ -68,7 +68,7 @@ def _confirmations(history: History, deleted: Sequence[Document], made: Sequence
         coming[key[0], manifest["metadata"]["namespace"]].append(key)
     for key, (claim, *_) in asking(history, deleted).items():
         if not any(excludes(key, other) for other in coming[key[0], claim["metadata"]["namespace"]]):
-            yield Note(Step.DELAYED, f"kubectl dns confirm {'/'.join(history.key)} {shlex.quote(key[0])}")
+            yield Note(Step.DELAYED, spell_dns("confirm", "/".join(history.key), key[0]))
 
 
 def _rivals(record: Record, neighbours: Sequence[Record]) -> Iterator[Document]:

@@ -2,16 +2,18 @@
 
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from kubectl_dns.client.cluster import DNS, Cluster, Document
-from kubectl_dns.history import reading
+from kubectl_dns.history import events, reading
 from kubectl_dns.history.writes import History, Subject, key_of, start_of
 from kubectl_dns.objects import claims, ledgers, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns, spell_helm
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from kubectl_dns.undo import check, teams
-from kubectl_dns.undo.notes import Note, Remark, Step
+from kubectl_dns.undo.notes import NEXT_COMMANDS, Note, Remark, Step
 from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, is_about_copy, plan
 
 SHOWN = 20
@@ -28,6 +30,10 @@ def find(
     since = start_of(start, now) if start else None
     read = reading.read(cluster, subject, zone, namespace, everywhere=not name)
     around = _surroundings(cluster, read.readable, subject, read.home)
+    if subject.name and read.forbidden:
+        listed = events.read(cluster, read.home) or ()
+        told = events.selected(listed, around.record_sets, subject, None, lambda _: False)  # no existing RecordSet
+        around = replace(around, deleted=[datetime.fromisoformat(event.time) for event in told])
     question = Question(subject, now, since, deletions=bool(deleted_from))
     plans = dict(_plans(read, question, around))
     if name and sum(one.is_relevant for one in plans.values()) > 1:
@@ -38,10 +44,10 @@ def find(
         found.notes = [one for one in found.notes if not is_about_copy(one)]
     if not found.is_relevant and (read.forbidden or not read.readable):
         raise _nothing_waits(read, name)
-    found.notes += list(check.notes(cluster, found, around.gone))
+    found.notes += [*check.notes(cluster, found, around.gone), *_advise_tools(found, around)]
     if since is None and not found.is_relevant:
         hint = "It has only what dnsapi wrote, within its bounds on age and size. ACME tokens are never undone."
-        explain = f"If the name is not live, see: kubectl dns explain {name}"
+        explain = f"If the name is not live, see: {spell_dns('explain', name)}"
         raise CommandError(f"the history has no change of {name}", hint, explain, code=ExitCode.NO)
     if (
         deleted_from
@@ -66,11 +72,21 @@ def report(found: UndoPlan) -> Iterator[str]:
         if lines:
             yield kind.value
             yield from (f"  {line}" for line in lines)
+            if kind in NEXT_COMMANDS:
+                yield f"  Run: {spell_dns(*NEXT_COMMANDS[kind])}"
     made = output.count(len(found.manifests), "manifest")
     if not found.is_complete:
         yield f"{made}. The undo is incomplete without the steps above. Nothing was changed."
     else:
         yield f"{made}. Nothing was changed." if found.manifests else "Nothing to undo."
+
+
+def _advise_tools(found: UndoPlan, around: Surroundings) -> Iterator[Note]:
+    """Yield how Helm gets rebuilt RecordSets back. Nothing has stored which tool made them."""
+    unlabelled = {claims.key_of(manifest) for manifest in found.manifests if "labels" not in manifest["metadata"]}
+    for namespace, _ in sorted(unlabelled - set(map(claims.key_of, around.record_sets))):
+        command = spell_helm("upgrade", "--install", "RELEASE", "CHART", "--take-ownership", "--namespace", namespace)
+        yield Note(Remark.UNLABELLED, command)
 
 
 def _plans(read: reading.Histories, question: Question, around: Surroundings) -> Iterator[tuple[ZoneKey, UndoPlan]]:
@@ -93,15 +109,17 @@ def _plans(read: reading.Histories, question: Question, around: Surroundings) ->
 def _nothing_waits(read: reading.Histories, name: str) -> CommandError:
     zones = ", ".join(map("/".join, read.forbidden))
     unread = f"you may not read the history of Zone {zones}" if zones else "found no Zone whose history you may read"
-    history = f"kubectl dns history {name}".strip()
+    history = spell_dns("history", name) if name else spell_dns("history")
+    of_source = "If a route, Service, Ingress or DNSEndpoint makes the record, change that object back."
     hints = (
         read.own.doubt or "If you deleted a RecordSet in the last seconds, repeat this command.",
-        f"After an edit or a finished deletion, `{history}` shows the old values for about an hour.",
+        of_source if name else "To undo edits too, give a name or --zone.",
+        f"After other changes, `{history}` shows the old values for about an hour.",
         "It reads them from Events, which cut long values.",
         "Apply them again, or revert the change in Git. The Zone's owner can undo older and larger changes too.",
     )
     return CommandError(
-        f"found no waiting deletion {f'of {name}' if name else f'in {read.home}'}, and {unread}", *hints
+        f"found no waiting deletion {f'or edit of {name}' if name else f'in {read.home}'}, and {unread}", *hints
     )
 
 

@@ -1,7 +1,6 @@
 """Builds a RecordSet with earlier content: from the object that exists, or from the history alone."""
 
 import json
-import shlex
 from collections.abc import Container, Iterable, Mapping
 from itertools import count
 from typing import Any
@@ -13,6 +12,7 @@ from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import differences
 from kubectl_dns.plans.differences import NO_CONTENT, content_of
+from kubectl_dns.terminal.commands import spell_kubectl
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api.names import API_VERSION, DELETION_POLICY_ANNOTATION, GROUP
 
@@ -105,13 +105,13 @@ def patch_command(claim: Document, content: Document) -> str:
     namespace, name = claims.key_of(claim)
     patch = json.dumps({"spec": _with_nulls(content, content_of(claim), {})}, separators=(",", ":"))
     flags = ["--namespace", namespace, "--field-manager=dnsapi", "--type=merge", "--patch", patch]
-    return shlex.join(["kubectl", "patch", RESOURCE, name, *flags])
+    return spell_kubectl("patch", RESOURCE, name, *flags)
 
 
 def delete_command(namespace: str, names: Iterable[str], *, waits: bool) -> str:
     """Return the command that deletes RecordSets."""
     flags = ["--namespace", namespace, *(() if waits else ["--wait=false"])]
-    return shlex.join(["kubectl", "delete", RESOURCE, *names, *flags])
+    return spell_kubectl("delete", RESOURCE, *names, *flags)
 
 
 def _with_nulls(wanted: Mapping[str, Any], live: Mapping[str, Any], applied: object) -> Document:

@@ -22,7 +22,7 @@ class Remark(Enum):
     STRINGS = "If a value of these had several strings, a history from release 0.3.0 has them joined:"
     NOT_LIVE = (
         "Warning: these RecordSets are not live now. The cause may be something that dnsapi did not write, and an undo "
-        "does not repair that. Run `kubectl dns explain NAME` first:"
+        "does not repair that. Find the cause first:"
     )
     REPEATED = (
         "Warning: the last change of these reversed the one before it. If that was your undo, stop here. Otherwise the "
@@ -31,8 +31,12 @@ class Remark(Enum):
     OVERRIDDEN = "Warning: a follower's own RecordSet for this name has changed too. To undo that instead, add:"
     DRIFT_DELETION = "Warning: somebody deleted these at the provider, and dnsapi created them again. Find out why:"
     MANAGED = (
-        "A tool maintains these with server-side apply. Revert them in Git or in that tool, as with `helm rollback`. A "
-        "change with kubectl is reverted, or makes the tool's next apply fail:"
+        "A tool maintains these. If the mistake is in Git or in a chart's values, correct it there, or it returns. If "
+        "a later server-side apply reports a conflict, as in Helm 4, repeat that with --force-conflicts:"
+    )
+    UNLABELLED = (
+        "RecordSets that were gone come back without their tool's labels. Flux and Argo CD take them back once Git has "
+        "them again. Helm needs a flag once, and Helm 4 also --force-conflicts if it reports a conflict:"
     )
     WAITING = "These need no manifest. A RecordSet with the earlier content exists, but does not have the name yet:"
     DRIFT = "Somebody set this content at the provider, and dnsapi overwrote it. Check it before you apply it:"
@@ -44,7 +48,10 @@ class Remark(Enum):
         "Warning: another namespace had this content. The manifests edit the present RecordSets. To move a name back, "
         "use `kubectl dns move` or revert the commit:"
     )
-    RENAMED = "These get a new object name, because the old one is in use:"
+    RENAMED = (
+        "These get a new object name, because the old one is in use. Rename them in Git or in your chart too, or the "
+        "old name conflicts with them when it returns:"
+    )
     SPELLING = (
         "In the Zone's own namespace, zoneRef works with and without `namespace`, but cannot change later. If you have "
         "manifests from `keep`, apply them first and run this again. If Git has the other spelling, replace this one:"
@@ -65,12 +72,12 @@ class Remark(Enum):
         "and annotations are not restored:"
     )
     ONLY_WAITING = (
-        "You may not read the history of these Zones, so this covers only deletions that still wait. One from the last "
-        "seconds can be missing: repeat the command. For edits and finished deletions, run `kubectl dns history`:"
+        "You may not read the history of these Zones, so this covers only deletions that still wait and, with NAME, "
+        "the last edit. A deletion from the last seconds can be missing: repeat the command. Events show other changes:"
     )
     UNMANAGED = (
         "These have no RecordSet any more. Either they were kept, or the history does not have their deletion yet. "
-        "`kubectl dns undo NAME` prints the manifest of one:"
+        "Give a name to get its manifest:"
     )
 
 
@@ -88,10 +95,10 @@ class Step(Enum):
     )
     VANISHED = (
         "The history cannot tell when these lost their RecordSets, or whether their records still exist. If you kept "
-        "them on purpose, ignore this. Otherwise `kubectl dns undo NAME` prints the manifest of one:"
+        "them on purpose, ignore this. Otherwise give a name to get its manifest:"
     )
     REFUSED = "These changes would be refused. Correct that before you apply or delete anything:"
-    CONFLICT = "These have a conflict that no manifest ends. Run `kubectl dns explain NAME`:"
+    CONFLICT = "These have a conflict that no manifest ends. Find its cause:"
     CARE = "These changes would be accepted, but may not have the result that you want:"
     UNCHECKED = "These changes could not be checked. Ask the Zone's owner to run `kubectl dns plan` with the manifests:"
     NO_ZONE = "The Zone no longer exists. Create it before you apply the manifests:"
@@ -102,17 +109,19 @@ class Step(Enum):
         "deleted manifests again, or use NAME or --deleted-from:"
     )
     NO_HISTORY = (
-        "You may not read the history of these Zones, so only your own deletions that still wait are undone. For other "
-        "changes, run `kubectl dns history`, or ask the Zone's owner to run this command:"
+        "You may not read the history of these Zones, so only your waiting deletions and each RecordSet's last edit "
+        "are undone. For other changes, read the Events, or ask the Zone's owner to run this command:"
     )
+    UNKNOWN_EDIT = (
+        "The status of these does not have what their last edit replaced. After an edit in the last two minutes, "
+        "repeat this command. Otherwise look in Git, or ask the Zone's owner to run it:"
+    )
+    OLDER_EDIT = "A RecordSet of this name was created or deleted after the last edit. To undo an edit anyway, run:"
     CUT = (
         "Your ZoneGrant lists only the newest deletions in these Zones. Apply the manifests and repeat this command "
         "until none is left, or ask the Zone's owner to run it:"
     )
-    HELD = (
-        "These deletions are held, so the records still exist. Run `kubectl dns keep` for the Zone. It prints their "
-        "manifests:"
-    )
+    HELD = "These deletions are held, so the records still exist. Keep them, which prints their manifests:"
     LEAVING = "These RecordSets are still being deleted. Run this command again when they are gone:"
     RETAINED = "Remove the annotation dns.appthrust.io/deletion-policy from these first, or their records stay:"
     UNPUBLISHED = (
@@ -139,6 +148,18 @@ class Step(Enum):
     INEXACT = "No RecordSet can say exactly what these had. Pause the Zone and set them at the provider:"
     OTHER_PROVIDER = "These were written for another domain, provider or version. Write their manifests by hand:"
     MARKER = "These markers of ExternalDNS were removed. To go back to ExternalDNS, create them at the provider:"
+
+
+NEXT_COMMANDS: dict[Remark | Step, tuple[str, ...]] = {
+    Remark.NOT_LIVE: ("explain", "NAME"),
+    Remark.ONLY_WAITING: ("history",),
+    Remark.UNMANAGED: ("undo", "NAME"),
+    Step.CONFLICT: ("explain", "NAME"),
+    Step.HELD: ("keep", "NAMESPACE/ZONE"),
+    Step.NO_HISTORY: ("history",),
+    Step.VANISHED: ("undo", "NAME"),
+}
+"""The command that follows the lines of a heading."""
 
 
 @dataclass(frozen=True, slots=True)

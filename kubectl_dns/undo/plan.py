@@ -8,6 +8,7 @@ from itertools import groupby
 from kubectl_dns.history.writes import History, Subject, key_of, shown_gap
 from kubectl_dns.objects import claims, followers, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.undo import context, deletions, manifests, selection, spelling, times, unwritten, wishes
 from kubectl_dns.undo.decision import decide, title
 from kubectl_dns.undo.notes import Deletion, Note, Remark, Step
@@ -39,6 +40,8 @@ class Surroundings:
     """The records that `keep` has reserved in protected Zones."""
     taken: frozenset[ZoneKey] = frozenset()
     """The object names of the manifests for other Zones."""
+    deleted: Sequence[datetime] = ()
+    """Without a history: the times of the Events of the name's deleted RecordSets."""
 
 
 @dataclass(slots=True)
@@ -110,7 +113,7 @@ def _without_copies(
         return results
     original = followers.original(reversal.record.holder)
     subject = f"rset/{original}" if original else "NAME"
-    return [Note(Step.COPY, f"{title(reversal)}: kubectl dns undo {subject} --zone {'/'.join(leader)}")]
+    return [Note(Step.COPY, f"{title(reversal)}: {spell_dns('undo', subject, zone='/'.join(leader))}")]
 
 
 def _next_in_line(
@@ -180,7 +183,7 @@ def _add(found: UndoPlan, manifest: Document, reversal: Reversal, taken: set[Zon
 def _prerequisites(history: History, found: UndoPlan, around: Surroundings) -> Iterator[Note]:
     made = found.manifests
     if history.zone and zone_facts.is_paused(history.zone) and (made or found.deletions):
-        yield Note(Remark.PAUSED, f"kubectl dns resume {'/'.join(history.key)}")
+        yield Note(Remark.PAUSED, spell_dns("resume", "/".join(history.key)))
     if made and (history.zone["metadata"].get("deletionTimestamp") if history.zone else history.key in around.missing):
         yield Note(Step.NO_ZONE, "/".join(history.key))
     for namespace in sorted(around.gone & {one["metadata"]["namespace"] for one in made}):

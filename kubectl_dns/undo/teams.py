@@ -1,18 +1,19 @@
-"""The undo for those who may not read a Zone's history: only deletions that have not reached the provider."""
+"""The undo for those who may not read a Zone's history: deletions that still wait, and last edits."""
 
 from collections.abc import Iterator
 from dataclasses import replace
 
+from kubectl_dns.history.reading import full_name
 from kubectl_dns.history.writes import History, Subject
 from kubectl_dns.objects import claims, waiting
 from kubectl_dns.objects.claims import ZoneKey
-from kubectl_dns.undo import times
+from kubectl_dns.undo import edits, times
 from kubectl_dns.undo.notes import Note, Remark, Step
 from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, plan
 
 
 def own_plan(zone: ZoneKey, namespace: str, question: Question, around: Surroundings, omitted: int) -> UndoPlan:
-    """Return the undo of a namespace's deletions in a Zone. Its ZoneGrant leaves out the `omitted` oldest ones."""
+    """Return the undo of a namespace's changes in a Zone. Its ZoneGrant leaves out the `omitted` oldest deletions."""
     listed = around.waiting.get(zone, ())
     own = [one for one in around.record_sets if claims.key_of(one)[0] == namespace]
     domain = claims.domains((), [*own, *listed]).get(zone)
@@ -26,6 +27,13 @@ def own_plan(zone: ZoneKey, namespace: str, question: Question, around: Surround
     if start is None or not any(times.is_before(waiting.since(one), start) for one in listed):
         found.notes += _cut(zone, omitted)
     wants_edits = question.since is not None and not question.deletions
+    if wants_edits or not (question.deletions or found.is_relevant):  # a waiting deletion counts as the last change
+        in_zone = (claim for claim in own if claims.zone_of(claim) == zone)
+        named = [claim for claim in in_zone if subject.has(full_name(claim), claims.key_of(claim))]
+        results = list(edits.undo_edits(named, question, around.deleted))
+        found.notes += (result for result in results if isinstance(result, Note))
+        found.manifests += (result for result in results if not isinstance(result, Note))
+        found.is_relevant |= bool(results)
     found.notes.append(Note(Step.NO_HISTORY if wants_edits else Remark.ONLY_WAITING, "/".join(zone)))
     return found
 

@@ -6,6 +6,7 @@ from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api._references import OTHER_ZONE, immutable_reference
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, Text
+from libdnsapi.api.dns._last_edit import LastEdit
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import MAX_VALUES, RDATA_WORDS, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
 from libdnsapi.api.dns.notices import MAX_WARNINGS, Delegation, StatusWarning
@@ -116,6 +117,8 @@ class RecordSetStatus(WireModel):
     """Likely mistakes that no condition reports, such as a delegation that hides this name."""
     waits_for: WaitsFor | None = None
     """What the Programmed condition waits for, and whether a person must act."""
+    last_edit: LastEdit | None = None
+    """What the last edit replaced, for `kubectl dns undo`. Absent if dnsapi itself writes the spec."""
 
 
 class RecordSet(KubernetesObject):

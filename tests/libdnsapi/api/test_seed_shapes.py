@@ -89,7 +89,16 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "waitsFor",
     },
     (RecordSet, "spec.ns"): {"fromZone"},
-    (RecordSet, "status"): {"fqdn", "shortValues", "delegation", "nameServers", "ds", "warnings", "waitsFor"},
+    (RecordSet, "status"): {
+        "fqdn",
+        "shortValues",
+        "delegation",
+        "nameServers",
+        "ds",
+        "warnings",
+        "waitsFor",
+        "lastEdit",
+    },
     (ZoneUnit, "status.zone"): {
         "heldDeletions",
         "handledReconcileRequest",

@@ -6,6 +6,7 @@ from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, Dec
 from core_controller.zoneunit.plan.ownership.quotas import waits_as_preview
 from core_controller.zoneunit.plan.status.events import arrival_events, news, record_set_events, zone_events
 from core_controller.zoneunit.plan.status.following import following_events
+from core_controller.zoneunit.plan.status.last_edit import find_last_edit
 from core_controller.zoneunit.plan.status.notices import warning_events, with_notices, zone_with_notices
 from core_controller.zoneunit.plan.status.projection import (
     UNDER_WAY,
@@ -67,6 +68,8 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
         projected = projected.model_copy(update={"zone": resolved_zone(claim)})
     if values := followed_values(claim, decision.place) or projected.ds:
         projected = projected.model_copy(update={"ds" if is_ds(claim) else "name_servers": values})
+    if last_edit := find_last_edit(snapshot, decision.facts):
+        projected = projected.model_copy(update={"last_edit": last_edit})
     status = with_notices(snapshot, group, decision.facts, projected)
     if status == claim.status:
         return None
