@@ -8,7 +8,7 @@ from kubectl_dns.history.writes import shown_content, shown_time
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.plans.differences import content_of
+from kubectl_dns.objects.contents import content_of
 
 
 @dataclass(frozen=True, slots=True)

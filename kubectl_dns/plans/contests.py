@@ -7,6 +7,7 @@ from typing import cast
 
 from kubectl_dns.objects import claims, members
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.contents import content_of
 from kubectl_dns.plans import differences
 from kubectl_dns.plans.changes import PlannedAction
 from kubectl_dns.plans.pairs import PairRules, RecordSet, provider_field
@@ -220,5 +221,5 @@ class Contest:
         others = (one for one in (*self.owners, *self.leaving, *self.gone) if one is not new and one.type == new.type)
         if any(one.set_identifier == new.set_identifier for one in others):
             return False
-        before, after = (differences.content_of({"spec": one.spec}) for one in (old, new))
+        before, after = (content_of({"spec": one.spec}) for one in (old, new))
         return new in self.faulty or differences.action(before, after) is PlannedAction.NONE

@@ -9,8 +9,6 @@ from kubectl_dns.plans.changes import PlannedAction, values_of
 from libdnsapi.dns._rdata import body_field
 from libdnsapi.dns.presentation import meaning
 
-NO_CONTENT = ("zoneRef", "provider", "type", "name", "setIdentifier", "adoption")
-
 
 @dataclass(frozen=True, slots=True)
 class ValueDifference:
@@ -19,11 +17,6 @@ class ValueDifference:
     removed: tuple[str, ...]
     added: tuple[str, ...]
     unchanged: int
-
-
-def content_of(claim: Document) -> Document:
-    """Return TTL, body and options of a RecordSet."""
-    return {name: value for name, value in claim["spec"].items() if name not in NO_CONTENT}
 
 
 def action(before: Document | None, after: Document) -> PlannedAction:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from kubectl_dns.objects import claims, members, sharing, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.contents import content_of
 from kubectl_dns.plans import differences, holds
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, place_of
 from kubectl_dns.plans.manifests import Key
@@ -132,7 +133,7 @@ def _is_forbidden(key: ZoneKey, around: Surroundings) -> bool:
 
 def _is_equal(old: Document, spec: Document) -> bool:
     before, after = (
-        differences.content_of({"spec": one}) | {"type": one["type"], "setIdentifier": members.identifier(one)}
+        content_of({"spec": one}) | {"type": one["type"], "setIdentifier": members.identifier(one)}
         for one in (old["spec"], spec)
     )
     return differences.action(before, after) is PlannedAction.NONE

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from kubectl_dns.history.writes import Subject, shown_time
 from kubectl_dns.objects import claims, problems
-from kubectl_dns.plans.differences import content_of
+from kubectl_dns.objects.contents import content_of
 from kubectl_dns.terminal import output
 from kubectl_dns.undo import selection, times, unwritten
 from kubectl_dns.undo.decision import title

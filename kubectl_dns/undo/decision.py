@@ -8,7 +8,7 @@ from kubectl_dns.history.writes import History, Write, key_of, shown_content
 from kubectl_dns.objects import claims, followers, members, origins, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT, as_reference
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.plans.differences import content_of
+from kubectl_dns.objects.contents import content_of
 from kubectl_dns.undo import manifests, times
 from kubectl_dns.undo.notes import Deletion, Note, Remark, Step
 from kubectl_dns.undo.records import Reversal

@@ -7,7 +7,7 @@ from kubectl_dns.history.last_edits import Edit, list_edits
 from kubectl_dns.history.writes import shown_content
 from kubectl_dns.objects import members, origins
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.plans.differences import content_of
+from kubectl_dns.objects.contents import content_of
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.undo import acts, context, decision, times
 from kubectl_dns.undo.notes import Note, Remark, Step

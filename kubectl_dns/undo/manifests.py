@@ -10,8 +10,8 @@ from kubectl_dns.history.writes import Write, key_of
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.contents import NO_CONTENT, content_of
 from kubectl_dns.plans import differences
-from kubectl_dns.plans.differences import NO_CONTENT, content_of
 from kubectl_dns.terminal.commands import spell_kubectl
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api.names import API_VERSION, DELETION_POLICY_ANNOTATION, GROUP

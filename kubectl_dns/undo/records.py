@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from kubectl_dns.history.writes import History, RecordKey, Write, key_of
 from kubectl_dns.objects import claims, members
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.plans.differences import content_of
+from kubectl_dns.objects.contents import content_of
 from kubectl_dns.undo import times
 from kubectl_dns.undo.manifests import looks_like
 from libdnsapi.api.states import State, summarise

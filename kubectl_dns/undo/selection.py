@@ -8,7 +8,7 @@ from itertools import groupby
 
 from kubectl_dns.history.writes import RecordKey, Subject, Write, key_of
 from kubectl_dns.objects import claims
-from kubectl_dns.plans.differences import content_of
+from kubectl_dns.objects.contents import content_of
 from kubectl_dns.undo import acts, times, wishes
 from kubectl_dns.undo.acts import Change
 from kubectl_dns.undo.records import Record, Reversal, excludes

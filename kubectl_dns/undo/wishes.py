@@ -7,7 +7,7 @@ from datetime import datetime
 from kubectl_dns.history.writes import Write, key_of
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.plans.differences import content_of
+from kubectl_dns.objects.contents import content_of
 from kubectl_dns.undo import times
 from kubectl_dns.undo.acts import SHIFT
 from kubectl_dns.undo.manifests import looks_like
