@@ -3,10 +3,12 @@
 import json
 import shlex
 import subprocess
+from pathlib import Path
 
 import pytest
 
 from e2e.kube import Document, Kube
+from e2e.toolchain.helm import find_helm
 from libdnsapi.api.dns._history_pages import HISTORY_LABEL
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import API, changed
@@ -45,6 +47,7 @@ def recorded(kube: Kube) -> None:
     entries = [
         write(1, BEFORE, AFTER, name=f"{way}.example.com", setIdentifier="blue", recordSet=ref(way, 2)) for way in WAYS
     ]
+    entries.append(write(1, BEFORE, None, name="helm.example.com", setIdentifier="blue", recordSet=ref("helm")))
     history = changed(page(*entries), apiVersion=API, metadata__labels={HISTORY_LABEL: "public"})
     rule = allow(".*", "A") | {"namespaces": {"selector": {"matchLabels": {"kubernetes.io/metadata.name": "team-a"}}}}
     zone = changed(OLD_ZONE, spec__allowedRecordSets=[rule])
@@ -83,3 +86,21 @@ def test_an_edit_by_server_side_apply_is_undone_the_same_way(kube: Kube) -> None
         kubectl(kube, "apply", *options, "-f", "-", text=manifest("server-side", content))
 
     assert undone(kube, "server-side", *options) == 1
+
+
+def test_helm_takes_a_rebuilt_record_set_back_with_the_printed_command(kube: Kube, tmp_path: Path) -> None:
+    ended = called("undo", "helm.example.com", "--kubeconfig", kube.kubeconfig)
+    kubectl(kube, "apply", "-f", "-", text=ended.out)
+    (printed,) = (line for line in ended.err.splitlines() if line.startswith("  helm upgrade"))
+    words = shlex.split(printed.replace("RELEASE CHART", f"shop {tmp_path}"))[1:]
+    (tmp_path / "Chart.yaml").write_text("{apiVersion: v2, name: shop, version: 1.0.0}")
+    (tmp_path / "templates").mkdir()
+
+    for weight, flags in ((1, []), (2, ["--force-conflicts"])):
+        content = changed(BEFORE, options__weight=weight)
+        (tmp_path / "templates" / "www.yaml").write_text(manifest("helm", content))
+        subprocess.run([find_helm(), *words, *flags], check=True)  # noqa: S603 — our own words
+
+        stored = kube.get(API, "RecordSet", "team-a", "helm")
+        assert stored["metadata"]["annotations"]["meta.helm.sh/release-name"] == "shop"
+        assert stored["spec"]["options"] == content["options"]

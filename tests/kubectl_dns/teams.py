@@ -27,6 +27,11 @@ def grant(*deleted: Document, zone: str = "public", omitted: int = 0, allows: bo
     return {"kind": "ZoneGrant", "metadata": {"namespace": "team-a", "name": zone}, "spec": spec}
 
 
+def edited(claim: Document, minute: int, old: Document | None, **fields: object) -> Document:
+    last = {"time": at(minute), **({"old": old} if old else {}), **fields}
+    return claim | {"status": claim["status"] | {"observedGeneration": 1, "lastEdit": last}}
+
+
 def event(name: str, minute: int, message: str, namespace: str = "team-a") -> Document:
     about = {"kind": "RecordSet", "namespace": namespace, "name": name}
     return {"kind": "Event", "involvedObject": about, "eventTime": at(minute), "reason": "R", "message": message}
