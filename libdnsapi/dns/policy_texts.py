@@ -6,6 +6,8 @@ Otherwise receivers ignore them.
 import re
 from collections.abc import Iterator, Sequence
 
+from libdnsapi.dns import _mail_texts
+
 SINGLE = {
     "v=spf1": ("SPF policy", "RFC 7208, 4.5"),
     "v=dmarc1": ("DMARC policy", "RFC 7489, 6.6.3"),
@@ -26,14 +28,13 @@ OWN_NAMES = {
     "_bimi": "v=bimi1",
 }
 """Labels below which a name can have only one such record."""
-_VERSION = re.compile(r"(v\s*=\s*[a-z0-9]+)\s*([;\s]|$)", re.IGNORECASE)
 _SPF_TERM = re.compile(
     r"[-+~?]?(all|(include|ip4|ip6|exists|ptr):\S+|(a|mx)([:/]\S+)?)|(redirect|exp)=\S+", re.IGNORECASE
 )
 
 
 def policy_text_advice(name: str, values: Sequence[str]) -> Iterator[str]:
-    """Yield a warning if a name has several policies of a kind, or one that is split into several values."""
+    """Yield warnings about several policies of a kind, one that is split into several values, and broken texts."""
     versions = [_version(value) for value in values]
     repeated = [version for version in SINGLE if versions.count(version) > 1]
     for version in repeated:
@@ -45,6 +46,17 @@ def policy_text_advice(name: str, values: Sequence[str]) -> Iterator[str]:
     if cut and not repeated:
         what, _ = SINGLE[cut]
         yield f"spec.txt.values: write the whole {what} as one value; receivers do not join several values to one text"
+    if not (cut or repeated):  # so at most one policy of each kind is parsed, however many values there are
+        yield from _value_advice(name, values)
+
+
+def _value_advice(name: str, values: Sequence[str]) -> Iterator[str]:
+    for position, value in enumerate(map(str.strip, values)):
+        if value[:1] == value[-1:] == '"' or "\\;" in value or '\\"' in value:
+            continue  # content_advice warns of these
+        kind = _mail_texts.read_kind(name, values[position])
+        if mistake := _mail_texts.find_pasting_mistake(value) or _mail_texts.find_policy_mistake(name, kind, value):
+            yield f"spec.txt.values[{position}]: {mistake}"
 
 
 def has_repeated_policy(values: Sequence[str]) -> bool:
@@ -63,6 +75,5 @@ def _cut_spf(values: Sequence[str], versions: Sequence[str]) -> str:
 
 def _version(value: str) -> str:
     """Return the version with which a value begins, as written in SINGLE, or ""."""
-    found = _VERSION.match(value.strip('" '))
-    version = re.sub(r"\s", "", found[1]).lower() if found else ""
+    version = _mail_texts.read_version(value)
     return version if version in SINGLE else ""
