@@ -4,9 +4,9 @@ from contextlib import ExitStack
 
 import click
 
-from kubectl_dns.creation import placement, progress, results, submission, values
-from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of, seconds
-from kubectl_dns.terminal.errors import CommandError, ExitCode
+from kubectl_dns.creation import placement, results, run, values
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.references import is_object_name
 
 
@@ -39,40 +39,17 @@ def command(  # noqa: PLR0913 — one argument an option
     domain: str,
     provider: str,
     object_name: str,
-    dry_run: str,
-    wait: bool,
-    timeout: str,
-    shape: str | None,
+    **shared: object,
 ) -> int:
     """Create a RecordSet, such as: create www.example.com A 192.0.2.10 192.0.2.11
 
     Each VALUE is one argument, written as in a zone file: MX '10 mail.example.com', TXT 'v=spf1 mx -all'. All names
     are full names. To change an existing record, use set. Exit status: 0 done, 1 refused or in conflict, 4 timed out.
     """  # noqa: D400, D415 — a full stop would look like a part of the example
-    found, limit, namespace = (
-        values.read(name, type_, given, ttl),
-        seconds("--timeout", timeout),
-        namespace_of(connection),
-    )
+    found, options = values.read(name, type_, given, ttl), results.read_options(shared)
     if object_name and not is_object_name(object_name):
         raise CommandError(f"--name {object_name}: write lower-case letters, digits, dots and hyphens")
-    options = placement.ZoneOptions(namespace, zone, domain and values.full_name(domain), provider)
+    place = placement.ZoneOptions(namespace_of(connection), zone, domain and values.full_name(domain), provider)
     with ExitStack() as stack:
-        cluster = None if dry_run == "client" and options.complete else stack.enter_context(connection.open())
-        place, own = (
-            placement.find(cluster, found.name, options) if cluster else (placement.choose(found.name, options, []), [])
-        )
-        claim = submission.manifest(found, place, namespace, object_name, own)
-        results.warn_of(found.changes)
-        if cluster and dry_run != "client":
-            claim = submission.submit(cluster, claim, own, place, dry_run=dry_run == "server")
-        if cluster is None or dry_run != "none":
-            results.show(claim, shape, f"created{results.DRY_RUNS[dry_run]}")
-            return ExitCode.DONE
-        if shape in {None, "name"}:
-            results.show(claim, shape, "created")
-        patience = limit if wait else min(limit, results.VERDICT_SECONDS)
-        claim = progress.follow(cluster, claim, found.name, patience, until_live=wait, is_new=True)
-    if shape in {"json", "yaml"}:
-        results.show(claim, shape, "created")
-    return results.conclude(claim, f"{found.name} {found.type} in {place}", wait=wait)
+        cluster = None if options.dry_run == "client" and place.complete else stack.enter_context(connection.open())
+        return run.create_record(cluster, found, place, options, object_name=object_name)

@@ -1,23 +1,25 @@
 """Says what to do if the namespace already has a RecordSet at the name of a new one."""
 
-import shlex
 from collections.abc import Iterator, Sequence
 
 from kubectl_dns.creation import values
 from kubectl_dns.creation.progress import explain_command
+from kubectl_dns.creation.results import OvertakenError
+from kubectl_dns.editing import combination
 from kubectl_dns.explain.sources import marks
 from kubectl_dns.objects import claims, followers, members, origins
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.terminal.errors import CommandError, ExitCode
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
+from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.dns._rdata import body_field
 from libdnsapi.dns.exclusions import dns_excludes
 
 
 def check_unclaimed(claim: Document, own: Sequence[Document]) -> None:
-    """Raise CommandError if one of the namespace's RecordSets has this name and type."""
+    """Raise OvertakenError if one of the namespace's RecordSets has this name and type."""
     if other := next((one for one in _at_name(claim, own) if one["spec"]["type"] == claim["spec"]["type"]), None):
         message = f"RecordSet {'/'.join(claims.key_of(other))} already has this name and type"
-        raise CommandError(message, *_instead(claim["spec"], other), code=ExitCode.NO)
+        raise OvertakenError(message, *_instead(claim["spec"], other), code=ExitCode.NO)
 
 
 def excluding(claim: Document, own: Sequence[Document]) -> list[str]:
@@ -27,8 +29,8 @@ def excluding(claim: Document, own: Sequence[Document]) -> list[str]:
     if not others:
         return []
     types = ", ".join(sorted({one["spec"]["type"] for one in others}))
-    names = " ".join(one["metadata"]["name"] for one in others)
-    removal = f"run: kubectl delete rset {names} --namespace {claim['metadata']['namespace']}"
+    names = [one["metadata"]["name"] for one in others]
+    removal = f"run: {spell_kubectl('delete', 'rset', *names, '--namespace', claim['metadata']['namespace'])}"
     if sources := [source for one in others if origins.pipeline(one) for source in marks.contributors(one)]:
         removal = f"remove the name from {sources[0]}."
     return [
@@ -56,11 +58,23 @@ def _instead(spec: Document, other: Document) -> Iterator[str]:
         yield f"It was made for {sources[0]}. Add or change the values there."
         return
     if claims.child_of(other["spec"], namespace):
-        yield f"It follows that Zone. To change it: kubectl edit rset {name} --namespace {namespace}"
+        yield f"It follows that Zone. To change it: {spell_kubectl('edit', 'rset', name, '--namespace', namespace)}"
         return
-    if type_ != "CNAME" and body_field(type_) in other["spec"]:
-        old = values.as_typed(other["spec"])
-        if new := [one for one in values.as_typed(spec) if one not in old]:
-            words = [f"rset/{name}", type_, *old, *new, "--namespace", namespace]
-            yield f"To add to its values: kubectl dns set {shlex.join(words)}"
-    yield f"To replace its values: kubectl dns set rset/{name} {type_} VALUE... --namespace {namespace}"
+    try:
+        added = combination.add(other["spec"], values.list_stored(spec))
+    except combination.OnlyOneError as error:
+        yield f"You cannot add to it: {error}."
+        yield offer_replacement(other, error.replacement)
+        return
+    if added.changed and body_field(type_) in other["spec"]:
+        command = spell_dns("set", f"rset/{name}", type_, *values.as_typed(spec), add=True, namespace=namespace)
+        yield f"To add to its values: {command}"
+        yield from (f"  note: {note}" for note in added.notes)
+    yield offer_replacement(other, [])
+
+
+def offer_replacement(claim: Document, new: Sequence[object]) -> str:
+    """Say how to give a RecordSet these values. Without any, the command has a placeholder."""
+    (namespace, name), type_ = claims.key_of(claim), claim["spec"]["type"]
+    texts = values.spell(type_, new) or ["VALUE..."]
+    return "To replace its values: " + spell_dns("set", f"rset/{name}", type_, *texts, namespace=namespace)

@@ -12,7 +12,9 @@ from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.dns.references import is_object_name
 
-_ASK = "If the installation has no ZoneGrants, add: --zone NAMESPACE/ZONE --domain DOMAIN --provider PROVIDER"
+_ASK = (
+    "If the installation has no ZoneGrants, run create with: --zone NAMESPACE/ZONE --domain DOMAIN --provider PROVIDER"
+)
 
 
 @dataclass(frozen=True, slots=True)

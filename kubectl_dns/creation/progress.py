@@ -1,12 +1,14 @@
 """Waits for the result of a RecordSet that was just written, and names the next step if it fails."""
 
 import json
-import shlex
 import time
+from collections.abc import Callable
 
 from kubectl_dns.client.cluster import FIELD_MANAGER, Cluster, conditions
+from kubectl_dns.creation.results import WriteOptions
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.reasons import Reason
@@ -15,22 +17,32 @@ from libdnsapi.dns._rdata import body_field
 
 PAUSE_SECONDS = 0.25
 _FINAL = {State.REFUSED, State.CONFLICT, State.FAILED, State.LEAVING}
+EditTest = Callable[[Document], bool]
+"""Returns True if a RecordSet that others have edited since still has the user's edit."""
 
 
 def follow(  # noqa: PLR0913 — the last three are keywords
-    cluster: Cluster, written: Document, name: str, seconds: float, *, until_live: bool, is_new: bool, writer: str = ""
+    cluster: Cluster,
+    written: Document,
+    name: str,
+    options: WriteOptions,
+    *,
+    is_new: bool,
+    writer: str = "",
+    has_edit: EditTest | None = None,
 ) -> Document:
     """Return the RecordSet once this spec is accepted or live, or when time is up. Raises CommandError if it fails.
 
     `writer` is the pipeline that reverts edits of this RecordSet.
     """
-    key, until, stored = claims.key_of(written), time.monotonic() + seconds, written
+    key, until, stored = claims.key_of(written), time.monotonic() + options.patience, written
     while True:
-        _check_same(stored, written, writer)
+        if not (has_edit and has_edit(stored)):
+            _check_same(stored, written, writer)
         if is_new:
             _check_domain(stored, name)
         _check_state(stored, name, is_new=is_new)
-        done = summarise(stored).state is State.LIVE if until_live else _is_accepted(stored)
+        done = summarise(stored).state is State.LIVE if options.wait else _is_accepted(stored)
         if done or time.monotonic() >= until:
             return stored
         time.sleep(PAUSE_SECONDS)
@@ -76,9 +88,9 @@ def _adoption(stored: Document, reason: str) -> list[str]:
     flags = ["--namespace", namespace, f"--field-manager={FIELD_MANAGER}", "--type=merge", "--patch", patch]
     return [
         "To adopt an existing record of this type, stop whatever else writes it, and run:",
-        f"  kubectl patch recordset {name} {shlex.join(flags)}",
+        f"  {spell_kubectl('patch', 'recordset', name, *flags)}",
         "Only a record with the same values and TTL is adopted. If they differ, ask for the existing ones first:",
-        f"  kubectl dns set rset/{name} {stored['spec']['type']} VALUE... --ttl TTL --namespace {namespace}",
+        "  " + spell_dns("set", f"rset/{name}", stored["spec"]["type"], "VALUE...", ttl="TTL", namespace=namespace),
         "After that, you can change the record, and deleting the RecordSet deletes it.",
     ]
 
@@ -86,9 +98,14 @@ def _adoption(stored: Document, reason: str) -> list[str]:
 def explain_command(claim: Document) -> str:
     """Return the command that explains a RecordSet."""
     namespace, name = claims.key_of(claim)
-    return f"kubectl dns explain recordset/{name} --namespace {namespace}"
+    return spell_dns("explain", f"recordset/{name}", namespace=namespace)
+
+
+def spell_deletion(claim: Document) -> str:
+    """Return the command that deletes a RecordSet."""
+    namespace, name = claims.key_of(claim)
+    return spell_kubectl("delete", "recordset", name, "--namespace", namespace)
 
 
 def _removal(claim: Document) -> str:
-    namespace, name = claims.key_of(claim)
-    return f"The RecordSet still exists. To remove it: kubectl delete recordset {name} --namespace {namespace}"
+    return f"The RecordSet still exists. To remove it: {spell_deletion(claim)}"

@@ -2,14 +2,18 @@
 
 import json
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from typing import Any, TypeVar
 
 import click
 
+from kubectl_dns.creation.consent import Consent
+from kubectl_dns.inputs.options import seconds
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output, yaml_output
-from kubectl_dns.terminal.errors import ExitCode
+from kubectl_dns.terminal.commands import spell_dns
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import GROUP
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State, summarise
@@ -27,14 +31,39 @@ _OPTIONS = (
         default="none",
         help="Save nothing. client only builds the manifest; server also lets the cluster check it.",
     ),
+    click.option("--strict", is_flag=True, help="Refuse a harmful change, such as a lost or broken SPF policy."),
+    click.option("--yes", is_flag=True, help="Do not ask for confirmation of a harmful change."),
     click.option("--wait", is_flag=True, help="Wait until the record is live."),
     click.option("--timeout", default="5m", show_default=True, help="How long to wait, such as 90s or 3m."),
     click.option("-o", "--output", "shape", type=click.Choice(["yaml", "json", "name"]), help="Print the RecordSet."),
 )
 
 
+class OvertakenError(CommandError):
+    """Somebody else has created or edited the RecordSet first."""
+
+
+@dataclass(frozen=True, slots=True)
+class WriteOptions:
+    """How to write, wait and print. `patience` is in seconds."""
+
+    dry_run: str
+    wait: bool
+    patience: float
+    shape: str | None
+    consent: Consent
+
+
+def read_options(given: Document) -> WriteOptions:
+    """Parse the shared options. Raises CommandError."""
+    limit = seconds("--timeout", given["timeout"])
+    patience = limit if given["wait"] else min(limit, VERDICT_SECONDS)
+    consent = Consent(given["strict"], asks=given["dry_run"] == "none" and not given["yes"])
+    return WriteOptions(given["dry_run"], given["wait"], patience, given["shape"], consent)
+
+
 def options(command: F) -> F:
-    """Add --dry-run, --wait, --timeout and -o to a command."""
+    """Add the options that `read_options` takes to a command."""
     for option in reversed(_OPTIONS):
         command = option(command)
     return command
@@ -71,5 +100,5 @@ def conclude(claim: Document, subject: str, *, wait: bool) -> ExitCode:
         return ExitCode.DONE
     namespace, name = claims.key_of(claim)
     output.say(f"{subject} is not live yet. {summary.message}".rstrip())
-    output.say(f"To wait {'longer' if wait else 'for it'}: kubectl dns wait {name} --namespace {namespace}")
+    output.say(f"To wait {'longer' if wait else 'for it'}: {spell_dns('wait', name, namespace=namespace)}")
     return ExitCode.TIMEOUT if wait else ExitCode.DONE

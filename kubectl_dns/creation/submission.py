@@ -5,8 +5,9 @@ from collections.abc import Sequence
 from http import HTTPStatus
 
 from kubectl_dns.client.cluster import FIELD_MANAGER, Cluster, ClusterAnswer, collection
-from kubectl_dns.creation import neighbours
+from kubectl_dns.creation import harms, neighbours
 from kubectl_dns.creation.placement import permitted
+from kubectl_dns.creation.results import OvertakenError, WriteOptions
 from kubectl_dns.explain.availability import Place
 from kubectl_dns.explain.offers import SAMPLES
 from kubectl_dns.imports.found import Found
@@ -14,7 +15,7 @@ from kubectl_dns.imports.object_names import object_names
 from kubectl_dns.inputs.validation import checked, new_value_problem
 from kubectl_dns.objects import claims, grants
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
 from libdnsapi.api._domains import APEX, relative_name
 from libdnsapi.api.admission_warnings import ZONE_MISSING, refusal
@@ -61,7 +62,7 @@ def problem(spec: Document, before: Document | None = None) -> str:
     return new_value_problem(spec, before)
 
 
-def submit(cluster: Cluster, claim: Document, own: Sequence[Document], place: Place, *, dry_run: bool) -> Document:
+def submit(cluster: Cluster, claim: Document, own: Sequence[Document], place: Place, options: WriteOptions) -> Document:
     """Create a RecordSet and return it as stored. Raises CommandError if it is refused.
 
     A dry run goes first. Admission only warns of a conflict or a Zone's rules, and a refused object that stays could
@@ -75,12 +76,12 @@ def submit(cluster: Cluster, claim: Document, own: Sequence[Document], place: Pl
             *reasons, *_permitted(claim, place), *neighbours.excluding(claim, own), NOTHING, code=ExitCode.NO
         )
     if any(ZONE_MISSING in one for one in answer.warnings):
-        zones = f"To see your Zones: kubectl dns zones --namespace {claim['metadata']['namespace']}"
+        zones = f"To see your Zones: {spell_dns('zones', namespace=claim['metadata']['namespace'])}"
         raise CommandError(f"Zone {'/'.join(place.zone)} does not exist", zones, NOTHING, code=ExitCode.NO)
-    if not dry_run:
+    options.consent.require([*answer.warnings, *harms.list_mistakes(claim["spec"])], NOTHING)
+    if options.dry_run == "none":
         answer = _post(cluster, path, claim)
-    for warning in answer.warnings:
-        output.say(f"Warning: {warning}")
+    options.consent.warn(answer.warnings)
     return answer.document
 
 
@@ -113,7 +114,7 @@ def _post(cluster: Cluster, path: str, claim: Document) -> ClusterAnswer:
         return cluster.request("POST", path, claim)
     except RequestError as error:
         if error.status == HTTPStatus.CONFLICT:
-            raise CommandError(error.message, "Choose another name with --name.", code=ExitCode.NO) from error
+            raise OvertakenError(error.message, "Choose another name with create --name.", code=ExitCode.NO) from error
         raise explained(error, NOTHING) from error
 
 

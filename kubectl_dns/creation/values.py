@@ -3,6 +3,7 @@
 import re
 import shlex
 from collections.abc import Sequence
+from typing import Any
 
 import dns.exception
 import dns.name
@@ -57,7 +58,18 @@ def read(name: str, type_: str, arguments: Sequence[str], ttl: str) -> Found:
 
 def as_typed(spec: Document) -> list[str]:
     """Return the values of a spec as arguments that `read` takes."""
-    return [*_rdata.TYPES[spec["type"]].texts(spec[_rdata.body_field(spec["type"])], _AS_TYPED)]
+    return spell(spec["type"], list_stored(spec))
+
+
+def spell(type_: str, stored: Sequence[object]) -> list[str]:
+    """Return values of a manifest as arguments that `read` takes."""
+    return [_rdata.TYPES[type_].write(value, _AS_TYPED) for value in stored]
+
+
+def list_stored(spec: Document) -> list[Any]:
+    """Return the values of a spec as a manifest has them."""
+    stored = (spec.get(_rdata.body_field(spec["type"])) or {}).get(_rdata.TYPES[spec["type"]].key, ())
+    return [stored] if isinstance(stored, str) else list(stored)
 
 
 def seconds(ttl: str) -> int:

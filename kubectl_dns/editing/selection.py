@@ -1,8 +1,8 @@
 """Finds the RecordSet that `set` edits, or says why there is none."""
 
-import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import Literal
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.creation import placement, submission, values
@@ -11,6 +11,7 @@ from kubectl_dns.objects import claims, followers
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.dns import _rdata
 
@@ -31,6 +32,11 @@ class Request:
     values: Sequence[str]
     ttl: str
     zone: str
+    mode: Literal["replace", "add", "remove"] = "replace"
+
+
+class AbsentError(Exception):
+    """The namespace has no RecordSet to add the values to, so it needs a new one."""
 
 
 def read(name: str, words: Sequence[str], namespace: str, ttl: str, zone: str) -> Request:
@@ -52,13 +58,15 @@ def read(name: str, words: Sequence[str], namespace: str, ttl: str, zone: str) -
 
 
 def find(cluster: Cluster, request: Request) -> tuple[Document, ClaimedRecord]:
-    """Return the one RecordSet that the user means, and its summary. Raises CommandError."""
+    """Return the one RecordSet that the user means, and its summary. Raises CommandError or AbsentError."""
     listed = [_named(cluster, request)] if request.by_object else cluster.list("recordsets", request.namespace)
     unnamed = (one for one in listed if "fqdn" not in (one.get("status") or {}))
     domains = claims.known_domains(cluster, claims.zones_of(cluster, unnamed).values(), listed)
     stored = {claims.key_of(one): one for one in listed}
     at_name = [one for one in claims.records(listed, domains) if request.by_object or one.name == request.name]
     fitting = [one for one in at_name if request.type in {"", one.type} and _is_in(one, request.zone)]
+    if not fitting and request.mode == "add" and not request.by_object:
+        raise AbsentError
     if not fitting:
         raise _missing(cluster, request, at_name, listed)
     fitting = [one for one in fitting if not one.is_copy] or fitting[:1]
@@ -68,7 +76,7 @@ def find(cluster: Cluster, request: Request) -> tuple[Document, ClaimedRecord]:
     for one in (one for one in fitting if one.zone != record.zone):
         output.say(f"Warning: the follower {'/'.join(one.zone)} keeps the values of rset/{one.owner[1]}.")
     if record.deleted:
-        back = f"To get the record back: kubectl dns undo {shlex.quote(record.name)} --namespace {request.namespace}"
+        back = f"To get the record back: {spell_dns('undo', record.name, namespace=request.namespace)}"
         raise _no(f"RecordSet {'/'.join(record.owner)} is being deleted, so an edit has no effect", back)
     return stored[record.owner], record
 
@@ -76,7 +84,7 @@ def find(cluster: Cluster, request: Request) -> tuple[Document, ClaimedRecord]:
 def _named(cluster: Cluster, request: Request) -> Document:
     if claim := cluster.find("recordsets", (request.namespace, request.name)):
         return claim
-    listing = f"To list the RecordSets: kubectl get rset --namespace {request.namespace}"
+    listing = f"To list the RecordSets: {spell_kubectl('get', 'rset', '--namespace', request.namespace)}"
     raise _no(f"RecordSet {request.namespace}/{request.name} does not exist", listing)
 
 
@@ -108,6 +116,8 @@ def _missing(
     if request.by_object:
         return _no(f"no RecordSet matches {wanted}. Its type and Zone cannot be changed", *others)
     message = f"namespace {request.namespace} has no RecordSet for {wanted}"
+    if request.mode == "remove":
+        return _no(message, *others, *_elsewhere(cluster, request))
     types = {one.type for one in at_name if _is_in(one, request.zone) and not one.deleted}
     if types and "CNAME" in {request.type, *types}:
         replace = "A CNAME cannot share its name, and a type cannot be changed. To replace the record, apply a new"
@@ -133,9 +143,8 @@ def _how_to_create(cluster: Cluster, request: Request, listed: Sequence[Document
     if reasons := submission.obstacles(cluster, request.name, request.type, request.namespace, place):
         return ["It cannot create one either:", *(f"  {one}" for one in reasons)]
     words = [request.name, request.type, *(request.values or ["VALUE"])]
-    flags = {"--ttl": request.ttl, "--zone": request.zone, "--namespace": request.namespace}
-    given = (word for flag, value in flags.items() if value for word in (flag, value))
-    return [f"To create it: kubectl dns create {shlex.join([*words, *given])}"]
+    command = spell_dns("create", *words, ttl=request.ttl, zone=request.zone, namespace=request.namespace)
+    return [f"To create it: {command}"]
 
 
 def _no(message: str, *hints: str) -> CommandError:
