@@ -5,6 +5,8 @@ program for N and 10 N records.
 """
 
 import argparse
+import csv
+import io
 import json
 import os
 import subprocess
@@ -51,11 +53,20 @@ def _terraform(found: Records) -> str:
     return json.dumps({"terraform_version": "1.9.0", "values": {"root_module": {"resources": resources}}})
 
 
+def _write_table(found: Records, delimiter: str) -> str:
+    file = io.StringIO()
+    rows = [("Name", "Type", "Value", "TTL"), *((*record, "300") for record in found)]
+    csv.writer(file, delimiter=delimiter).writerows(rows)
+    return file.getvalue()
+
+
 FORMATS: Mapping[str, Callable[[Records], str]] = {
     "bind": lambda found: "".join(f"{name} 300 IN {type_} {value}\n" for name, type_, value in found),
     "octodns": _octodns,
     "route53": _route53,
     "terraform": _terraform,
+    "csv": lambda found: _write_table(found, ","),
+    "tsv": lambda found: _write_table(found, "\t"),
 }
 
 

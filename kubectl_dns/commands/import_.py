@@ -5,16 +5,19 @@ from pathlib import Path
 from typing import Any
 
 import click
+from click.core import ParameterSource
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.imports import FORMATS, unmanaged
+from kubectl_dns.imports import FORMATS, files, formats, unmanaged
 from kubectl_dns.imports.found import Read
-from kubectl_dns.imports.run import run
+from kubectl_dns.imports.run import read_content, run
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import claims, grants, inventory
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.zone_contents import ZoneContents, read_contents
+from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
 
@@ -56,7 +59,7 @@ from libdnsapi.api._providers import BUILT_IN
     "--default-ttl",
     type=click.IntRange(1, 2**31 - 1),
     metavar="SECONDS",
-    help="TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints.",
+    help="TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints and tables.",
 )
 @click.option(
     "--octodns-target",
@@ -99,19 +102,31 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     of `aws route53 list-resource-record-sets`, `gcloud dns record-sets list --format json`, `az network dns record-set
     list` or `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
 
+    FILE can also be a table (CSV or TSV) whose header names the columns, such as name, type, ttl and value. Its rows
+    change the RecordSets that the cluster has for them. A table of `export` always needs the cluster, and its new rows
+    adopt only with --adopt. Other tables need none with --zone NAMESPACE/NAME and --domain.
+
     The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
     guessed, changed or left out.
     """
-    if "/" in zone and not options["protect"] and options["file"] is not None:
-        return run(zone=zone, provider=provider, namespace=connection.namespace, **options)
+    content = options["content"] = b"" if options["file"] is None else read_content(options["file"])
+    table = formats.find_table(files.decoded(content), options["form"]) if isinstance(content, bytes) else None
+    namespace, is_offline = connection.namespace, "/" in zone and not options["protect"]
     if options["file"] is None:
         found, options["file"] = _read_unmanaged(zone, connection)
+    elif table and (table.is_export or not is_offline or not options["domain"]):
+        contents = _read_contents(zone, connection, protect=options["protect"])
+        found, options["record_sets"], namespace = contents.zone, contents.record_sets, namespace or contents.team
+        if table.is_export and click.get_current_context().get_parameter_source("adopt") is ParameterSource.DEFAULT:
+            options["adopt"] = False
+    elif is_offline:
+        return run(zone=zone, provider=provider, namespace=namespace, **options)
     else:
         found = _looked_up(zone, connection, protect=options["protect"])
     return run(
         zone="/".join(claims.key_of(found)),
         provider=provider or "{name}/{version}".format_map(found["spec"]["provider"]),
-        namespace=connection.namespace,
+        namespace=namespace,
         stored_zone=found,
         **options,
     )
@@ -125,24 +140,40 @@ def _read_unmanaged(text: str, connection: ConnectionOptions) -> tuple[Document,
         return zone, unmanaged.read(zone, inventory.read(cluster, zone).without(owned))
 
 
+def _read_contents(text: str, connection: ConnectionOptions, *, protect: bool) -> ZoneContents:
+    try:
+        with connection.open() as cluster:
+            namespace = namespace_of(connection)
+            contents = read_contents(cluster, typed_names.find_zone(cluster, text, namespace), lambda: namespace)
+    except CommandError as error:
+        hint = "Without a cluster, a table needs --zone NAMESPACE/NAME and --domain, and no column `recordset`."
+        raise CommandError(f"--zone {text}: {error.message}", *error.hints, hint) from error
+    if protect and contents.team:
+        raise CommandError("--protect is for the Zone's owner")
+    return contents
+
+
 def _looked_up(text: str, connection: ConnectionOptions, *, protect: bool) -> Document:
     """Return the Zone of a name or domain. --namespace is for the RecordSets, so it does not limit the search."""
     try:
         with connection.open() as cluster:
             namespace, name = typed_names.find_zone(cluster, text, namespace_of(connection))
-            return _stored(cluster, (namespace, name), "" if protect else namespace_of(connection))
+            tenant = "" if protect else namespace_of(connection)
+            return _stored(cluster, (namespace, name), tenant, has_namespace=bool(connection.namespace))
     except CommandError as error:
         hint = "With --zone NAMESPACE/NAME, no cluster is needed. Only --protect always reads the Zone."
         raise CommandError(f"--zone {text}: {error.message}", *error.hints, hint) from error
 
 
-def _stored(cluster: Cluster, key: tuple[str, str], tenant: str) -> Document:
+def _stored(cluster: Cluster, key: tuple[str, str], tenant: str, *, has_namespace: bool) -> Document:
     """Return a Zone, or its domain and provider from a ZoneGrant in the namespace `tenant`."""
     try:
         return cluster.get("zones", key[1], key[0])
     except RequestError as error:
         for grant in grants.granted(cluster, tenant) if tenant and error.status == FORBIDDEN else ():
             if grants.zone_of(grant) == key:
+                if not has_namespace:
+                    output.say(f"You may not read the Zone. For RecordSets of your own, add --namespace {tenant}")
                 return {
                     "metadata": grant["zoneRef"],
                     "spec": {name: grant[name] for name in ("domainName", "provider")},

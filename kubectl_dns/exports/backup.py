@@ -1,7 +1,7 @@
 """Makes the backup of a Zone, with notes on what it lacks."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
@@ -11,7 +11,9 @@ from kubectl_dns.objects import claims, followers, inventory, sharing, unclaimed
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.inventory import Inventory
+from kubectl_dns.objects.zone_contents import ZoneContents, read_contents
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.states import State
@@ -19,6 +21,7 @@ from libdnsapi.api.states import State
 Remark = tuple[str, Entry, str]
 """What happened to a record set, the record set, and why."""
 LEFT_OUT = "left out"
+DELIMITERS = {"csv": ",", "tsv": "\t"}
 SHOWN = 20
 """How many record sets that are not Live are named."""
 
@@ -31,12 +34,21 @@ class Backup:
     notes: Sequence[str]
 
 
-def read(cluster: Cluster, key: ZoneKey, shape: str, *, unmanaged: bool = False) -> Backup:
-    """Return the backup of a Zone as manifests, bind, octodns or json."""
-    zone = cluster.get("zones", key[1], key[0])
-    listed, whole = claims.widest(cluster, "recordsets", key[0])
+def read(
+    cluster: Cluster, key: ZoneKey, shape: str, *, unmanaged: bool = False, find_team: Callable[[], str] | None = None
+) -> Backup:
+    """Return the backup of a Zone, or of a team's part of it, in one of the formats of `export`."""
+    contents = read_contents(cluster, key, find_team or (lambda: key[0]))
+    if contents.team:
+        if unmanaged:
+            raise CommandError("--unmanaged is for the Zone's owner", "For your own records, leave it out.")
+        return of(contents.zone, contents.record_sets, shape, team=contents.team)
+    return _read_as_owner(cluster, contents, shape, unmanaged=unmanaged)
+
+
+def _read_as_owner(cluster: Cluster, contents: ZoneContents, shape: str, *, unmanaged: bool) -> Backup:
+    zone, own, key = contents.zone, contents.record_sets, claims.key_of(contents.zone)
     left, has_ledger = unclaimed.read(cluster, key[0])
-    own = [one for one in listed if claims.zone_of(one) == key]
     others = inventory.read(cluster, zone).without(claims.records(own, {})) if unmanaged else None
     if others is not None and others.doubt and not others.items:
         raise CommandError(others.doubt.removesuffix("."), "For only the RecordSets, leave out --unmanaged.")
@@ -55,15 +67,19 @@ def read(cluster: Cluster, key: ZoneKey, shape: str, *, unmanaged: bool = False)
     if sharing.is_shared(cluster, zone):
         notes.append("  The zone is shared: the records of other clusters are not in this backup.")
         notes.append(f"  A restore needs {sharing.PERMISSION}.")
-    if not whole:
+    if not contents.is_whole:
         notes.append(f"You may not list RecordSets in all namespaces, so only those of {key[0]} are in this backup.")
     return Backup(found.text, [*found.notes, *notes])
 
 
-def of(zone: Document, record_sets: Sequence[Document], shape: str, others: Inventory | None = None) -> Backup:
-    """Return the backup of these objects, and of these unmanaged records."""
+def of(
+    zone: Document, record_sets: Sequence[Document], shape: str, others: Inventory | None = None, team: str = ""
+) -> Backup:
+    """Return the backup of these objects, and of these unmanaged records. A team's has no manifest of the Zone."""
     domain = zone["spec"]["domainName"]
     why_not = selection.unwanted if shape == "manifests" else selection.unpublished
+    if shape in DELIMITERS:
+        why_not = selection.explain_missing_row
     reasons = {claims.key_of(one): why_not(one) for one in record_sets}
     everything = files.entries(record_sets, domain)
     taken = [one for one in everything if not reasons[one.record.owner]]
@@ -75,21 +91,23 @@ def of(zone: Document, record_sets: Sequence[Document], shape: str, others: Inve
         if item.text:
             remarks.append(("changed" if item.is_usable else LEFT_OUT, entry, item.difference))
     taken.sort(key=lambda one: (one.record.name.split(".")[::-1], one.record.type, one.record.set_identifier))
+    facts = replace(ExportedZone.of(zone), has_unmanaged=others is not None, team=team)
     if shape == "manifests":
-        text = _manifests(zone, [one for one in record_sets if not reasons[claims.key_of(one)]])
+        text = _manifests(zone, [one for one in record_sets if not reasons[claims.key_of(one)]], team)
     elif shape == "json":
-        text = _json(ExportedZone.of(zone), taken)
+        text = _json(facts, taken)
     else:
-        text, further = _file(replace(ExportedZone.of(zone), has_unmanaged=others is not None), taken, shape)
+        text, further = _file(facts, taken, shape)
         remarks += further
     left = {id(one) for what, one, _ in remarks if what == LEFT_OUT}
     exported = [one.record for one in taken if id(one) not in left]
     notes = [
         f"{output.count(len(exported), 'RecordSet' if shape == 'manifests' else 'record set')} of {domain}.",
+        *([f"  {files.PARTIAL.format(team=team)}"] if team else ()),
         *(_remark(what, one.record, why) for what, one, why in remarks),
-        *_not_live([one for one in exported if one.summary.state is not State.LIVE]),
-        *(_lack_permission(zone, exported, record_sets) if shape == "manifests" else ()),
-        *(f"  {advice}" for advice in _advice(zone, shape)),
+        *_not_live([one for one in exported if one.summary.state is not State.LIVE], team),
+        *(_lack_permission(zone, exported, record_sets) if shape == "manifests" and not team else ()),
+        *(f"  {advice}" for advice in _advice(zone, has_zone=shape == "manifests" and not team)),
     ]
     return Backup(text, notes)
 
@@ -98,15 +116,15 @@ def _remark(what: str, record: ClaimedRecord, why: str) -> str:
     return f"  {what}  {record.name}  {record.title}  ({record.origin.removeprefix('RecordSet ')})  {why}"
 
 
-def _advice(zone: Document, shape: str) -> Iterator[str]:
+def _advice(zone: Document, *, has_zone: bool) -> Iterator[str]:
     """Yield what a restore needs."""
     if leader := "/".join(followers.leader_of(zone) or ()):
-        yield f"It includes the copies from Zone {leader}. For their originals, run: kubectl dns export {leader}"
+        yield f"It includes the copies from Zone {leader}. For their originals, run: {spell_dns('export', leader)}"
     if zone_facts.is_private(zone):
-        yield manifests.PRIVATE if shape == "manifests" else files.PRIVATE
+        yield manifests.PRIVATE if has_zone else files.PRIVATE
     if zone_facts.is_signed(zone):
         yield "The zone is signed, and no backup has its keys. Remove the parent's DS before a new zone serves it."
-    if shape == "manifests" and manifests.lacks_zone_id(zone):
+    if has_zone and manifests.lacks_zone_id(zone):
         yield "The zone's id is not known. Before a restore, set the Zone's spec.adoption."
 
 
@@ -123,7 +141,7 @@ def _lack_permission(
         yield f"  For a restore, annotate the Zone with {ALLOW_ADOPTION_ANNOTATION}=true until these are live."
 
 
-def _not_live(records: Sequence[ClaimedRecord]) -> Iterator[str]:
+def _not_live(records: Sequence[ClaimedRecord], team: str) -> Iterator[str]:
     """List the records that are not Live. They are in the backup, because they may have been published earlier."""
     for state, number in Counter(one.summary.state for one in records).items():
         yield f"  {number} {state}: DNS may have other values than this backup, or none"
@@ -131,12 +149,15 @@ def _not_live(records: Sequence[ClaimedRecord]) -> Iterator[str]:
         why = ": ".join(filter(None, [one.summary.state, one.summary.reason]))
         yield _remark("not live", one, why)
     if len(records) > SHOWN:
-        yield f"  not live  and {len(records) - SHOWN} more: kubectl dns records --all-namespaces --problems"
+        command = spell_dns("records", all_namespaces=not team, problems=True)
+        yield f"  not live  and {len(records) - SHOWN} more: {command}"
 
 
-def _manifests(zone: Document, record_sets: Sequence[Document]) -> str:
+def _manifests(zone: Document, record_sets: Sequence[Document], team: str) -> str:
     from kubectl_dns.terminal.yaml_output import joined  # noqa: PLC0415 — a slow import that JSON does not need
 
+    if team:  # no adoption is added, because a protected Zone would refuse it
+        return f"# {files.PARTIAL.format(team=team)}\n" + joined(list(map(manifests.as_written, record_sets)))
     head = f"# {manifests.PRIVATE}\n" if zone_facts.is_private(zone) else ""
     return head + joined(
         [manifests.of_zone(zone), *map(manifests.of_record_set, sorted(record_sets, key=claims.key_of))]
@@ -145,12 +166,16 @@ def _manifests(zone: Document, record_sets: Sequence[Document]) -> str:
 
 def _json(zone: ExportedZone, entries: Sequence[Entry]) -> str:
     items = [{**one.record.as_json(), "alias": bool(one.alias), "content": one.content} for one in entries]
-    return output.json_text("RecordList", {"domain": zone.domain, **zone.facts, "items": items})
+    part = {"namespace": zone.team} if zone.team else {}
+    return output.json_text("RecordList", {"domain": zone.domain, **zone.facts, **part, "items": items})
 
 
 def _file(zone: ExportedZone, entries: Sequence[Entry], shape: str) -> tuple[str, list[Remark]]:
-    from kubectl_dns.exports import octodns, zone_file  # noqa: PLC0415 — slow imports that other formats do not need
+    from kubectl_dns.exports import octodns, tables, zone_file  # noqa: PLC0415 — slow imports for these formats only
 
+    if shape in DELIMITERS:
+        text, invalid = tables.write(entries, DELIMITERS[shape])
+        return text, [(LEFT_OUT, entry, files.INVALID) for entry in invalid]
     file = (zone_file if shape == "bind" else octodns).write(entries, zone)
     named = {id(one) for one, _ in (*file.commented, *file.left)}
     reduced = (one for one in entries if one.has_other_options and id(one) not in named)

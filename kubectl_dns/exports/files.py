@@ -17,6 +17,7 @@ RECORD_MARK, ZONE_MARK = "dnsapi-record: ", "dnsapi-zone: "
 """A comment with one of these marks has JSON for `kubectl dns import`."""
 HEAD = "The records of the RecordSets of {domain}. The zone's other records are not included."
 WHOLE_HEAD = "The records of {domain}, with those that no RecordSet owns."
+PARTIAL = "This is a part of the Zone: only the records of namespace {team}."
 INVALID = "it has an invalid name or value"
 """The reason for an invalid RecordSet. One can be stored while the webhook is down."""
 PRIVATE = "This zone is private. Do not give its records to a public name server."
@@ -33,6 +34,8 @@ class ExportedZone:
     private: bool = False
     has_unmanaged: bool = False
     """True if the file also has the records that no RecordSet owns."""
+    team: str = ""
+    """The namespace, if the file has only its records."""
 
     @classmethod
     def of(cls, zone: Document) -> "ExportedZone":
@@ -99,6 +102,8 @@ class Written:
     def begin(self, zone: ExportedZone, *, with_id: bool = False) -> None:
         """Add the header comments that describe the exported zone."""
         self.comment((WHOLE_HEAD if zone.has_unmanaged else HEAD).format(domain=zone.domain))
+        if zone.team:
+            self.comment(PARTIAL.format(team=zone.team))
         if zone.private:
             self.comment(PRIVATE)
         self._marked(ZONE_MARK, {**zone.facts, **({"id": zone.id} if with_id else {})})

@@ -71,6 +71,11 @@ def of_record_set(claim: Document) -> Document:
     return adopting(claim) if adopts else _manifest(claim, None)
 
 
+def as_written(claim: Document) -> Document:
+    """Return the manifest that leaves a RecordSet as it is."""
+    return _manifest(claim, None)
+
+
 def adopting(claim: Document) -> Document:
     """Return a RecordSet that adopts its record. The schema of a provider that is not built in may lack whenMissing."""
     is_built_in = claim["spec"]["provider"]["name"] in _BUILT_IN

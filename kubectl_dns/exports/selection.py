@@ -1,7 +1,7 @@
 """Which RecordSets belong in a backup."""
 
 from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, followers, origins
 from kubectl_dns.objects.claims import Document
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
@@ -42,3 +42,17 @@ def unpublished(claim: Document) -> str:
     reason = summarise(claim).reason
     is_new = claim["metadata"].get("generation", 1) == 1
     return f"it is not published ({reason})" if reason in _NOT_OURS or (is_new and reason in _NEVER_MADE) else ""
+
+
+def explain_uneditable(claim: Document) -> str:
+    """Return why a table cannot change a RecordSet, or ""."""
+    if origins.is_of_source(claim):
+        return "a pipeline writes it; edit its source object"
+    if followers.original(claim):
+        return "it is a copy; edit its original"
+    return "it follows a child Zone; manifests keep fromZone" if claims.child_of(claim["spec"], "") else ""
+
+
+def explain_missing_row(claim: Document) -> str:
+    """Return why an exported table lacks a RecordSet, or ""."""
+    return unpublished(claim) or explain_uneditable(claim)

@@ -3,4 +3,4 @@
 from libdnsapi.api._providers import BUILT_IN
 
 _OF_CLOUDS = (row.import_format for row in BUILT_IN if row.import_format)
-FORMATS = ("bind", "route53", *_OF_CLOUDS, "octodns", "terraform", "dnsendpoint", "manifests")
+FORMATS = ("bind", "route53", *_OF_CLOUDS, "octodns", "terraform", "dnsendpoint", "manifests", "csv", "tsv")

@@ -2,15 +2,16 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from itertools import groupby
 
 import dns.name
 
-from kubectl_dns.imports import backups, cloudflare
+from kubectl_dns.imports import backups, cloudflare, doubts
 from kubectl_dns.imports.found import Found, Read, ReadOptions
 from kubectl_dns.imports.includes import Includes
 from kubectl_dns.imports.values import merged
-from kubectl_dns.imports.zone_lines import LineError, entries
+from kubectl_dns.imports.zone_lines import Entry, LineError, entries, known_type, record_fields
 from kubectl_dns.imports.zone_reader import ZoneReader
 from kubectl_dns.imports.zone_records import name_of
 from kubectl_dns.terminal.errors import CommandError
@@ -43,12 +44,43 @@ def read(text: str, options: ReadOptions, includes: Includes) -> Read:
         raise CommandError(str(error), *error.hints) from error
     is_export = is_export or reader.includes_export
     domain, notes = reader.domain.to_text(omit_final_dot=True).lower(), list(_notes(reader, is_export=is_export))
+    if reader.doubts and _mark_doubts(reader) and not any(one.type == "SOA" for one in reader.records):
+        notes.append(doubts.REMEDY)
     ttls = _ttls(reader.records)
     found = list(merged(reader.records, lambda one, _: ttls[one.key]))
     found += merged(one for one in reader.commented if one.key not in ttls)  # otherwise it is an earlier value
     is_cut = _TRANSFER.search(text) and sum(one.type == "SOA" for one in reader.records) == 1
     unread, origin = [_CUT] if is_cut else [], next((one.only_at for one in found if one.only_at), "")
     return Read("BIND", found, domain, notes=notes, unread=unread, from_cloudflare=is_export, origin=origin)
+
+
+def owns_line(text: str, line: int) -> bool:
+    """Return True if a line is a record of a zone file, a part of one, or a comment among records."""
+    has_records = False
+    with suppress(LineError):
+        for entry in entries(text):
+            if entry.line == line:
+                return _is_record(entry)
+            has_records = has_records or _is_record(entry)
+    return has_records
+
+
+def _is_record(entry: Entry) -> bool:
+    with suppress(ValueError):
+        return bool(known_type(record_fields(entry.words if entry.indented else entry.words[1:]).type))
+    return entry.words[0].startswith("$")
+
+
+def _mark_doubts(reader: ZoneReader) -> bool:
+    """Note the doubts that the zone's other names do not remove. Return True if there are any."""
+    branches = set[str]()
+    for record in reader.records:
+        labels = record.name.split(".")
+        branches.update(".".join(labels[start:]) for start in range(len(labels)))
+    remaining = [(index, doubt) for index, doubt, branch in reader.doubts if not branch or branch not in branches]
+    for index, doubt in remaining:
+        reader.records[index] = reader.records[index].reduced(doubt)
+    return bool(remaining)
 
 
 def _ttls(records: Sequence[Found]) -> dict[tuple[str, str, str], int | None]:

@@ -14,8 +14,10 @@ _MARKS = (
     (codecs.BOM_UTF16_LE, "utf-16-le"),
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
+_BY_ZEROS: dict[tuple[bool, ...], str] = {(False, True): "utf-16-le", (True, False): "utf-16-be"}
 _SUSPECTS = {"\u00a0": "a no-break space, as in text copied from a web page", "\x1b": "terminal colour codes"}
-_TABLE = re.compile(r"[^\s,;:{]+([,;])[^,;]*\1")
+_TABLE = re.compile(r"[^\s,;:{]+([,;])[^,;]*\1|(?=.*[\t,;])(?![;#]).*\btype\b(?!\"?:)", re.IGNORECASE)
+NEEDS_HEADER = "To import a table, give it a header with the columns name, type and value."
 
 
 def decoded(content: bytes) -> str:
@@ -26,7 +28,8 @@ def decoded(content: bytes) -> str:
             break
     else:
         try:
-            text = content.decode()
+            zeros = tuple(octet == 0 for octet in content[:2])  # UTF-16 without a mark
+            text = content.decode(_BY_ZEROS.get(zeros, "utf-8"))
         except UnicodeDecodeError:
             text = content.decode("cp1252", errors="replace")
     return text.replace("\r\n", "\n").replace("\r", "\n")
@@ -69,7 +72,7 @@ def _suspects(text: str) -> Iterator[str]:
             f"Line {quoted} is in quotes, as spreadsheets save it. Remove the outer quotes and undouble the inner ones."
         )
     if _TABLE.match(text):
-        yield "This looks like a table (CSV). Export the zone as a zone file instead."
+        yield f"This looks like a table (CSV). {NEEDS_HEADER}"
 
 
 def _is_in_quotes(line: str) -> bool:

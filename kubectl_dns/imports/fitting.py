@@ -23,7 +23,9 @@ def fitted(found: Sequence[Found], target: ImportTarget) -> Iterator[Found]:
     for one in found:
         if one.set_identifier and not one.left and not target.takes_members:
             yield replace(one, left=_NO_MEMBERS.format(short(target.provider)))
-        elif one.left or (one.manifest and provider_of(one.manifest["spec"]) in (None, target.provider)):
+        elif (
+            one.left or one.is_stored or (one.manifest and provider_of(one.manifest["spec"]) in (None, target.provider))
+        ):
             yield one
         elif one.only_at or aliases.is_to_resource(one):
             yield (

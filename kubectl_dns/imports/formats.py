@@ -16,11 +16,13 @@ from kubectl_dns.imports import (
     octodns,
     recordsets,
     route53,
+    table_cells,
+    tables,
     terraform,
 )
 from kubectl_dns.imports.clouds import clouds
 from kubectl_dns.imports.documents import JSON, documents
-from kubectl_dns.imports.files import decoded, hints, named
+from kubectl_dns.imports.files import NEEDS_HEADER, decoded, hints, named
 from kubectl_dns.imports.found import Read, ReadOptions
 from kubectl_dns.imports.includes import Includes
 from kubectl_dns.objects.names import canonical
@@ -29,6 +31,7 @@ from libdnsapi.dns._rdata import TYPES
 
 Documents = Sequence[Mapping[str, Any]]
 STANDARD_INPUT = "standard input"
+_TABLES = ("csv", "tsv")
 _ZONE_FILE = re.compile(
     r"^(?:\$(?:ORIGIN|TTL|GENERATE|INCLUDE)[ \t]|; <<>> DiG |[^\s:#]*[ \t]+\b(?:\d\w*[ \t]+)?(?:(?:IN|CH|HS)[ \t]+)?"
     rf"(?:\d\w*[ \t]+)?(?:SOA|ALIAS|{'|'.join(TYPES)})[ \t]+\S)",
@@ -73,15 +76,32 @@ def read(content: bytes | Path, name: str, options: ReadOptions, form: str | Non
         raise CommandError(f"--domain {options.domain}: this is not a domain name") from error
     if isinstance(content, Path) and form not in {None, "octodns"}:
         raise CommandError(f"{name} is a folder, and only octoDNS's folders can be read: name a file")
+    if isinstance(content, bytes) and content.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
+        raise CommandError(f"{name} is a workbook (.xlsx, .xls, .ods) or an archive", "Save the sheet as CSV.")
     made = folders.read(content, options) if isinstance(content, Path) else _file(decoded(content), name, options, form)
     if not made.found:
         raise CommandError(f"{name} has no records (read as {made.format})")
     return replace(challenges.without_tokens(made), zone_id=options.zone_id or made.zone_id)
 
 
+def find_table(text: str, form: str | None) -> table_cells.TableHeader | None:
+    """Return the header if a file is a table. Other formats can have such a line in a comment or a value."""
+    if form is not None:
+        return table_cells.find_header(text) if form in _TABLES else None
+    header = None if text.lstrip().startswith(JSON) else table_cells.find_header(text)
+    if header is None or _YAML.search(text) or re.search(r"\{ *(type|ttl|values?): ", text):
+        return None
+    return None if bind.owns_line(text, header.line) else header
+
+
 def _file(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
     if not text.strip():
         raise CommandError(f"{name} is empty")
+    if header := find_table(text, form):
+        with named(name):
+            return tables.read(text, header, options)
+    if form in _TABLES:
+        raise CommandError(f"{name} has no header", NEEDS_HEADER)
     for pattern, what, command in _PROGRAMS:
         if form is None and pattern.search(text):
             raise CommandError(f"{name} is {what}, which only its program can read", f"Import the result of: {command}")

@@ -51,6 +51,10 @@ class Found:
     """The entries of `changes` that drop a setting on which DNS answers may depend."""
     is_disposable: bool = False
     """True if the zone loses nothing when this record set is left out."""
+    namespace: str = ""
+    """The namespace that a table gives it."""
+    is_stored: bool = False
+    """True if `manifest` is a RecordSet of the cluster, of which only the content may change."""
 
     @property
     def key(self) -> tuple[str, str, str]:
@@ -77,6 +81,8 @@ class ReadOptions:
     default_ttl: int | None = None
     octodns_target: str = ""
     include_root: Path | None = None
+    record_sets: Sequence[dict[str, Any]] = ()
+    """The Zone's RecordSets in the cluster, which the rows of a table change."""
 
 
 @dataclass(frozen=True, slots=True)

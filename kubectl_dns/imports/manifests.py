@@ -36,6 +36,8 @@ class ImportResult:
     taken: list[Found] = field(default_factory=list)
     """The record sets that got manifests, in the form that the provider accepts."""
     left: list[Found] = field(default_factory=list)
+    adopting: list[dict[str, Any]] = field(default_factory=list)
+    """The manifests that will take a record over."""
     notes: set[str] = field(default_factory=set)
 
 
@@ -65,7 +67,7 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
     names = object_names((_namespace(one, target), one) for one, _ in kept.values())
     for name, (one, spec) in zip(names, kept.values(), strict=True):
         metadata = {"namespace": _namespace(one, target), "name": name, **_own_metadata(one)}
-        metadata["name"] = with_suffix(metadata["name"], target.name_suffix)
+        metadata["name"] = with_suffix(metadata["name"], "" if one.is_stored else target.name_suffix)
         if not metadata["namespace"]:
             del metadata["namespace"]
             result.notes.add(_NO_NAMESPACE)
@@ -73,6 +75,7 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
             result.notes.add(_BESIDE_ZONE)
         result.manifests.append({"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec})
         result.taken.append(one)
+        result.adopting.extend(result.manifests[-1:] if "adoption" in spec and not one.is_stored else ())
     return result
 
 
@@ -131,6 +134,9 @@ def _admitted(one: Found, target: ImportTarget, rules: ImportRules) -> tuple[Fou
 
 def _spec(one: Found, target: ImportTarget) -> Spec:
     own: Mapping[str, Any] = one.manifest["spec"] if one.manifest else {}
+    if one.is_stored:
+        edited = {**own, "ttl": one.ttl, body_field(one.type): one.body, "options": one.options}
+        return {name: value for name, value in edited.items() if value is not None}
     stays = provider_of(own) == target.provider
     reference = {"namespace": target.zone[0], "name": target.zone[1]}
     is_local = _namespace(one, target) == target.zone[0] and own.get("zoneRef") == {"name": target.zone[1]}
@@ -164,7 +170,7 @@ def _wanted(one: Found, target: ImportTarget) -> str:
     """Return "" for a manifest that can be applied in any namespace, unless an option chooses one."""
     is_portable = one.manifest and (one.manifest["spec"].get("zoneRef") or {}).get("namespace")
     default = "" if is_portable else target.zone[0]
-    return target.namespace_of(target.relative(one.name), one.owner[0] if one.owner else default)
+    return one.namespace or target.namespace_of(target.relative(one.name), one.owner[0] if one.owner else default)
 
 
 def _namespace(one: Found, target: ImportTarget) -> str:

@@ -20,11 +20,9 @@ def protected(zone: Document) -> Document | None:
 
 
 def notes(zone: Document, record_sets: Sequence[Document], *, is_printed: bool) -> Iterator[str]:
-    """Yield the lines for the summary. `zone` is the Zone as it is after the import."""
+    """Yield the lines for the summary. `zone` is the Zone as it is after the import. The RecordSets adopt."""
     if is_printed:
         yield f"the result has {zone_facts.title(zone)} with spec.protection; it replaces your manifest of that Zone"
-    adopting = {
-        one["metadata"].get("namespace", "other namespaces") for one in record_sets if "adoption" in one["spec"]
-    }
+    adopting = {one["metadata"].get("namespace", "other namespaces") for one in record_sets}
     if needy := sorted(one for one in adopting if sharing.needs_permission(zone, one)):
         yield f"to let {', '.join(needy)} adopt, the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}=true"

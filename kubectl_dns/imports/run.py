@@ -2,6 +2,7 @@
 
 import re
 import sys
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -43,6 +44,8 @@ def run(  # noqa: PLR0913 — one argument an option
     name_suffix: str = "",
     protect: bool = False,
     stored_zone: Document | None = None,
+    content: bytes | Path | None = None,
+    record_sets: Sequence[Document] = (),
 ) -> int:
     """Write the RecordSets of a file and return the exit code. `stored_zone` is the Zone, if it was looked up."""
     name, key = (
@@ -51,10 +54,10 @@ def run(  # noqa: PLR0913 — one argument an option
     )
     given = given_provider(provider) if provider else None
     options = ReadOptions(
-        domain, key, zone_id.removeprefix("/hostedzone/"), given, default_ttl, octodns_target, include_root
+        domain, key, zone_id.removeprefix("/hostedzone/"), given, default_ttl, octodns_target, include_root, record_sets
     )
     zone_domain = stored_zone["spec"]["domainName"] if stored_zone else ""
-    read = file if isinstance(file, Read) else _read(_content(file), name, options, form, zone_domain)
+    read = file if isinstance(file, Read) else _read(content or read_content(file), name, options, form, zone_domain)
     if not read.domain:
         raise CommandError(f"{name} does not name its domain: give it with --domain")
     if problem := domain_name_problem(read.domain):
@@ -81,7 +84,7 @@ def run(  # noqa: PLR0913 — one argument an option
     notes += [*read.notes, *sorted(result.notes), *read.unread, *signatures.notes(read, adopts=adopt)]
     protected = protection.protected(stored_zone) if protect and stored_zone else None
     if stored_zone:
-        notes += protection.notes(protected or stored_zone, result.manifests, is_printed=bool(protected))
+        notes += protection.notes(protected or stored_zone, result.adopting, is_printed=bool(protected))
     if removed is not None:
         notes += _write_removed(removed, read, result)
     if shape == "json":
@@ -131,7 +134,8 @@ def _write_removed(path: str, read: Read, result: ImportResult) -> list[str]:
     return [f"no `removed` block for {address}: a record of it is left out or in another zone" for address in kept]
 
 
-def _content(file: str) -> bytes | Path:
+def read_content(file: str) -> bytes | Path:
+    """Return the bytes of a file or of standard input, or the path of a folder."""
     if file == "-":
         return sys.stdin.buffer.read()
     try:

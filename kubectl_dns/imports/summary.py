@@ -8,6 +8,7 @@ from kubectl_dns.imports.found import Found, Read
 from kubectl_dns.imports.manifests import MANAGED, ImportResult
 from kubectl_dns.objects import members
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ROUTE53_PROVIDER
 
 SHOWN = 20
@@ -29,8 +30,9 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
     left = [(one, one.left) for one in result.left if everything or one.left != signatures.REASON]
     _list("left out", left, everything=everything)
     if written:
-        output.say("Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.")
-    if any("adoption" in one["spec"] for one in result.manifests):
+        output.say(f"Next: {spell_dns('plan', filename='FILE')}")
+        output.say(f"Then: {spell_kubectl('apply', '--filename', 'FILE')}")
+    if result.adopting:
         output.say("The RecordSets adopt existing records. If the provider does not have them, import with --no-adopt.")
         if result.manifests[0]["spec"]["provider"]["name"] == ROUTE53_PROVIDER:
             output.say(f"If clusters share the zone, the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}=true.")

@@ -38,6 +38,8 @@ class Entry:
     words: list[str]
     remark: str
     """The comment after it."""
+    touches_remark: bool = False
+    """True if it has a comment with no blank before the semicolon."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +67,8 @@ def entries(text: str, *, with_comments: bool = False) -> Iterator[Entry]:
             line += 1
             if not depth:
                 is_wanted = words or (with_comments and remark)
-                yield from [Entry(first, text[start] in " \t", words, remark)] if is_wanted else ()
+                touches = bool(words and remark.strip()) and text.endswith(f"{words[-1]};{remark}", 0, token.start())
+                yield from [Entry(first, text[start] in " \t", words, remark, touches)] if is_wanted else ()
                 first, start, words, remark = line, token.end(), [], ""
         elif token.lastgroup == "sign":
             depth = _depth(token[0], depth, line)

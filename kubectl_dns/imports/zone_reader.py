@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 import dns.name
 
 from kubectl_dns.imports import cli53, cloudflare, generated, pseudo_records
+from kubectl_dns.imports.doubts import find_doubts
 from kubectl_dns.imports.found import ONE_ZONE, Found
 from kubectl_dns.imports.includes import IncludeError, Includes
 from kubectl_dns.imports.values import record_set
@@ -34,6 +35,9 @@ class ZoneReader:
     """True if an included file comes from Cloudflare."""
     defaulted: int = 0
     """The number of records that got `default_ttl`."""
+    doubts: list[tuple[int, str, str]] = field(default_factory=list)
+    """The results of `find_doubts`, each after the index of its record."""
+    _domain_text: str = ""
     _origin: dns.name.Name = dns.name.root
     _owner: dns.name.Name = dns.name.root
     _pseudo_owner: tuple[dns.name.Name, bool] | None = None
@@ -46,6 +50,7 @@ class ZoneReader:
     def __post_init__(self) -> None:
         """Use the zone's domain as the initial $ORIGIN and owner name."""
         self._origin = self._owner = self.domain
+        self._domain_text = canonical(self.domain.to_text())
 
     def read(self, text: str) -> None:
         """Add the records of a file. Raises LineError."""
@@ -147,6 +152,8 @@ class ZoneReader:
             found = cli53.with_policy(found, entry.remark)
         elif self.with_remarks and not alias:
             found = cloudflare.with_remark(found, entry.remark)
+        for doubt, branch in find_doubts(entry, fields, self._origin, self._domain_text):
+            self.doubts.append((len(self.records), doubt, branch))
         self.records.append(self._after_comment(found))
 
     def _check_soa(self, values: list[str]) -> None:

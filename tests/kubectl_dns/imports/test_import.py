@@ -255,7 +255,7 @@ def test_marks_of_external_dns_are_left_out() -> None:
         ('{"ResourceRecordSets": 1}', "does not have the structure of a route53 file"),
         ("www:\n\ttype: A\n", "line 2: YAML is indented with spaces, not with tabs"),
         (BIND + '"t\t300\tIN\tTXT\t""a b"""\n', "Line 16 is in quotes, as spreadsheets save it"),
-        ("Name,Type,TTL,Value\nwww.example.com,A,300,192.0.2.1\n", "This looks like a table (CSV)"),
+        ("www.example.com,A,300,192.0.2.1\n", "This looks like a table (CSV)"),
         ('{"terraform_version": "1.9.0", "resources": []}', "use the output of `terraform show -json`"),
         ("kind: Deployment\napiVersion: apps/v1\n", "no records in a known format"),
     ],
@@ -299,7 +299,8 @@ def test_all_that_was_read_is_written_or_named(tmp_path: Path, capsys: pytest.Ca
         "  left out  example.com  NS  the provider manages it",
         "  left out  old.shop.example.com  HINFO  HINFO records are not supported",
         "  left out  api.shop.example.com  A  this provider does not allow it beside the CNAME record set of its name",
-        "Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.",
+        "Next: kubectl dns plan --filename FILE",
+        "Then: kubectl apply --filename FILE",
         "The RecordSets adopt existing records. If the provider does not have them, import with --no-adopt.",
         "If clusters share the zone, the Zone needs the annotation dns.appthrust.io/allow-adoption=true.",
     ]

@@ -1,0 +1,110 @@
+"""Owners and teams export a table, edit it and import it. Only what they have edited changes."""
+
+import csv
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+
+from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
+from tests.apiserver.manifests import changed
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.exported import ADDRESS, PROVIDERS, all_stored, auto, content, every_type, zone
+from tests.kubectl_dns.imported import imported
+from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
+from tests.kubectl_dns.teams import TeamCluster, grant
+
+TEXTS = [
+    "=1+1",
+    "+a",
+    "-all",
+    "@a",
+    "'a",
+    "'=a",
+    "007",
+    "1.2E+10",
+    "#NAME?",
+    "TRUE",
+    "Mar-1",
+    " a ",
+    "a;=b;'c",
+    "a\\;b",
+]
+TEAM = ("--zone=dns/public", "-nteam-a")
+
+
+@pytest.mark.parametrize(("provider", "shape"), [*((name, "csv") for name in PROVIDERS), ("route53", "tsv")])
+def test_an_unedited_table_changes_nothing(
+    provider: str, shape: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    specs = [*every_type(provider), content("texts", "TXT", TEXTS) | {"adoption": {"enabled": True}}]
+    if provider == "route53":
+        specs += [content("group", "A", ADDRESS, weight=0) | {"setIdentifier": name} for name in ("01", "=a", "blue")]
+    before = [changed(stored, metadata__labels={"a": "b"}) for stored in all_stored(provider, specs)]
+    MemoryCluster(monkeypatch, zone(provider), *before)
+
+    done = imported(tmp_path, called("export", "dns/z", "-o", shape).out, "--strict", "-nother")
+
+    assert (done.status, done.changed, done.left) == (0, {}, {})
+    assert {new["metadata"]["name"]: new for new in done.manifests} == {
+        old["metadata"]["name"]: changed(old, status=None, metadata__generation=None) for old in before
+    }
+
+
+def test_a_spreadsheet_finds_no_formula_and_no_number_in_texts(monkeypatch: pytest.MonkeyPatch) -> None:
+    MemoryCluster(monkeypatch, zone("route53"), *all_stored("route53", [content("@", "TXT", TEXTS)]))
+    text = called("export", "dns/z", "-ocsv").out
+
+    assert [row["value"] for row in csv.DictReader(text.splitlines()) if row["value"][0] != '"'] == ["a;'=b;''c"]
+    assert not re.search(r'(?m)(^|[,;])"?[-=+@]', text)
+
+
+@pytest.mark.parametrize(
+    ("cells", "ttl", "options", "said"),
+    [
+        (",,", None, {"ttl": "Auto", "proxied": True, "comment": "c"}, "keeps the options comment, proxied"),
+        ('60,no,{"comment": null}', 60, {"proxied": False}, "loses options.ttl, options.comment"),
+    ],
+)
+def test_an_option_goes_only_on_request(
+    cells: str, ttl: int | None, options: object, said: str, tmp_path: Path
+) -> None:
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        before = all_stored("cloudflare", [auto("a", "A", ADDRESS, proxied=True, comment="c")])
+        MemoryCluster(monkeypatch, zone("cloudflare"), *before)
+        done = imported(tmp_path, f"name,type,value,ttl,proxied,options\na,A,192.0.2.9,{cells}", "-ndns")
+
+    assert (done.specs["a", "A"].get("ttl"), done.specs["a", "A"]["options"]) == (ttl, options)
+    assert said in done.said
+
+
+def test_a_team_edits_adds_and_removes_rows(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    web, old, app = (claim(name, spec__name=name, status__fqdn=f"{name}.example.com") for name in ("web", "old", "app"))
+    TeamCluster(monkeypatch, grant(), web, old, changed(app, metadata__annotations={PIPELINE_ANNOTATION: "p"}))
+    exported = called("export", "example.com", "-nteam-a", "-ocsv")
+    edited = exported.out.replace("old.example", "new.example") + "web,A,,192.0.2.2\napp,A,,192.0.2.2\n"
+
+    done = imported(tmp_path, edited, *TEAM)
+
+    assert "a pipeline writes it" in exported.err
+    assert "a pipeline writes it" in done.left["app", "A"]
+    assert [new["metadata"]["name"] for new in done.manifests] == ["new.example.com-a", "web"]
+    assert done.specs["web", "A"]["a"] == ADDRESS
+    assert "adoption" not in done.manifests[0]["spec"]
+    assert "1 RecordSet without a row will not be deleted: team-a/old" in done.said
+    assert "adoption" in imported(tmp_path, edited, *TEAM, "--adopt").manifests[0]["spec"]
+
+
+@pytest.mark.parametrize("shape", ["manifests", "bind", "octodns", "json", "tsv"])
+@pytest.mark.parametrize("grants", [0, 1])
+def test_a_team_exports_its_own_records(shape: str, grants: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    foreign = claim("other", address="203.0.113.1", metadata__namespace="team-b")
+    TeamCluster(monkeypatch, PUBLIC, claim("www"), foreign, *[grant()] * grants)
+
+    done = called("export", "dns/public", "-nteam-a", "-o", shape)
+
+    assert ("192.0.2.1" in done.out, "203.0.113.1" in done.out) == (True, False)
+    assert "only the records of namespace team-a" in done.err
+    if shape == "manifests":
+        assert yaml.safe_load(done.out)["spec"] == claim("www")["spec"]
