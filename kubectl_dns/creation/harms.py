@@ -27,11 +27,13 @@ def list_mistakes(spec: Document) -> list[str]:
 
 def find_lost_texts(before: Document, after: Document, *, are_named: bool) -> Iterator[str]:
     """Yield the policies, senders and texts that an edit drops. If the user has named them, only whole policies."""
+    if before["type"] != "TXT":
+        return
     old, new = values.list_stored(before), values.list_stored(after)
     successors = {read_kind(after["name"], text): text for text in new}
     labels = {text.partition("=")[0] if "=" in text.rstrip("=") else "" for text in (*old, *new)}
     renews_code = len(old) == len(labels) == 1
-    advice = "" if are_named else " To keep that, use --add."
+    advice = "" if are_named else " To keep that, use set --add."
     for text in (text for text in old if text not in new):
         kind = read_kind(before["name"], text)
         if kind in SINGLE and kind not in successors:

@@ -137,8 +137,7 @@ def submit(cluster: Cluster, edit: Edit, options: WriteOptions) -> Document:
     before, after = edit.claim["spec"], edit.result["spec"]
     old_mistakes, mistakes = harms.list_mistakes(before), harms.list_mistakes(after)
     caused = [mistake for mistake in mistakes if mistake not in old_mistakes]
-    if before["type"] == "TXT":
-        caused += harms.find_lost_texts(before, after, are_named=edit.combined is not None)
+    caused += harms.find_lost_texts(before, after, are_named=edit.combined is not None)
     options.consent.warn([*filter(None, [writers.warning(edit.claim)]), *answer.warnings, *mistakes])
     options.consent.require(caused, NOTHING)
     if options.dry_run == "none":

@@ -1,7 +1,7 @@
 """Prints a summary on standard error: what an import has read, guessed, changed and left out."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from kubectl_dns.imports import signatures
 from kubectl_dns.imports.found import Found, Read
@@ -10,6 +10,7 @@ from kubectl_dns.objects import members
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ROUTE53_PROVIDER
+from libdnsapi.dns.policy_texts import policy_text_advice
 
 SHOWN = 20
 """The maximum number of changed and of skipped record sets that are listed without --all."""
@@ -29,6 +30,7 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
     _list("changed ", changes(result), everything=everything)
     left = [(one, one.left) for one in result.left if everything or one.left != signatures.REASON]
     _list("left out", left, everything=everything)
+    _list("warning ", list(_check_texts(result)), everything=everything)
     if written:
         output.say(f"Next: {spell_dns('plan', filename='FILE')}")
         output.say(f"Then: {spell_kubectl('apply', '--filename', 'FILE')}")
@@ -47,6 +49,12 @@ def tell_missing(read: Read, result: ImportResult, *, everything: bool) -> bool:
         output.say(f"  missing   {part}")
     _list("missing ", losses, everything=everything)
     return bool(read.unread or losses) or any(one.left != MANAGED and not one.is_disposable for one in result.left)
+
+
+def _check_texts(result: ImportResult) -> Iterator[tuple[Found, str]]:
+    for record in result.taken:
+        if record.type == "TXT" and record.body:
+            yield from ((record, advice) for advice in policy_text_advice(record.name, record.body["values"]))
 
 
 def _list(verb: str, reasons: Sequence[tuple[Found, str]], *, everything: bool) -> None:

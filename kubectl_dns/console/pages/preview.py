@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from typing import NamedTuple
 
 from kubectl_dns.console.visit import Page, Visit
-from kubectl_dns.creation import neighbours, placement, results, submission, values
+from kubectl_dns.creation import harms, neighbours, placement, results, submission, values
 from kubectl_dns.editing import edit, selection, writers
 from kubectl_dns.exports.manifests import written_metadata
 from kubectl_dns.imports.files import decoded
@@ -85,6 +85,8 @@ def _draft_edit(visit: Visit, zone: str) -> RecordDraft:
     change = edit.planned(stored, record.name, request)
     warnings = [f"This replaces all values of RecordSet {'/'.join(record.owner)}, which has: {record.shown}"]
     warnings += results.warnings(change.adjustments)
+    lost = harms.find_lost_texts(stored["spec"], change.result["spec"], are_named=False)
+    warnings += [f"Warning: {text}" for text in lost]
     if warning := writers.warning(stored):
         warnings.append(f"Warning: {warning}")
     head = {"apiVersion": stored["apiVersion"], "kind": stored["kind"], "metadata": written_metadata(stored)}

@@ -58,7 +58,7 @@ def test_only_the_values_change_and_both_are_shown(monkeypatch: pytest.MonkeyPat
     assert done == Ended(
         0,
         "recordset.dns.appthrust.io/www changed\n  old: 192.0.2.1, TTL 60\n  new: 192.0.2.2, 192.0.2.3, TTL 60\n",
-        "To take it back: kubectl dns set rset/www A 192.0.2.1 --namespace team-a --context=prod\n"
+        "To take it back: kubectl dns set rset/www A 192.0.2.1 --namespace team-a --context=prod '--token=<AS_BEFORE>'\n"
         "www.example.com A in Zone dns/public is live.\n",
     )
     assert cluster.objects[KEY]["spec"] == before["spec"] | {"a": {"addresses": ["192.0.2.2", "192.0.2.3"]}}
@@ -91,7 +91,7 @@ def test_the_printed_command_takes_the_change_back(
     done = set_(f"www.example.com {type_} {new} --ttl 7")
     assert cluster.objects[KEY]["spec"][_rdata.body_field(type_)] not in old.values()
 
-    back = called(*shlex.split(done.err.splitlines()[0].removeprefix("To take it back: kubectl dns ")))
+    back = called(*shlex.split(done.err.splitlines()[-2].removeprefix("To take it back: kubectl dns ")))
 
     assert (back.status, cluster.objects[KEY]["spec"]) == (0, before["spec"])
 

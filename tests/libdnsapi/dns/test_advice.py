@@ -7,7 +7,12 @@ from libdnsapi.dns.advice import content_advice
 from libdnsapi.dns.policy_texts import policy_text_advice
 from tests.manifests import document
 
-KEY = "MIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAzW9ie2Q7x1n3p8y6d5c4b3a2"
+KEY = (
+    "MIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAwN1Ojosr4wXEiLzsLdVHnuLdbxjIk/Up6WhXvykSXOwubupFXcAeSQ"
+    "CX9fsJSwIoIhoiWWXTeq13CSJ92gi9CcwUMmri6Q0XJY15p/r9+LG1qVZxRrY7JXOqo83KAszq8XqSds9bAjml2JDAtHE+952e"
+    "wPXxpE3e3Q8gaBi0inj4zcHLyJtBgOndcjFuvaFQlYLoaBwCereRuCZKa2IGXi22fmsH2jhoWxg/w0THz23BeKCCayvoHET55J"
+    "wti8wigpeg/dnPemNd4AKUydGdLohjzZMGklKJXCcBSs8sYuz0tFHt6Yr7kUlO/naaTlAExYJR5CpEMed8u+IoahiHMQIDAQAB"
+)
 
 
 @pytest.mark.parametrize(
@@ -51,7 +56,8 @@ def test_texts_that_never_work_are_told(file: str, name: str, told: str) -> None
     ],
 )
 def test_white_space_that_is_hardly_meant_is_told(value: str, told: list[str]) -> None:
-    spec = document("two-spf.yaml", "two-spf")["spec"] | {"txt": {"values": [value]}}
+    name = "_dmarc" if "DMARC" in value else "k._domainkey" if "DKIM" in value else "@"
+    spec = document("two-spf.yaml", "two-spf")["spec"] | {"name": name, "txt": {"values": [value]}}
     advice = list(content_advice(RecordSetSpec.model_validate(spec)))
     assert len(advice) == len(told)
     assert all(
