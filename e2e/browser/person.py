@@ -1,6 +1,7 @@
 """Somebody who has the console in a browser, and a terminal with the same kubeconfig."""
 
 import json
+import os
 import subprocess
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -116,8 +117,9 @@ class Person:
 
     def run(self, command: str, given: str = "") -> str:
         """Return the output of a command of `kubectl dns`. Its exit code may be a verdict, so it is not checked."""
-        words = [str(PROGRAM), *command.split(), f"--kubeconfig={self.kubeconfig}"]
-        done = subprocess.run(words, input=given, capture_output=True, text=True, check=False)  # noqa: S603 — our own
+        words = [str(PROGRAM), *command.split()]
+        environment = dict(os.environ, KUBECONFIG=str(self.kubeconfig))  # as for the console: advice repeats a flag
+        done = subprocess.run(words, env=environment, input=given, capture_output=True, text=True, check=False)  # noqa: S603 — our own
         assert done.stdout, done.stderr
         return done.stdout
 

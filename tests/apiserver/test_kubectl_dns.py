@@ -45,9 +45,8 @@ def test_an_owner_sees_how_the_records_of_a_zone_are(dns: Program) -> None:
 
     assert (done.status, zone["domain"], zone["state"]) == (0, "listed.example", "Live")
     assert zone["records"] == {"live": 1, "conflict": 1}
-    assert zone["notices"] == [
-        f"2 deletions held: kubectl dns confirm {OWNER}/example-com, or kubectl dns keep {OWNER}/example-com"
-    ]
+    target = f"{OWNER}/example-com --kubeconfig={dns.kubeconfig}"
+    assert zone["notices"] == [f"2 deletions held: kubectl dns confirm {target}, or kubectl dns keep {target}"]
 
 
 def test_a_tenant_sees_full_names_without_reading_the_zone(dns: Program, kube: Kube) -> None:

@@ -72,7 +72,7 @@ def _draft_record(visit: Visit) -> RecordDraft:
     claim = submission.manifest(found, place, visit.namespace, "", own)
     try:
         neighbours.check_unclaimed(claim, own)
-    except CommandError:
+    except results.OvertakenError:
         return _draft_edit(visit, "/".join(place.zone))
     warnings = [*results.warnings(found.changes), *neighbours.excluding(claim, own)[:1]]
     return RecordDraft(claim, warnings, _spell_dry_run(visit, "create", visit.chosen_zone))
