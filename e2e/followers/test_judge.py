@@ -33,6 +33,7 @@ from kubectl_dns.console import snapshot
 from kubectl_dns.console.session import Session
 from kubectl_dns.explain.diagnosis import diagnose
 from kubectl_dns.explain.view import read_view
+from kubectl_dns.terminal.commands import repeat_connection
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from tests.kubectl_dns.calls import called
 
@@ -120,7 +121,7 @@ class Judge:
 
     def check_console(self, problems: list[Document]) -> None:
         """Expect the same list on the start page."""
-        with connect(self._flags) as cluster:
+        with connect(self._flags) as cluster, repeat_connection(self._flags, self.site.team):
             shown = snapshot.read(Session(cluster.path, "", "", self.site.team, only_home=True), None).problems
         self.expect([one.as_json() for one in shown] == problems, "the console", len(shown), len(problems))
 
