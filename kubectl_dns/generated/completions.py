@@ -105,6 +105,8 @@ create|--domain|text|The Zone's domain, if you cannot see the Zone.
 create|--provider|text|The Zone's provider, if you cannot see the Zone.
 create|--name|text|Name of the RecordSet. Default: derived from the record, such as www.example.com-a.
 create|--dry-run|none,client,server|Save nothing. client only builds the manifest; server also lets the cluster check it.
+create|--strict||Refuse a harmful change, such as a lost or broken SPF policy.
+create|--yes||Do not ask for confirmation of a harmful change.
 create|--wait||Wait until the record is live.
 create|--timeout|text|How long to wait, such as 90s or 3m.
 create|-o|yaml,json,name|Print the RecordSet.
@@ -124,9 +126,13 @@ create|-h||Show this message and exit.
 create|--help||Show this message and exit.
 set|0|name|
 set|*|text|
+set|--add||Keep the old values. Merges SPF policies, and creates a missing record.
+set|--remove||Remove only these values, or these senders from the SPF policy.
 set|--ttl|text|Seconds, or a time such as 1h. Default: the TTL stays.
 set|--zone|zone|The Zone, if several have the record.
 set|--dry-run|none,client,server|Save nothing. client only builds the manifest; server also lets the cluster check it.
+set|--strict||Refuse a harmful change, such as a lost or broken SPF policy.
+set|--yes||Do not ask for confirmation of a harmful change.
 set|--wait||Wait until the record is live.
 set|--timeout|text|How long to wait, such as 90s or 3m.
 set|-o|yaml,json,name|Print the RecordSet.
@@ -272,10 +278,10 @@ import|0|files|
 import|--zone|zone|The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. A name or domain is looked up in the cluster.
 import|--domain|text|The zone's domain, if FILE does not contain it.
 import|--owner|text|Put these names into another namespace, such as 'team-a=*.apps,www'; can be given several times.
-import|--format|bind,route53,gcloud,azure,octodns,terraform,dnsendpoint,manifests|The file's format. Default: detected from the content.
+import|--format|bind,route53,gcloud,azure,octodns,terraform,dnsendpoint,manifests,csv,tsv|The file's format. Default: detected from the content.
 import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136, google, azure, bridge or NAME/VERSION. Default: the one that FILE names, else a guess.
 import|--zone-id|text|The zone's id at its provider. Chooses a zone of a Terraform state, and is needed for aliases within a zone.
-import|--default-ttl|text|TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints.
+import|--default-ttl|text|TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints and tables.
 import|--octodns-target|text|The provider's name in octoDNS's configuration, for records with `included` or `excluded`.
 import|--include-root|files|Also allow included files below this folder. Default: only below the folder of FILE.
 import|--name-suffix|text|End each object's name with .WORD, such as 'private' for a second Zone of the same domain.
@@ -302,8 +308,8 @@ import|-h||Show this message and exit.
 import|--help||Show this message and exit.
 export|0|zone|
 export|--unmanaged||Add the records that no RecordSet owns. Not for manifests.
-export|-o|manifests,bind,octodns,json|Output format.
-export|--output|manifests,bind,octodns,json|Output format.
+export|-o|manifests,bind,octodns,json,csv,tsv|Output format.
+export|--output|manifests,bind,octodns,json,csv,tsv|Output format.
 export|-n|namespace|The namespace. Default: that of the kubeconfig context.
 export|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
 export|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.

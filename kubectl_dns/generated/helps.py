@@ -222,6 +222,10 @@ Options:
   --dry-run [none|client|server]  Save nothing. client only builds the
                                   manifest; server also lets the cluster check
                                   it.
+  --strict                        Refuse a harmful change, such as a lost or
+                                  broken SPF policy.
+  --yes                           Do not ask for confirmation of a harmful
+                                  change.
   --wait                          Wait until the record is live.
   --timeout TEXT                  How long to wait, such as 90s or 3m.
                                   [default: 5m]
@@ -249,17 +253,26 @@ Usage: kubectl dns set [OPTIONS] NAME TYPE [VALUE]...
   Change the values or the TTL of a record, such as: set www.example.com A
   192.0.2.20
 
-  The VALUEs replace all old values, and are written as for create. With --ttl
-  and no VALUE, only the TTL changes. NAME is a full DNS name or rset/OBJECT.
-  Exit status: 0 done, 1 no such record, refused or in conflict, 4 timed out.
+  The VALUEs are written as for create. Without --add or --remove, they
+  replace all old values. With --ttl and no VALUE, only the TTL changes. NAME
+  is a full DNS name or rset/OBJECT. Exit status: 0 done, 1 no such record,
+  refused or in conflict, 4 timed out.
 
 Options:
+  --add                           Keep the old values. Merges SPF policies,
+                                  and creates a missing record.
+  --remove                        Remove only these values, or these senders
+                                  from the SPF policy.
   --ttl TEXT                      Seconds, or a time such as 1h. Default: the
                                   TTL stays.
   --zone NAMESPACE/ZONE           The Zone, if several have the record.
   --dry-run [none|client|server]  Save nothing. client only builds the
                                   manifest; server also lets the cluster check
                                   it.
+  --strict                        Refuse a harmful change, such as a lost or
+                                  broken SPF policy.
+  --yes                           Do not ask for confirmation of a harmful
+                                  change.
   --wait                          Wait until the record is live.
   --timeout TEXT                  How long to wait, such as 90s or 3m.
                                   [default: 5m]
@@ -384,7 +397,7 @@ Usage: kubectl dns history [OPTIONS] [NAME]
   NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or
   NAMESPACE/OBJECT. Without NAME and --zone, it shows the namespace's Zones
   and RecordSets. If you may not read a Zone's history, it shows the Events of
-  your RecordSets, and your deletions that still wait.
+  your RecordSets, the last edit of each, and your deletions that still wait.
 
   Exit status: 0 shown, 1 nothing is known about NAME, 2 unknown.
 
@@ -423,7 +436,8 @@ Usage: kubectl dns undo [OPTIONS] [NAME]
   checked as `plan` does it.
 
   --since alone undoes the deletions of the namespace. If you may not read a
-  Zone's history, only your deletions that still wait can be undone.
+  Zone's history, you can undo your deletions that still wait, and the last
+  edit of each RecordSet.
 
   Exit status: 0 the manifests undo everything, 1 standard error lists further
   steps, refusals or doubts, 2 unknown.
@@ -552,6 +566,12 @@ Usage: kubectl dns import [OPTIONS] [FILE]
   set list` or `terraform show -json`, DNSEndpoints, RecordSets, or a result
   of `export`.
 
+  FILE can also be a table (CSV or TSV) whose header names the columns, such
+  as name, type, ttl and value. Its rows change the RecordSets that the
+  cluster has for them. A table of `export` always needs the cluster, and its
+  new rows adopt only with --adopt. Other tables need none with --zone
+  NAMESPACE/NAME and --domain.
+
   The RecordSets are checked by the provider's rules, without a cluster. A
   summary on standard error names what is guessed, changed or left out.
 
@@ -564,7 +584,7 @@ Options:
   --owner NAMESPACE=NAMES         Put these names into another namespace, such
                                   as 'team-a=*.apps,www'; can be given several
                                   times.
-  --format [bind|route53|gcloud|azure|octodns|terraform|dnsendpoint|manifests]
+  --format [bind|route53|gcloud|azure|octodns|terraform|dnsendpoint|manifests|csv|tsv]
                                   The file's format. Default: detected from
                                   the content.
   --provider PROVIDER             The Zone's provider: route53, cloudflare,
@@ -576,7 +596,7 @@ Options:
                                   aliases within a zone.
   --default-ttl SECONDS           TTL of records for which FILE has none.
                                   Default: 3600 for octoDNS, 300 for
-                                  DNSEndpoints.  [1<=x<=2147483647]
+                                  DNSEndpoints and tables.  [1<=x<=2147483647]
   --octodns-target NAME           The provider's name in octoDNS's
                                   configuration, for records with `included`
                                   or `excluded`.
@@ -626,10 +646,13 @@ Usage: kubectl dns export [OPTIONS] [NAMESPACE/]ZONE
   `import`. Standard error names these, all that are left out, and those that
   are not Live.
 
+  To change many records, export csv or tsv, edit the table, and `import` it.
+  A team that may not read the Zone gets the records of its namespace.
+
 Options:
   --unmanaged                     Add the records that no RecordSet owns. Not
                                   for manifests.
-  -o, --output [manifests|bind|octodns|json]
+  -o, --output [manifests|bind|octodns|json|csv|tsv]
                                   Output format.  [default: manifests]
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.

@@ -565,6 +565,25 @@ spec:
                 - cause
                 - needsPerson
                 type: object
+              lastEdit:
+                description: What the last edit replaced, for `kubectl dns undo`. Absent if dnsapi itself writes
+                  the spec.
+                properties:
+                  time:
+                    description: When core saw the edit.
+                    format: date-time
+                    type: string
+                  old:
+                    type: object
+                    description: The content that core had accepted before, as fields of the spec. Absent if it
+                      is unknown or too large.
+                    x-kubernetes-preserve-unknown-fields: true
+                  reverts:
+                    type: boolean
+                    description: True if the edit brought back what the edit before it had replaced.
+                required:
+                - time
+                type: object
             type: object
             default:
               observedGeneration: 0
