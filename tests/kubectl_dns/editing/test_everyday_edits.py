@@ -30,7 +30,7 @@ class Server(MemoryCluster):
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
         super().__init__(monkeypatch, PUBLIC, *(changed(one, metadata__resourceVersion="1") for one in objects))
-        self.rivals: list[Callable[[], object]] = []
+        self.rivals = list[Callable[[], object]]()
         self.warnings: tuple[str, ...] = ()
 
     def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401

@@ -58,7 +58,8 @@ def test_only_the_values_change_and_both_are_shown(monkeypatch: pytest.MonkeyPat
     assert done == Ended(
         0,
         "recordset.dns.appthrust.io/www changed\n  old: 192.0.2.1, TTL 60\n  new: 192.0.2.2, 192.0.2.3, TTL 60\n",
-        "To take it back: kubectl dns set rset/www A 192.0.2.1 --namespace team-a --context=prod '--token=<AS_BEFORE>'\n"
+        "To take it back: kubectl dns set rset/www A 192.0.2.1 --namespace team-a --context=prod "
+        "'--token=<AS_BEFORE>'\n"
         "www.example.com A in Zone dns/public is live.\n",
     )
     assert cluster.objects[KEY]["spec"] == before["spec"] | {"a": {"addresses": ["192.0.2.2", "192.0.2.3"]}}
