@@ -143,7 +143,7 @@ def test_a_preview_of_an_existing_record_is_an_edit(
     seen = start(cluster, flags=["--context=prod"]).post("preview", name=name, type="A", values="192.0.2.9", ttl=typed)
     manifest = yaml.safe_load(seen.manifest)
 
-    assert seen.table("Changes")[0][:2] == ["accepted", "update"]
+    assert seen.table("Changes")[0][:2] == ["accepted", "change"]
     assert manifest["metadata"] == {"namespace": "team-a", "name": "api", "labels": {"app": "shop"}}
     assert (manifest["spec"]["ttl"], manifest["spec"]["a"]["addresses"]) == (ttl, ["192.0.2.9"])
     assert manifest["spec"] == yaml.safe_load(seen.run().out)["spec"]

@@ -256,6 +256,14 @@ def test_a_pipeline_that_does_not_exist_is_named(name: str) -> None:
     assert (ended.status, "found no " in ended.err) == (2, True)
 
 
+def test_the_printed_removal_removes_the_markers(world: World) -> None:
+    world.switch()
+    world.markers |= OLD
+    words = migrate("status", "--context=prod").err.splitlines()[-1].split()
+
+    assert (words[-1], called(*words[2:], "--yes").status, world.markers["count"]) == ("--context=prod", 0, 0)
+
+
 def test_markers_are_removed_after_the_consequences_were_named(world: World) -> None:
     world.switch()
     world.markers |= OLD

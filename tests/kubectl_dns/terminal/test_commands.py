@@ -135,7 +135,14 @@ RUNNABLE = re.compile(
     rf"(^ *|: ){NAME}(?! may )|{NAME} ([a-z.]+ )?[-A-Z{{]|`{NAME} |^(kubectl|helm)$|kubectl (dns )?{{"
 )
 """A command that stands alone, follows a colon or has arguments. Elsewhere, a sentence only mentions its name."""
-NOT_BUILT: dict[str, tuple[str, ...]] = {}
+NOT_BUILT = {
+    "explain/explanation.py": "Create the RecordSet again",  # goes through complete_advice
+    "imports/manifests.py": "manifests without a namespace",  # names an option
+    "migration/reading/argo.py": "helm",  # a field
+    "migration/reading/search.py": "An ApplicationSet",  # Argo CD may run in another cluster
+    "scaffold/advice.py": "Give the chart",  # names an option
+    "undo/decision.py": "kubectl",  # a field manager
+}
 
 
 def list_texts(node: ast.AST) -> Iterator[str]:
