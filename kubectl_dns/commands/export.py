@@ -29,7 +29,8 @@ def command(connection: ConnectionOptions, zone: str, shape: str, *, unmanaged: 
     the records of its namespace.
     """
     if unmanaged and shape == "manifests":
-        message = f"--unmanaged needs -o bind, octodns or json. For manifests, run: {spell_dns('import', zone=zone)}"
+        importing = spell_dns("import", zone=zone, namespace=connection.namespace)
+        message = f"--unmanaged needs -o bind, octodns or json. For manifests, run: {importing}"
         raise click.UsageError(message)
     with connection.open() as cluster:
         key = _find_zone(cluster, zone, connection)

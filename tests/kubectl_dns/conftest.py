@@ -32,6 +32,6 @@ def _parse(line: str) -> None:
         command = command.get_command(click.Context(command), words.pop(0))
     assert command is not None, line
     try:
-        command.make_context("printed", words)
+        command.make_context("printed", words, **program.context_settings)  # click caches the first names of --help
     except click.ClickException as error:
         pytest.fail(f"{line}: {error.format_message()}")

@@ -13,6 +13,7 @@ from kubectl_dns.listings.filters import RecordFilter
 from kubectl_dns.objects import waiting
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.inventory import Inventory
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.states import State
 
 PROBLEMS = "Needs attention"
@@ -43,7 +44,9 @@ def start(visit: Visit) -> Page:
 def names(visit: Visit) -> Page:
     """List the records that match a search and the filters."""
     every, zone, namespace = visit.snapshot.records or (), visit.chosen_zone, visit.text("namespace")
-    state = visit.text("state")
+    state = visit.text("state").capitalize()
+    if state not in {"", PROBLEMS, *State}:
+        raise CommandError(f'"{visit.text("state")}" is not a state')
     chosen = RecordFilter(type=visit.text("type"), state="" if state == PROBLEMS else state, problems=state == PROBLEMS)
     readings = _readings(search := _URL.sub(r"\1", visit.text("q")), chosen)
     alternatives = [one.tests() for one in readings]
