@@ -197,8 +197,8 @@ def restore_content(holder: Document, content: Document, shown: str) -> Iterator
         plain["metadata"]["annotations"] = kept  # also requests such as move-to, which apply would remove
     complete = manifests.for_apply(holder, plain)
     managers = [one for one in manifests.server_side_managers(holder) if one != "kubectl"]
-    if tool := writers.warning(plain) or ", ".join(managers):
-        yield Note(Remark.MANAGED, f"{'/'.join(claims.key_of(holder))}: {tool}")
+    if (tool := writers.warning(plain)) or managers:
+        yield Note(Remark.MANAGED, f"{'/'.join(claims.key_of(holder))}: {tool or ', '.join(managers)}")
     if complete is None:
         yield Note(Step.PATCH, manifests.patch_command(holder, content))
     elif complete != plain:

@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.meta import JsonObject
-from tests.core_controller.zoneunit.objects import record_set
+from tests.core_controller.zoneunit.objects import provider, record_set
 from tests.core_controller.zoneunit.reading import WWW
 from tests.core_controller.zoneunit.world import World
 from tests.kubectl_dns.histories import a
@@ -37,6 +37,9 @@ async def edit(world: World, *specs: JsonObject) -> JsonObject | None:
     ],
 )
 async def test_the_content_that_was_accepted_before_is_kept(served: World, specs: list, expected: object) -> None:
+    schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+    served.put(provider({"recordSet": {"supportedTypes": ["A"], "schemas": {"adoption": schema}}}))
+    served.restart()
     served.put(record_set("www"))
 
     assert await edit(served, *specs) == expected

@@ -357,6 +357,7 @@ def notes(ended: Ended) -> set[Remark | Step]:
         Remark.UNDOES,
         Remark.RESTORED,
         Remark.PLANNED,
+        Remark.UNLABELLED,
     }
 
 
