@@ -10,7 +10,7 @@ import yaml
 from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.exported import ADDRESS, PROVIDERS, all_stored, auto, content, every_type, zone
+from tests.kubectl_dns.exported import ADDRESS, LIVE, PROVIDERS, all_stored, auto, content, every_type, zone
 from tests.kubectl_dns.imported import imported
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 from tests.kubectl_dns.teams import TeamCluster, grant
@@ -47,9 +47,9 @@ def test_an_unedited_table_changes_nothing(
     done = imported(tmp_path, called("export", "dns/z", "-o", shape).out, "--strict", "-nother")
 
     assert (done.status, done.changed, done.left) == (0, {}, {})
-    assert {new["metadata"]["name"]: new for new in done.manifests} == {
-        old["metadata"]["name"]: changed(old, status=None, metadata__generation=None) for old in before
-    }
+    assert {
+        new["metadata"]["name"]: changed(new, status__conditions=LIVE, metadata__generation=1) for new in done.manifests
+    } == {old["metadata"]["name"]: old for old in before}
 
 
 def test_a_spreadsheet_finds_no_formula_and_no_number_in_texts(monkeypatch: pytest.MonkeyPatch) -> None:
