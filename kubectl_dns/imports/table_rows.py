@@ -137,7 +137,7 @@ def _read_text(cell: str, empty: Found) -> Found:
 def _read_type(cell: str) -> str:
     word = cell.upper().removesuffix(" RECORD")
     if not re.fullmatch(r"[A-Z][\w -]*", word):
-        raise ValueError(f"`{cell[:80]}` is not a record type")
+        raise ValueError(f"`{cell[:80]}` is not a record type" if cell else "it is empty")
     return ALIAS if word == "ANAME" else word
 
 
