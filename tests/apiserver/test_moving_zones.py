@@ -60,3 +60,11 @@ def test_a_zone_file_is_taken_by_the_api_server(kube: Kube) -> None:
 
     assert len(written) == len(SAME)
     assert all(kube.apply(manifest, dry_run=True) for manifest in written)
+
+
+def test_the_plan_of_an_unedited_table_has_no_change(dns: Program) -> None:
+    imported = dns("import", "-", f"--zone={KEY}", "--strict", given=dns("export", KEY, "--output=csv").out)
+    plan = dns("plan", "--filename=-", "--exit-code", given=imported.out)
+
+    assert (imported.status, plan.status) == (0, 0), imported.err + plan.out
+    assert f"{len(KEPT)} unchanged." in plan.err

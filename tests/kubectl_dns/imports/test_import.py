@@ -299,6 +299,7 @@ def test_all_that_was_read_is_written_or_named(tmp_path: Path, capsys: pytest.Ca
         "  left out  example.com  NS  the provider manages it",
         "  left out  old.shop.example.com  HINFO  HINFO records are not supported",
         "  left out  api.shop.example.com  A  this provider does not allow it beside the CNAME record set of its name",
+        "  warning   example.com  TXT  spec.txt.values[0]: an SPF policy must begin with v=spf1 and a space",
         "Next: kubectl dns plan --filename FILE",
         "Then: kubectl apply --filename FILE",
         "The RecordSets adopt existing records. If the provider does not have them, import with --no-adopt.",
