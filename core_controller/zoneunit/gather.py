@@ -10,6 +10,7 @@ from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME
 from core_controller.zoneunit.delegations import parent_claims, parent_zones, same_domain, twins_of
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import VisibleZone
+from core_controller.zoneunit.pacing.limits import AT_ONCE
 from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values, is_ds, placed_values
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
@@ -92,6 +93,8 @@ class CoreGatherer:
         ending = (zone is not None and zone.metadata.deleting) or (unit is not None and unit.metadata.deleting)
         view = VisibleZone(zone, self._caches) if zone is not None else None
         groups = await asyncio.gather(*(self._group(entries, key, name, view, contract) for name in sorted(names)))
+        if len(groups) > AT_ONCE:  # the sources edit by age, so a failover then writes one ledger object after another
+            groups.sort(key=_list_creation_times)
         unwritable = self._caches.unwritable
         twins = twins_of(self._caches, zone, unit)
         leaves = key.name in twins.zones and twins.is_leaving(twins.zones[key.name])
@@ -298,6 +301,10 @@ def _with_originals(group: NameGroup, leader: LedgerEntries) -> NameGroup:
     published = ((one.item.key, one.item.type) for one in leader.of_name(group.name) if one.item and one.is_marked)
     originals = (*published, *((key, claim.spec.type) for claim in claims if (key := claim.original_key)))
     return replace(group, claims=tuple(replace(facts, originals=originals) for facts in group.claims))
+
+
+def _list_creation_times(group: NameGroup) -> list[datetime]:
+    return sorted(filter(None, (facts.claim.metadata.creation_timestamp for facts in group.claims)))
 
 
 def _following(facts: ClaimFacts, view: VisibleZone) -> Visibility:

@@ -35,8 +35,8 @@ class _Series:
     """The RecordSets of one namespace. Times are monotonic seconds."""
 
     latest: deque[float] = field(default_factory=lambda: deque(maxlen=AT_ONCE))
-    waiting: dict[ObjectKey, tuple[float, set[str]]] = field(default_factory=dict)
-    """For each waiting ZoneUnit, oldest first: when its wait began, and the collected DNS names."""
+    waiting: dict[ObjectKey, tuple[float, dict[str, None]]] = field(default_factory=dict)
+    """For each waiting ZoneUnit, oldest first: when its wait began, and the collected DNS names in their order."""
     shared_at: float = -inf
     """When one ZoneUnit's names were last passed on while other ZoneUnits kept waiting."""
     count: int = 0
@@ -65,8 +65,8 @@ class Collector:
         if series.count < after or not self.has_many(namespace):
             self._mark(unit, (name,))
         else:
-            _, names = series.waiting.setdefault(unit, (now, set()))
-            names.add(name)
+            _, names = series.waiting.setdefault(unit, (now, {}))
+            names[name] = None
         series.latest.append(now)
         series.count += 1
 
@@ -85,7 +85,7 @@ class Collector:
         for place, (unit, (since, names)) in enumerate(list(series.waiting.items())):
             if (place == 0 and is_due) or ended or self._is_over(since, LONGEST_COLLECTING):
                 del series.waiting[unit]
-                self._mark(unit, sorted(names))
+                self._mark(unit, list(names))
                 series.shared_at = self._clock.monotonic() if series.waiting else -inf
         if ended and self._is_over(series.latest[-1], COLLECTING_WINDOW):
             del self._series[key.name]

@@ -21,6 +21,7 @@ from core_controller.zoneunit.pacing.limits import (
     SHARED_TURN,
     TURN,
 )
+from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
@@ -301,3 +302,17 @@ async def test_a_flood_enters_the_ledger_together_after_its_finalizers(earlier: 
     world.clock.jump(COLLECTING_END)
     await world.settle()
     assert [item.name for item in world.unit(ZONE).spec.record_sets] == ["www"]
+
+
+async def test_a_bulk_fills_the_ledger_objects_by_age() -> None:
+    world = World(LedgerLimits(inline=25))
+    world.put(*platform(), zone())
+    await world.settle()
+    names = [f"r{99 - second}" for second in range(60)]
+
+    world.put(*(record_set(name, created=f"2026-01-01T00:00:{second:02}Z") for second, name in enumerate(names)))
+    await world.settle()
+    world.clock.jump(COLLECTING_END)
+    await world.settle()
+
+    assert {item.name for item in world.unit(ZONE).spec.record_sets} == set(names[:25])
