@@ -20,6 +20,7 @@ from kubectl_dns.objects.zone_contents import ZoneContents, read_contents
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.reasons import Reason
 
 
 @click.command("import")
@@ -119,6 +120,8 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
         found, options["record_sets"], namespace = contents.zone, contents.record_sets, namespace or contents.team
         if table.is_export and click.get_current_context().get_parameter_source("adopt") is ParameterSource.DEFAULT:
             options["adopt"] = False
+        elif not options["adopt"]:
+            options["record_sets"] = list(map(_drop_failed_adoption, contents.record_sets))
     elif is_offline:
         return run(zone=zone, provider=provider, namespace=namespace, **options)
     else:
@@ -138,6 +141,13 @@ def _read_unmanaged(text: str, connection: ConnectionOptions) -> tuple[Document,
         zone = cluster.get("zones", key[1], key[0])
         owned = claims.records(claims.widest(cluster, "recordsets", key[0])[0], {})
         return zone, unmanaged.read(zone, inventory.read(cluster, zone).without(owned))
+
+
+def _drop_failed_adoption(claim: Document) -> Document:
+    """Let --no-adopt mend the result of an earlier import that found nothing to adopt."""
+    if claims.record(claim, {}).summary.reason != Reason.EXTERNAL_RESOURCE_NOT_FOUND:
+        return claim
+    return claim | {"spec": {name: value for name, value in claim["spec"].items() if name != "adoption"}}
 
 
 def _read_contents(text: str, connection: ConnectionOptions, *, protect: bool) -> ZoneContents:

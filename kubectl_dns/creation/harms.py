@@ -11,7 +11,7 @@ from libdnsapi.api._domains import APEX, is_subdomain
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.dns import _spf
-from libdnsapi.dns._mail_texts import read_kind
+from libdnsapi.dns._mail_texts import DMARC, read_kind
 from libdnsapi.dns._wildcards import find_ended_wildcard, host_of
 from libdnsapi.dns.advice import content_advice
 from libdnsapi.dns.policy_texts import SINGLE
@@ -42,6 +42,8 @@ def find_lost_texts(before: Document, after: Document, *, are_named: bool) -> It
             continue
         elif kind == _spf.VERSION and (senders := spf.list_missing(successors[kind], text)):
             yield f"the new SPF policy lacks {' '.join(senders)}.{advice}"
+        elif kind == DMARC and "rua=" in text and "rua=" not in successors[kind]:
+            yield "the new DMARC policy lacks rua=, so its reports end."
         elif kind not in SINGLE and not renews_code:
             yield f'this removes the text "{text}".{advice}'
 

@@ -6,6 +6,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.creation import harms, neighbours, placement, progress, results, submission
 from kubectl_dns.imports.found import Found
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.dns.advice import name_advice
@@ -33,6 +34,8 @@ def create_record(
         return ExitCode.DONE
     if options.shape in {None, "name"}:
         results.show(claim, options.shape, "created")
+    if has_edit:
+        output.say(f"To delete the whole record: {progress.spell_deletion(claim)}")
     claim = progress.follow(cluster, claim, found.name, options, is_new=True, has_edit=has_edit)
     if options.shape in {"json", "yaml"}:
         results.show(claim, options.shape, "created")

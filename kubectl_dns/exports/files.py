@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from kubectl_dns.exports.manifests import zone_id
+from kubectl_dns.exports.selection import spell_version
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
@@ -55,6 +56,8 @@ class Entry:
 
     record: ClaimedRecord
     spec: Document
+    version: str = ""
+    """The name and generation of its RecordSet, if it has one."""
 
     @property
     def content(self) -> Document:
@@ -131,6 +134,8 @@ class Written:
 def entries(found: Sequence[Document], domain: str) -> list[Entry]:
     """Return RecordSets sorted by name from the right, as zones are read."""
     specs = {claims.key_of(one): claims.movable(one) for one in found}
+    versions = {claims.key_of(claim): spell_version(claim) for claim in found}
     return [
-        Entry(one, specs[one.owner]) for one in claims.records(found, {claims.zone_of(one): domain for one in found})
+        Entry(one, specs[one.owner], versions[one.owner])
+        for one in claims.records(found, {claims.zone_of(one): domain for one in found})
     ]

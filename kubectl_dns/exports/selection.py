@@ -56,3 +56,8 @@ def explain_uneditable(claim: Document) -> str:
 def explain_missing_row(claim: Document) -> str:
     """Return why an exported table lacks a RecordSet, or ""."""
     return unpublished(claim) or explain_uneditable(claim)
+
+
+def spell_version(claim: Document) -> str:
+    """Return the cell by which an import knows whether a RecordSet has changed since the export."""
+    return f"{claim['metadata']['name']} ({claim['metadata'].get('generation', 1)})"

@@ -47,7 +47,7 @@ def _make_rows(entry: Entry) -> Iterator[dict[str, str]]:
         "type": record.type,
         "ttl": str(ttl or ""),
         "namespace": f"'{record.owner[0]}" if record.owner[0][:1].isdigit() else record.owner[0],
-        "recordset": record.owner[1],
+        "recordset": entry.version,
         "set identifier": _spell_text(record.set_identifier),
         "options": json.dumps(options) if options else "",
     }

@@ -1,8 +1,10 @@
 """Reads a table of records. Rows whose RecordSet exists change its content, and keep all else of it."""
 
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Container, Iterator, Sequence
 from dataclasses import replace
 
+from kubectl_dns.creation import harms
 from kubectl_dns.editing import writers
 from kubectl_dns.exports import selection
 from kubectl_dns.exports.manifests import as_written
@@ -33,11 +35,21 @@ def read(text: str, header: TableHeader, options: ReadOptions) -> Read:
         raise CommandError(str(error), *error.hints) from error
     rows = [TableRow(header, line, cells, options.domain) for line, cells in table.rows.items()]
     names, sets = {row.read_name() for row in rows}, dict[Key, list[Found]]()
+    versions = defaultdict[Key, set[str]](set)
     for row in rows:
         record = row.read_record(names)
         sets.setdefault(record.key, []).append(record)
-    stored = _index_record_sets(options)
-    found = [_join_rows(records, stored.pop(key, None), options) for key, records in sets.items()]
+        versions[record.key].update(filter(None, [row.cells["recordset"]]))
+    stored, found = _index_record_sets(options), list[Found]()
+    existing = {claim["metadata"]["name"] for claim in options.record_sets}
+    for key, records in sets.items():
+        claim = stored.pop(key, None)
+        joined = _join_rows(records, claim, options)
+        if claim is None:
+            joined = _note_deletion(joined, versions[key], existing)
+        elif not joined.left:
+            joined = _edit_record_set(joined, claim, versions[key])
+        found.append(joined)
     return Read(
         "table",
         found,
@@ -85,16 +97,30 @@ def _join_rows(records: Sequence[Found], claim: Document | None, given: ReadOpti
     elif ttl is None and found.body and "ttl" not in options:
         ttl = old.get("ttl") or given.default_ttl
         found = replace(found, ttl=ttl) if ttl else found.changed(f"it gets the TTL {DEFAULT_TTL}", ttl=DEFAULT_TTL)
-    return _edit_record_set(found, claim) if claim and not found.left else found
+    return found
 
 
-def _edit_record_set(found: Found, claim: Document) -> Found:
+def _note_deletion(found: Found, versions: Collection[str], existing: Container[str]) -> Found:
+    """Warn of rows whose RecordSet is gone. A row that was copied for a new name still names an existing one."""
+    if any(version.split()[0] not in existing for version in versions):
+        return found.reduced("its RecordSet no longer exists; remove its rows, or empty their cell `recordset`")
+    return found
+
+
+def _edit_record_set(found: Found, claim: Document, versions: Collection[str]) -> Found:
+    """Return an edit of a stored RecordSet. `versions` are the rows' cells `recordset`, if an export wrote them."""
     old, field = claim["spec"], body_field(found.type)
     new = old | {"ttl": found.ttl, field: found.body, "options": found.options}
     if differences.action(old, new) == "none":
         found = replace(found, body=old.get(field), options=old.get("options"))
+    elif versions and selection.spell_version(claim) not in versions:
+        return replace(found, left="it has changed since the export; export again, or empty its cells `recordset`")
     elif warning := writers.warning(claim):
         found = found.changed(warning)
+    for loss in harms.find_lost_texts(old, new, are_named=bool(versions)):
+        found = found.reduced(loss)
+    if not (versions or found.losses) and (replaced := differences.values(old, new).removed):
+        found = found.changed(f"it replaces {', '.join(replaced)}")
     if removed := [path for path, _, value in differences.fields(old, new) if value is None]:
         found = found.changed(f"it loses {', '.join(removed)}; an apply removes only what an earlier apply has set")
     return replace(found, manifest=as_written(claim), is_stored=True, left=selection.explain_uneditable(claim))

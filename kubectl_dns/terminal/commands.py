@@ -21,7 +21,7 @@ _HELM_FLAGS = {
     "--as": "--kube-as-user",
     "--as-group": "--kube-as-group",
 }
-_COMMAND = re.compile(r"kubectl (?:dns|annotate|apply|delete)\b")
+_COMMAND = re.compile(r"kubectl (?:dns\b|annotate |apply -|delete )")
 
 
 @dataclass(slots=True)

@@ -13,6 +13,7 @@ from libdnsapi.dns import _spf
 DMARC, DKIM = "v=dmarc1", "v=dkim1"
 _PASTED = {
     r"(\S+\s+){0,2}(IN\s+(\d+\s+)?TXT\s|TXT\s+[\"(v])": "this is a whole line of a zone file; write only its text",
+    r"[a-z ]{1,20}:\s+\"?v=(spf|dmarc|dkim)1": "this has a label before the policy; write only the text from v= on",
     r"['`].*['`]$|[\u2018-\u201f\u00ab]|\(\s*\"": "the quotes are published too; values are written without quotes",
     r'("?[vkp]=[^"]*|[^"]*)(?<!=)"\s*"': "the quotes between its parts are published too; join the parts without them",
     r"v[=:-]spf(\s|1[^\s\d;])|(v[:-]|=)?spf1\s|(include|ip[46]):\S": "an SPF policy must begin with v=spf1 and a space",

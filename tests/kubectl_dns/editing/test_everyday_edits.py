@@ -268,3 +268,17 @@ def test_an_import_warns_of_a_broken_text_and_passes_strict(tmp_path: Path) -> N
     done = called("import", file, "--zone=dns/z", "--domain=example.com", "--strict")
 
     assert (done.status, "not a valid SPF term" in done.err) == (0, True)
+
+
+def test_a_new_dmarc_policy_warns_if_it_ends_the_reports(monkeypatch: pytest.MonkeyPatch) -> None:
+    Server(monkeypatch, with_texts("v=DMARC1; p=none; rua=mailto:d@example.com", name="_dmarc"))
+
+    done = run("set", "_dmarc.example.com", "TXT", "v=DMARC1; p=reject", "--strict")
+
+    assert (done.status, "lacks rua=" in done.err) == (1, True)
+
+
+def test_the_way_back_from_a_first_value_deletes_the_record(monkeypatch: pytest.MonkeyPatch) -> None:
+    Server(monkeypatch)
+
+    assert "whole record: kubectl delete recordset www.example.com-txt" in run("set", WWW, "TXT", "a", "--add").err

@@ -108,3 +108,50 @@ def test_a_team_exports_its_own_records(shape: str, grants: int, monkeypatch: py
     assert "only the records of namespace team-a" in done.err
     if shape == "manifests":
         assert yaml.safe_load(done.out)["spec"] == claim("www")["spec"]
+
+
+@pytest.mark.parametrize(
+    ("row", "status", "said"),
+    [("a,TXT,vendor=1", 1, "removes the SPF policy"), ("a,A,192.0.2.1", 0, "it replaces 192.0.2.2")],
+)
+def test_another_table_names_the_values_that_it_lacks(
+    row: str, status: int, said: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    specs = [content("a", "TXT", ["v=spf1 mx -all"]), content("a", "A", ADDRESS)]
+    MemoryCluster(monkeypatch, zone("route53"), *all_stored("route53", specs))
+
+    done = imported(tmp_path, f"host,type,value\n{row}", "-ndns", "--strict")
+
+    assert (done.status, said in done.said) == (status, True)
+
+
+@pytest.mark.parametrize(
+    ("now", "written", "said"),
+    [
+        ([claim("www", address="192.0.2.9", metadata__generation=2)], 0, "has changed since"),
+        ([], 1, "no longer exists"),
+    ],
+)
+def test_an_old_export_reverts_nothing_in_silence(
+    now: list[dict], written: int, said: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    TeamCluster(monkeypatch, grant(), claim("www"))
+    table = called("export", "example.com", "-nteam-a", "-ocsv").out
+    TeamCluster(monkeypatch, grant(), *now)
+
+    done, forced = (imported(tmp_path, text, *TEAM, "--strict") for text in (table, table.replace("www (1)", "")))
+
+    assert (done.status, len(done.manifests), said in done.said) == (1, written, True)
+    assert (forced.status, forced.specs["www", "A"]["a"]) == (0, {"addresses": ["192.0.2.1"]})
+
+
+@pytest.mark.parametrize(("reason", "stays"), [("ExternalResourceNotFound", False), ("ProviderChangePending", True)])
+def test_no_adopt_ends_only_an_adoption_that_found_nothing(
+    reason: str, stays: bool, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    conditions = [LIVE[0], LIVE[1] | {"status": "False", "reason": reason}]
+    TeamCluster(monkeypatch, grant(), claim("www", spec__adoption={"enabled": True}, status__conditions=conditions))
+
+    done = imported(tmp_path, "name,type,value\nwww,A,192.0.2.1", *TEAM, "--no-adopt")
+
+    assert ("adoption" in done.manifests[0]["spec"]) is stays

@@ -30,6 +30,7 @@ TEN = " ".join(f"include:s{number}.example.net" for number in range(10))
         ("a", "include:a.example ~all", "must begin"),
         ("_dmarc", "v=spf1 -all", "not at this name"),
         ("a", '@ 3600 IN TXT "v=spf1 mx -all"', "zone file"),
+        ("a", "TXT record: v=spf1 a ~all", "a label"),
         ("a", "'verify=abc'", "quotes are published"),
         ("a", "\u201cverify=abc\u201d", "quotes are published"),
         ("a", '( "one" "two" )', "quotes are published"),
