@@ -170,7 +170,7 @@ async def test_the_notes_of_a_preview_go_at_the_switch(world: World) -> None:
 
 def show(world: World, *rows: Row) -> None:
     reports, found = {("dns", "example-com"): {"count": 2}}, pipeline(world)
-    report.show(Comparison(PipelineRef("", "main"), found, {}, reports, with_causes(rows, [], found)), ())
+    report.show(Comparison(PipelineRef("", "main"), found, {}, reports, with_causes(rows, [], found)))
 
 
 async def test_after_the_switch_a_name_requested_in_vain_comes_before_the_removal_of_markers(
