@@ -2,9 +2,12 @@
 """`kubectl dns` with real controllers, for the owner of a Zone and for a tenant who may read one namespace only."""
 
 import json
+import re
+import shlex
 import subprocess
 import sys
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import yaml
@@ -246,3 +249,29 @@ def test_a_team_sees_what_it_may_use_until_the_rule_goes(
     zone["spec"]["allowedRecordSets"] = []
     cluster.apply(zone)
     eventually(patterns, lambda found: not found, what="the end of the grant")
+
+
+def run_printed(done: subprocess.CompletedProcess[str], verb: str) -> None:
+    """Run the command of kubectl that a tenant was offered."""
+    (line,) = re.findall(rf"kubectl {verb} .*--as={TENANT}$", done.stderr, re.MULTILINE)
+    subprocess.run(shlex.split(line), check=True, timeout=WITHIN)  # noqa: S603 — kubectl
+
+
+def test_a_team_adopts_a_policy_as_advised_and_two_members_add_to_it_at_once(
+    cluster: Cluster, zone: Document, team: str, domain: str
+) -> None:
+    name, tenant = f"mail.{domain}", (f"--as={TENANT}", f"--namespace={team}", "--wait")
+    policy = RecordDocument(name=f"{name}.", type="TXT", ttl=300, values=('"v=spf1 mx -all"',))
+    cluster.emulator.edit(RecordEdits(hosted_zone_id=cluster.hosted_zone_id(zone), put=(policy,)))
+    place = (f"--zone={manifests.PLATFORM}/{team}", f"--domain={domain}", "--provider=route53", "--name=mail")
+
+    refused = dns("create", name, "TXT", "v=spf1 mx -all", *place, *tenant)
+    run_printed(refused, "patch")
+    cluster.programmed(claim(zone, team, "mail"))
+    with ThreadPoolExecutor() as pool:
+        added = list(pool.map(lambda text: dns("set", name, "TXT", text, "--add", *tenant), ("v=spf1 a", "code=1")))
+
+    assert [done.returncode for done in added] == [0, 0], added
+    assert set(cluster.records(zone)[policy.name, "TXT"].values) == {'"v=spf1 mx a -all"', '"code=1"'}
+    run_printed(refused, "delete")
+    assert cluster.records(zone) == {}
