@@ -92,6 +92,7 @@ nav:
       - Quotas: reference/quotas.md
       - DNSSEC: reference/dnssec.md
       - Followers: reference/followers.md
+      - Active and passive clusters: reference/active-passive.md
       - Rules of a restore: reference/restore.md
       - Limits: reference/limits.md
       - A busy API server: reference/busy-api-server.md
