@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/part-of: argocd
 data:
   resource.customizations.health.dns.appthrust.io_Zone: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Programmed" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -51,7 +51,7 @@ data:
     end
     return health
   resource.customizations.health.dns.appthrust.io_RecordSet: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Programmed" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -92,7 +92,7 @@ data:
     end
     return health
   resource.customizations.health.dns.appthrust.io_ZoneClass: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -133,7 +133,7 @@ data:
     end
     return health
   resource.customizations.health.route53.dns.appthrust.io_Route53Identity: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -174,7 +174,7 @@ data:
     end
     return health
   resource.customizations.health.cloudflare.dns.appthrust.io_CloudflareIdentity: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -215,7 +215,7 @@ data:
     end
     return health
   resource.customizations.health.rfc2136.dns.appthrust.io_Rfc2136Identity: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -256,7 +256,7 @@ data:
     end
     return health
   resource.customizations.health.google.dns.appthrust.io_GoogleIdentity: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -297,7 +297,7 @@ data:
     end
     return health
   resource.customizations.health.azure.dns.appthrust.io_AzureIdentity: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -338,7 +338,7 @@ data:
     end
     return health
   resource.customizations.health.bridge.dns.appthrust.io_BridgeIdentity: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -379,7 +379,7 @@ data:
     end
     return health
   resource.customizations.health.externaldns.k8s.io_DNSProvider: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -420,7 +420,7 @@ data:
     end
     return health
   resource.customizations.health.externaldns.k8s.io_ClusterDNSProvider: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then

@@ -45,6 +45,10 @@ class WaitCause(StrEnum):
     LEDGER_SPACE = "LedgerSpace"
     SMALLER_BATCH = "SmallerBatch"
     ROOM = "Room"
+    ROLE = "Role"
+    PASSIVE_EQUAL = "PassiveEqual"
+    PASSIVE_DIFFERING = "PassiveDiffering"
+    PASSIVE_MISSING = "PassiveMissing"
     CONTROLLER = "Controller"
     HANDOVER = "Handover"
     DELETION_POLICY = "DeletionPolicy"
@@ -185,6 +189,26 @@ WAITS: Mapping[WaitCause, WaitText] = {
         Reason.PROVIDER_INVALID_REQUEST,
         "This change waits because the zone is full. It is sent when there is room. The Zone's owner can have records "
         "deleted, or the provider's quota raised.",
+        needs_person=True,
+    ),
+    WaitCause.ROLE: WaitText(
+        _DEFERRED,
+        "The change waits until it is clear which cluster is active; see the Zone's status.",
+        needs_person=True,
+    ),
+    WaitCause.PASSIVE_EQUAL: WaitText(
+        Reason.PASSIVE,
+        "This cluster is passive. At the last read, the provider had an equal record. {}",
+        needs_person=True,
+    ),
+    WaitCause.PASSIVE_DIFFERING: WaitText(
+        Reason.PASSIVE,
+        "This cluster is passive. At the last read, the provider's answer differed. {}",
+        needs_person=True,
+    ),
+    WaitCause.PASSIVE_MISSING: WaitText(
+        Reason.PASSIVE,
+        "This cluster is passive. At the last read, the provider had no such record. {}",
         needs_person=True,
     ),
     WaitCause.DELETION_DELAY: WaitText(

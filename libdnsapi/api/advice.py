@@ -203,6 +203,10 @@ ADVICE: dict[Reason, Advice] = {
         "A preview: the provider does not have this record. It would be created.",
         "Check that the name should be published before you end the preview.",
     ),
+    _R.PASSIVE: Advice(
+        "This cluster is passive: it only compares the record with the provider, and does not publish it.",
+        "Make changes in the active cluster too. To switch clusters, the Zone's owner runs `kubectl dns activate`.",
+    ),
     _R.PROVIDER_CONFLICT: Advice(
         (
             "The provider has a record or zone with this name that dnsapi does not own, or a member of the group that "
@@ -282,6 +286,7 @@ ACTORS: dict[Reason, str] = {
     _R.EXTERNAL_RESOURCE_MISMATCH: AUTHOR,
     _R.EXTERNAL_RESOURCE_NOT_MARKED: AUTHOR,
     **dict.fromkeys(PREVIEW_REASONS, AUTHOR),
+    _R.PASSIVE: AUTHOR,
     _R.PROVIDER_CONFLICT: AUTHOR,
     _R.PROVIDER_ACCESS_DENIED: CLASS_OWNER,
     _R.PROVIDER_INVALID_REQUEST: AUTHOR,

@@ -59,6 +59,7 @@ class Reason(StrEnum):
     WOULD_CORRECT = "WouldCorrect"
     WOULD_OVERWRITE = "WouldOverwrite"
     WOULD_CREATE = "WouldCreate"
+    PASSIVE = "Passive"
 
     INVALID_REGION = "InvalidRegion"
     INVALID_CREDENTIAL_SOURCE = "InvalidCredentialSource"
@@ -161,7 +162,7 @@ RECORD_SET_REASONS: ReasonTable = {
     },
     ConditionType.PROGRAMMED: {
         _TRUE: frozenset({_R.PROGRAMMED}),
-        _FALSE: _RECORD_SET_FAILURES | PREVIEW_REASONS | {_R.EXTERNAL_RESOURCE_NOT_MARKED},
+        _FALSE: _RECORD_SET_FAILURES | PREVIEW_REASONS | {_R.EXTERNAL_RESOURCE_NOT_MARKED, _R.PASSIVE},
         _UNKNOWN: _PROVIDER_UNKNOWN | {_R.PROVIDER_CHANGE_DEFERRED},
     },
 }

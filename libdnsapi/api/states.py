@@ -49,6 +49,7 @@ _FALSE_REASONS: Mapping[str, State] = {
     Reason.PROVIDER_UNAVAILABLE: State.PENDING,
     Reason.RECONCILE_ERROR: State.PENDING,
     Reason.PROVIDER_CHANGE_DEFERRED: State.HELD,
+    Reason.PASSIVE: State.HELD,
     **dict.fromkeys(sorted(PREVIEW_REASONS), State.HELD),
     Reason.EXTERNAL_RESOURCE_NOT_MARKED: State.CONFLICT,
     Reason.RECORD_SET_CONFLICT: State.CONFLICT,

@@ -7,6 +7,7 @@ says.
 All names are canonical: lower case, no final dot, `*` for the wildcard label.
 """
 
+import sys
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -458,6 +459,14 @@ class Service(Protocol):
         for record_set in (each for page in pages for each in page.record_sets):
             found[record_set.key.name] = (*found.get(record_set.key.name, ()), record_set)
         return found
+
+    async def read_txt(self, zone_id: str, name: str, priority: Priority) -> tuple[RecordSet, ...]:
+        """Return the TXT record sets of one name. With `spec.activePassive`, the engine asks before each write.
+
+        Override it if `look_up` needs several calls for one name of a large zone.
+        """
+        found = await self.look_up(zone_id, [name], sys.maxsize, lambda: True, priority)
+        return tuple(record_set for record_set in found[name] if record_set.key.type == "TXT")
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         """Apply a batch with the strongest guard that the provider has. Return the id of the change.

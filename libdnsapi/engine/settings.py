@@ -5,6 +5,7 @@ from typing import Annotated, ClassVar
 
 from pydantic import AfterValidator, Field
 
+from libdnsapi.api._roles import CLUSTER_NAME
 from libdnsapi.api.names import VERSION
 from libdnsapi.engine._history.limits import MAX_AGE, MAX_BYTES, HistorySettings
 from libdnsapi.engine.identity.snapshot import CheckIntervals
@@ -66,6 +67,8 @@ class EngineSettings(RuntimeSettings):
     log_record_values: bool = False
     """Log the old and new values of each record that is written. Readers of the log then see the zones' contents."""
 
+    cluster_name: str = Field("", pattern=f"^{CLUSTER_NAME}$")
+    """This cluster's name for people, in Zones with spec.activePassive. It is published in a TXT record."""
     secret_namespaces: Names = ()
     """Namespaces from which Secrets with credentials are read. The controller needs the right to read them."""
     credential_check_interval: Duration = Field(timedelta(minutes=10), ge=timedelta(seconds=10))
@@ -106,4 +109,5 @@ class EngineSettings(RuntimeSettings):
             retry_limit=self.retry_max,
             max_delete_count=self.max_delete_count,
             max_delete_percent=self.max_delete_percent,
+            cluster_name=self.cluster_name,
         )

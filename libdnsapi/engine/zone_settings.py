@@ -62,3 +62,5 @@ class ZoneUnitSettings:
 
     It is enough for more than 15,000 record sets.
     """
+    cluster_name: str = field(default="", kw_only=True)
+    """What an active cluster calls itself, for people."""

@@ -368,6 +368,26 @@ spec:
                 required:
                 - name
                 type: object
+              activePassive:
+                description: If present, other clusters have this Zone too, and only the active one publishes its
+                  records.
+                properties:
+                  group:
+                    description: A name for these clusters. The TXT record _dnsapi-active-GROUP says which of them
+                      is active.
+                    maxLength: 48
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                  ownNames:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: An RE2 expression for whole record names, relative to the zone. A passive cluster
+                      publishes these too.
+                required:
+                - group
+                type: object
             required:
             - domainName
             - zoneClassRef
@@ -914,6 +934,41 @@ spec:
                 description: How many record sets at the provider no RecordSet owns. Absent until the whole zone
                   was read.
                 format: int64
+              activePassive:
+                description: Present with spec.activePassive, once the role was read from the provider.
+                properties:
+                  role:
+                    description: Active, Passive, or Unknown. With Unknown nothing is written, and the condition
+                      Programmed says why.
+                    maxLength: 16
+                    type: string
+                  active:
+                    maxLength: 64
+                    type: string
+                    description: The active cluster's name, or else its ledger's hash. Absent if the record names
+                      none.
+                  equal:
+                    minimum: 0
+                    type: integer
+                    description: 'In a passive cluster: how many of its record sets the provider has as declared.'
+                    format: int64
+                  differing:
+                    minimum: 0
+                    type: integer
+                    description: 'In a passive cluster: for how many the provider has something else.'
+                    format: int64
+                  missing:
+                    minimum: 0
+                    type: integer
+                    description: 'In a passive cluster: how many the provider lacks.'
+                    format: int64
+                  token:
+                    maxLength: 64
+                    type: string
+                    description: In the annotation confirm-adoptions, it makes this cluster active. It works once.
+                required:
+                - role
+                type: object
             type: object
             default:
               observedGeneration: 0

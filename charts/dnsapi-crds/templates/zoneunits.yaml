@@ -183,6 +183,25 @@ spec:
                     type: array
                     description: 'For core: the names of the Zones that serve together, the leader first. A follower
                       stays until it has left.'
+                  activePassive:
+                    description: The Zone's spec.activePassive.
+                    properties:
+                      group:
+                        description: A name for these clusters. The TXT record _dnsapi-active-GROUP says which of
+                          them is active.
+                        maxLength: 48
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                        type: string
+                      ownNames:
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                        description: An RE2 expression for whole record names, relative to the zone. A passive cluster
+                          publishes these too.
+                    required:
+                    - group
+                    type: object
                 required:
                 - ref
                 - domainName
@@ -1219,6 +1238,42 @@ spec:
                         maxLength: 1024
                         type: string
                         description: Why the apex NS cannot be changed.
+                    type: object
+                  activePassive:
+                    description: This ledger's role; core copies it to the Zone.
+                    properties:
+                      role:
+                        description: Active, Passive, or Unknown. With Unknown nothing is written, and the condition
+                          Programmed says why.
+                        maxLength: 16
+                        type: string
+                      active:
+                        maxLength: 64
+                        type: string
+                        description: The active cluster's name, or else its ledger's hash. Absent if the record
+                          names none.
+                      equal:
+                        minimum: 0
+                        type: integer
+                        description: 'In a passive cluster: how many of its record sets the provider has as declared.'
+                        format: int64
+                      differing:
+                        minimum: 0
+                        type: integer
+                        description: 'In a passive cluster: for how many the provider has something else.'
+                        format: int64
+                      missing:
+                        minimum: 0
+                        type: integer
+                        description: 'In a passive cluster: how many the provider lacks.'
+                        format: int64
+                      token:
+                        maxLength: 64
+                        type: string
+                        description: In the annotation confirm-adoptions, it makes this cluster active. It works
+                          once.
+                    required:
+                    - role
                     type: object
                 type: object
               recordSets:

@@ -6,6 +6,7 @@ from pydantic import ConfigDict, Field
 
 from libdnsapi.api._references import immutable_reference
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._active_passive import ActivePassive, ActivePassiveStatus
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._dnssec import DNSSEC, DNSSECStatus
 from libdnsapi.api.dns._following import Following, Follows
@@ -108,6 +109,8 @@ class ZoneSpec(WireModel):
     """If present, even empty, status.dnssec reports the zone's signing. Removing it never stops signing."""
     follows: Follows | None = None
     """If present, this Zone gets a copy of each record that another Zone has published. It needs protection."""
+    active_passive: ActivePassive | None = None
+    """If present, other clusters have this Zone too, and only the active one publishes its records."""
 
 
 class ZoneStatus(WireModel):
@@ -145,6 +148,8 @@ class ZoneStatus(WireModel):
     """Present with spec.follows, and until Leaving is over."""
     unmanaged_record_sets: int | None = Field(default=None, ge=0)
     """How many record sets at the provider no RecordSet owns. Absent until the whole zone was read."""
+    active_passive: ActivePassiveStatus | None = None
+    """Present with spec.activePassive, once the role was read from the provider."""
 
 
 class Zone(KubernetesObject):

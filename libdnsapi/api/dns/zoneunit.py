@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._active_passive import ActivePassive, ActivePassiveStatus
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._dnssec import DNSSEC, SigningReport
@@ -53,6 +54,8 @@ class ZoneTarget(WireModel):
     """The name servers of the Zones that serve together with this one. They belong into the apex NS."""
     serving_zones: tuple[ServerName, ...] | None = Field(default=None, max_length=MAX_SERVERS)
     """For core: the names of the Zones that serve together, the leader first. A follower stays until it has left."""
+    active_passive: ActivePassive | None = None
+    """The Zone's spec.activePassive."""
 
     @property
     def is_compared(self) -> bool:
@@ -222,6 +225,8 @@ class ZoneTargetStatus(WireModel):
     """How many record sets no item owns, once the whole zone was read; core copies it to the Zone."""
     apex_servers: ApexServers | None = None
     """Present since spec.zone.additionalNameServers was first set, or a leader or follower lost a name server."""
+    active_passive: ActivePassiveStatus | None = None
+    """This ledger's role; core copies it to the Zone."""
 
 
 class RecordSetItemStatus(WireModel):

@@ -18,7 +18,7 @@ from libdnsapi.engine._zone.model.outcomes import claims_programmed
 from libdnsapi.engine._zone.model.problems import RESTORE_UNFINISHED, Problem, problems
 from libdnsapi.engine._zone.model.restless import is_served, matching, summaries
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine._zone.model.work import paused, previewed
+from libdnsapi.engine._zone.model.work import is_paused_by_owner, previewed
 from libdnsapi.engine.adapter import Dialect, RecordSet
 
 ELEMENTS = (1, 3, 10, 30, 100, 300, 1000)
@@ -82,7 +82,7 @@ class ZoneMetrics:
         refused = {item.key for item in matching(snapshot.restless, _is_rejected)}
         self.isolated.labels(zone).set(len(refused | (snapshot.items.keys() & (observation.rejections or {}).keys())))
         self.held.labels(zone).set(plan.status.state.deletion_guard.held_since is not None)
-        self.paused.labels(zone).set(paused(snapshot) and not previewed(snapshot))
+        self.paused.labels(zone).set(is_paused_by_owner(snapshot) and not previewed(snapshot))
         self.programmed.labels(zone).set(plan.status.aggregate.status == ConditionStatus.TRUE)
         self._note_signing(zone, snapshot, plan)
         self.drift.labels(zone)  # start at 0: otherwise Prometheus does not see the first drift as an increase

@@ -277,7 +277,8 @@ def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:
     """Return the data that decides which zone is observed, and with which identity."""
     metadata, adoption = snapshot.unit.metadata, snapshot.unit.spec.zone.adoption
     scope = in_scope(snapshot), snapshot.allows_adoption, confirmations(snapshot), _waits_for_core(snapshot)
-    return metadata.uid, metadata.deleting, scope, snapshot.state, adoption, circumstances_of(snapshot)
+    group = snapshot.group and (snapshot.group, snapshot.zone_generation)
+    return metadata.uid, metadata.deleting, scope, group, snapshot.state, adoption, circumstances_of(snapshot)
 
 
 def _wait(wake_at: datetime | None, now: datetime) -> timedelta | None:

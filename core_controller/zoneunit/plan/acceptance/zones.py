@@ -65,6 +65,7 @@ def zone_target(snapshot: UnitSnapshot, zone: Zone) -> ZoneTarget:
         zone_class_ref=FullRef(namespace=class_key.namespace, name=class_key.name),
         adoption=adoption if isinstance(adoption, dict) else None,
         protection=zone.spec.protection,
+        active_passive=zone.spec.active_passive,
         dnssec=allowed_signing(snapshot, zone),
         followed=bool(snapshot.followers) or None,
         follows=zone.spec.follows is not None or None,

@@ -93,6 +93,7 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
             "handled_reconcile_request": target.handled_reconcile_request if target is not None else None,
             "child_zones": target.child_zones if target is not None else None,
             "following": following(snapshot, zone),
+            "active_passive": target.active_passive if target is not None else None,
             "unmanaged_record_sets": target.unmanaged_record_sets if target is not None else None,
             "markers": target.markers if target is not None else None,
         }

@@ -6,6 +6,7 @@ from contextlib import nullcontext
 from dataclasses import replace
 
 from libdnsapi.engine._history.recorder import HistoryRecorder
+from libdnsapi.engine._zone.apply.active_record import change_active_record, confirm_role
 from libdnsapi.engine._zone.apply.inuse import UseKeeper
 from libdnsapi.engine._zone.apply.live_checks import LiveChecks
 from libdnsapi.engine._zone.apply.notices import ClaimEvents, ProgressLimit, outside_bulks
@@ -15,6 +16,7 @@ from libdnsapi.engine._zone.apply.writes import LedgerWriter
 from libdnsapi.engine._zone.apply.zone_calls import change_apex, change_network, create_zone, delete_zone
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import (
+    ChangeActiveRecord,
     ChangeApex,
     ChangeNetwork,
     ChangeTags,
@@ -188,7 +190,7 @@ class Applier:
         for action in sorted(plan.actions, key=lambda action: isinstance(action, ChangeNetwork | ChangeApex)):
             if isinstance(action, Release):
                 await self._release(snapshot)
-            elif service is not None:
+            elif service is not None and await self._may_perform(action, snapshot, memory, service):
                 state, more = await self._perform(action, snapshot, state, memory, service)
                 notices.extend(more)
         return state, notices
@@ -213,7 +215,20 @@ class Applier:
             if ledger_object.deleting and ledger_object.held and empty and ledger_object.key != snapshot.unit.key:
                 await self._writer.release_slice(ledger_object.key)
 
-    async def _perform(
+    async def _may_perform(
+        self, action: ProviderCall, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service
+    ) -> bool:
+        """Return False if another cluster may have become active. A submission asks before each of its calls."""
+        if isinstance(action, CreateProviderZone | SubmitChanges):
+            return True
+        try:
+            return await confirm_role(memory, service, self._clock, snapshot.settings)
+        except ServiceError as error:
+            memory.content.active_record.doubt()
+            memory.backoffs.reading.note(error, self._clock.now(), snapshot.settings)
+            return False
+
+    async def _perform(  # noqa: PLR0911 — one for each kind of call
         self, action: ProviderCall, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
     ) -> tuple[UnitState, list[Notice]]:
         match action:
@@ -225,6 +240,9 @@ class Applier:
                 return await change_network(action, snapshot, state, memory, service), []
             case ChangeApex():
                 return await change_apex(action, replace(snapshot, now=self._clock.now()), state, memory, service)
+            case ChangeActiveRecord():
+                await change_active_record(action, snapshot, memory, service)
+                return state, []
             case SubmitChanges():
                 return await self._submit(action, snapshot, state, memory, service)
             case DeleteProviderZone():

@@ -88,6 +88,9 @@ async def _send(call: SigningCall, service: Service) -> str:
     signed = call.wanted is not False
     if not signed and call.has_tags and ZoneSight(tags=await service.tags(call.zone_id)).is_shared:
         raise ServiceError(Failure.INVALID_REQUEST, "Several clusters share the zone now", advice="it stays signed")
+    name, content = call.active_record
+    if name and await service.read_txt(call.zone_id, name, Priority.USER) != content:
+        raise ServiceError(Failure.UNAVAILABLE, "Another cluster may have become active")
     if call.only_withdraws:
         await service.withdraw_ds(call.zone_id)
         return ""

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.apply.active_record import confirm_role
 from libdnsapi.engine._zone.apply.rejections import after_put_backs, note_offence
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import Notice, SubmitChanges
@@ -178,6 +179,8 @@ class Submission:
         """Send one batch. Return True if the submission can continue."""
         try:
             batch = await self._as_read(without_orphans(batch), service)
+            if batch and not await confirm_role(self.memory, service, self.clock, self.settings):
+                return False
         except ServiceError as error:
             return self._failed((), error, queue)
         if not batch:

@@ -22,6 +22,7 @@ from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.item_versions import item_versions, unchanged_items
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine._zone.model.ledger import NOTHING_SEEN, LedgerReader, item_facts, merge, read_object, unit_state
+from libdnsapi.engine._zone.model.passive_items import apply_role
 from libdnsapi.engine._zone.model.restless import is_leaving, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
@@ -61,9 +62,10 @@ class Gatherer:
     async def gather(self, unit: ZoneUnit, memory: ZoneMemory, now: datetime) -> ZoneSnapshot:
         """Return the unit as the caches show it. Raises UndecodableError if a ledger object does not fit its model."""
         require_whole_ledger(self._stores.slices, unit.key)
+        state = memory.ledger_cache.state_of(unit.metadata.resource_version, lambda: unit_state(unit))
+        memory.note_role(state.find_role(unit.metadata.uid))
         objects = await self._objects(unit, memory, now)
         items, restless = merge(objects.values())
-        state = memory.ledger_cache.state_of(unit.metadata.resource_version, lambda: unit_state(unit))
         zone_class = self._stores.classes.get(unit.spec.zone.zone_class_ref.key)
         parameters = await self._read_parameters(zone_class)
         zone = self._stores.zones.digest(unit.spec.zone.ref.key)
@@ -224,6 +226,9 @@ def _facts(
     versions = item_versions(model, raw, domain)
     unchanged = unchanged_items(known[1], versions) if known is not None else {}
     facts = read_object(model, domain, reader, memory.content.records or NOTHING_SEEN, memory.uid, unchanged=unchanged)
+    if (role := memory.ledger_cache.role) is not None:
+        items = (item if item.key in unchanged else apply_role(item, role, domain) for item in facts.items)
+        facts = replace(facts, items=tuple(items))
     facts = replace(facts, item_versions=versions)
     memory.note_edits(facts, reader.dialect)
     memory.ledger_cache.object_read(version, facts, now)

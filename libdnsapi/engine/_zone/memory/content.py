@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from libdnsapi.engine._zone.memory.active_record import ActiveRecordMemory
 from libdnsapi.engine._zone.memory.apex import ApexMemory
 from libdnsapi.engine._zone.memory.dirty_names import Attention
 from libdnsapi.engine._zone.memory.listing import RecordListing
@@ -62,6 +63,7 @@ class ZoneContent:
     known_doubts: frozenset[str] = field(default=frozenset(), kw_only=True)
     """The names that were doubtful at the last decision about records."""
     apex: ApexMemory = field(default_factory=ApexMemory, kw_only=True)
+    active_record: ActiveRecordMemory = field(default_factory=ActiveRecordMemory, kw_only=True)
     unowned: Unowned | None = field(default=None, kw_only=True)
     """What no item owned at the last decision about records."""
     is_followed: bool = field(default=False, kw_only=True)

@@ -8,6 +8,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.memory.copy_requests import CopyRequests
 from libdnsapi.engine._zone.memory.member_edits import MemberEdits
 from libdnsapi.engine._zone.model.items import LedgerObject
+from libdnsapi.engine._zone.model.roles import StoredRole
 from libdnsapi.engine._zone.model.state import UnitState
 
 
@@ -36,6 +37,8 @@ class LedgerCache:
     """Whether the Zone allowed adoption at the last decision."""
     ended_delays: dict[ObjectKey, object] = field(default_factory=dict)
     """The items whose names were read again because their deletion delay had ended."""
+    role: StoredRole | None = None
+    """The role with which `objects` were parsed."""
 
     def newly_ended(self, ended: dict[ObjectKey, object]) -> list[ObjectKey]:
         """Store the ledger items whose deletion delay has ended. Return those that are new or have a new cause."""
@@ -91,3 +94,7 @@ class LedgerCache:
     def note_permission(self, *, allows_adoption: bool) -> None:
         """Store whether the Zone allows adoption."""
         self.allows_adoption = allows_adoption
+
+    def note_role(self, role: StoredRole | None) -> None:
+        """Forget the objects that were parsed with another role."""
+        self.role, self.objects = role, {}

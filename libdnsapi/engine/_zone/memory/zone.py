@@ -7,6 +7,7 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
+from libdnsapi.api._roles import Role
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.memory.attempts import Attempts
 from libdnsapi.engine._zone.memory.backoffs import Backoffs
@@ -21,6 +22,7 @@ from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import LedgerObject
 from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
+from libdnsapi.engine._zone.model.roles import StoredRole
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine.adapter import Dialect, ProviderZone
@@ -56,6 +58,14 @@ class ZoneMemory:
         known = self.ledger_cache.objects.get(facts.key)
         if known is not None and known[1].generation != facts.generation and dialect.traits.tags_zones:
             self.attempts.note_edits(known[1], facts, self.content.records or {}, dialect)
+
+    def note_role(self, role: StoredRole | None) -> None:
+        """Parse and decide about all items again if the stored role has changed."""
+        if role != (old := self.ledger_cache.role):
+            self.ledger_cache.note_role(role)
+            self.content.attention.forget()
+            if old is not None and role is not None and role.role is Role.PASSIVE and role.since != old.since:
+                self.comparison.make_due()
 
     def state_stored(self, state: UnitState, items: Container[ObjectKey]) -> None:
         """Forget the changes and record sets that are no longer in the ledger, and the markers that are gone."""
@@ -253,6 +263,7 @@ class ZoneMemory:
             networks=self.content.networks.sight(),
             compared_at=self.comparison.compared_at,
             questions=self.content.questions,
+            active_record=self.content.active_record.sight(now),
             room=self.attempts.room,
             just_read=self.content.just_read,
         )
@@ -268,6 +279,7 @@ class ZoneMemory:
             return now
         times = [
             self.comparison.refresh_at,
+            self.content.active_record.read_at,
             self.polling.ask_at,
             self.content.rereads.due_at,
             *self.polling.decided_at.values(),

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Literal
 
+from libdnsapi.api.dns._active_passive import ActivePassiveStatus
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import SigningReport
@@ -46,6 +47,14 @@ class ChangeApex:
     zone_id: str
     before: RecordSet
     after: RecordSet
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeActiveRecord:
+    """Create, replace or delete the record that names the active ledger."""
+
+    before: tuple[RecordSet, ...]
+    after: tuple[RecordSet, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +104,15 @@ class Release:
     """Remove our finalizers from the ledger: from the slices first, from the ZoneUnit last."""
 
 
-ProviderCall = CreateProviderZone | ChangeTags | ChangeNetwork | ChangeApex | SubmitChanges | DeleteProviderZone
+ProviderCall = (
+    CreateProviderZone
+    | ChangeTags
+    | ChangeNetwork
+    | ChangeApex
+    | ChangeActiveRecord
+    | SubmitChanges
+    | DeleteProviderZone
+)
 Action = ProviderCall | Release
 
 
@@ -138,6 +155,8 @@ class ZoneOutcome:
     apex: ApexServers | None = field(default=None, kw_only=True)
     answers: ZoneAnswers | None = field(default=None, kw_only=True)
     unmanaged: UnmanagedRecords | None = field(default=None, kw_only=True)
+    role: ActivePassiveStatus | None = field(default=None, kw_only=True)
+    """None removes it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -192,6 +211,8 @@ class Plan:
     read_again: ReadAgain = ReadAgain()
     signing: SigningCall | None = field(default=None, kw_only=True)
     """A call to make once the status is stored. No record waits for it."""
+    settles_role: bool = field(default=False, kw_only=True)
+    """True if the stored role may be wrong, so that nothing else is decided."""
 
     @property
     def writes_outside(self) -> bool:

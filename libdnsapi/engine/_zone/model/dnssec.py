@@ -121,3 +121,5 @@ class SigningCall:
     only_withdraws: bool = field(default=False, compare=False)
     """True: the zone stays signed, and the provider asks the registrar to remove the DS."""
     has_tags: bool = field(default=False, compare=False)
+    active_record: tuple[str, object] = field(default=("", None), compare=False)
+    """The name and content of the record that names the active ledger. A switch needs it to be unchanged."""

@@ -147,6 +147,8 @@ class Item:
     """True if the record set's former owner has moved it to this item."""
     preview: bool = field(default=False, kw_only=True)
     """True if the item is only compared with the provider."""
+    passive: bool = field(default=False, kw_only=True)
+    """True if the item is a preview only because of the ledger's role."""
     allowed: bool = True
     leaving: bool = False
     revoked: bool = field(default=False, kw_only=True)
@@ -244,7 +246,7 @@ class Item:
         accepted, programmed = facts.accepted, facts.programmed
         if accepted is None or programmed is None or len(self.places) != 1 or self.restored or self.returned:
             return False
-        return programmed.status == accepted.status == _TRUE and not self.is_edited
+        return programmed.status == accepted.status == _TRUE and not self.is_edited and not self.passive
 
     @property
     def is_edited(self) -> bool:

@@ -100,6 +100,16 @@ class ApexSight:
 
 
 @dataclass(frozen=True, slots=True)
+class ActiveRecordSight:
+    """What is known about the record that names the active ledger. `found` is None until it is read."""
+
+    found: tuple[RecordSet, ...] | None = None
+    failure: RetryAfter | None = None
+    is_awaited: bool = False
+    """True while our last write may still appear."""
+
+
+@dataclass(frozen=True, slots=True)
 class Observation:
     """What is known about the provider. `records` has all types by name. It is None before the first complete list.
 
@@ -159,3 +169,4 @@ class Observation:
     """The names whose warnings may have changed with the records of other names."""
     apex: ApexSight = field(default=ApexSight(), kw_only=True)
     room: Room | None = field(default=None, kw_only=True)
+    active_record: ActiveRecordSight = field(default=ActiveRecordSight(), kw_only=True)

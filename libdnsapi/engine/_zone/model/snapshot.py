@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from libdnsapi.api._certificates import REMOVE_TOKENS_ANNOTATION
+from libdnsapi.api._roles import Role
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.annotations import is_true, listed_uids
@@ -16,6 +17,7 @@ from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, CONFIRM_ADOPTIONS_ANN
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine._zone.model.restless import ItemTest, matching
+from libdnsapi.engine._zone.model.roles import StoredRole, name_active_record
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
 from libdnsapi.engine.adapter import Dialect, ZonePolicy
@@ -153,3 +155,24 @@ class ZoneSnapshot:
     def reconcile_request(self) -> str:
         """The value of the annotation with which the owner asks for a new comparison."""
         return self.unit.metadata.annotations.get(RECONCILE_REQUEST_ANNOTATION, "")
+
+    @property
+    def role(self) -> StoredRole | None:
+        """The stored role among clusters that replace each other."""
+        return self.state.find_role(self.unit.metadata.uid)
+
+    @property
+    def is_passive(self) -> bool:
+        """True if the ledger leaves the zone and its common records to another cluster."""
+        return (role := self.role) is not None and role.role is Role.PASSIVE
+
+    @property
+    def group(self) -> str:
+        """The group of `spec.activePassive`, or "". It outlasts that field until the ledger has left the group."""
+        source = self.unit.spec.zone.active_passive or self.role
+        return source.group if source else ""
+
+    @property
+    def active_record_name(self) -> str:
+        """The name of the TXT record that names the group's active ledger, or ""."""
+        return self.group and name_active_record(self.group, self.unit.spec.zone.domain_name)

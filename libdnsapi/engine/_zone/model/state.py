@@ -17,6 +17,7 @@ from pydantic import Field, ValidationError, ValidationInfo, field_validator, mo
 
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
+from libdnsapi.engine._zone.model.roles import StoredRole, hash_ledger
 from libdnsapi.ledger._zone_size import SizeHistory
 
 ACCOUNT_FORM = "1:"
@@ -293,6 +294,7 @@ class UnitState(WireModel):
     """The last restore for which the confirmations of deletions were dropped."""
     added_servers: tuple[str, ...] = ()
     """The name servers that we have added to the apex NS, or are about to. Only these are ever removed."""
+    role: StoredRole | None = None
 
     @classmethod
     def parse(cls, stored: JsonObject | None) -> Self:
@@ -317,6 +319,10 @@ class UnitState(WireModel):
         if self.pending_zone_change is not None:
             stored["pendingHostedZoneChange"] = self.pending_zone_change.model_dump(mode="json", by_alias=True)
         return stored
+
+    def find_role(self, uid: str) -> StoredRole | None:
+        """Return the stored role, unless it came with the backup of another ZoneUnit than this."""
+        return self.role if self.role is not None and self.role.ledger == hash_ledger(uid) else None
 
     def with_changes(self, changes: tuple[PendingChange, ...]) -> Self:
         """Return a copy of the state with these pending changes of record sets."""

@@ -57,6 +57,16 @@ class ZoneWork:
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:
+    """Return True if nothing is written, by the owner's wish or because it is unclear which cluster is active."""
+    return is_paused_by_owner(snapshot) or has_unclear_role(snapshot)
+
+
+def has_unclear_role(snapshot: ZoneSnapshot) -> bool:
+    """Return True if the record that names the active ledger does not support the stored role."""
+    return snapshot.role is not None and snapshot.role.is_unclear
+
+
+def is_paused_by_owner(snapshot: ZoneSnapshot) -> bool:
     """Return True if the owner has paused the zone, or it is previewed or being restored: nothing is written."""
     is_asked = snapshot.unit.metadata.annotations.get(api_names.PAUSED_ANNOTATION) == "true"
     return is_asked or previewed(snapshot) or is_in_review(snapshot.unit)
@@ -84,6 +94,11 @@ def is_shared(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
         return True
     policy = snapshot.parameters
     return sight.is_shared or (isinstance(policy, ZonePolicy) and is_true(policy.tags.get(api_names.SHARED_TAG)))
+
+
+def is_used_by_others(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
+    """Return True if other clusters may need the zone, so that it outlasts its Zone."""
+    return is_shared(snapshot, sight) or snapshot.is_passive or has_unclear_role(snapshot)
 
 
 def is_protected(snapshot: ZoneSnapshot) -> bool:

@@ -2,6 +2,7 @@
 
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.roles import SECOND_COMPARISON
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import circumstances_of
 from libdnsapi.engine._zone.observe.stale_reads import (
@@ -42,9 +43,18 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     content.note_followed(is_followed=bool(snapshot.unit.spec.zone.followed))
     if snapshot.unit.spec.zone.followed and content.unowned is None and not snapshot.unit.metadata.deleting:
         memory.comparison.make_due()  # an old list could let a follower serve although it lacks a record
+    _follow_role(snapshot, memory, circumstances)
     ended = memory.ledger_cache.newly_ended(ended_delays(snapshot))
     memory.attempts.retry((key for key in ended if snapshot.items[key].returned), snapshot.items)
     # Also while the provider cannot be read: old data must not refuse a new item.
     if memory.content.records is not None:
         memory.content.names_in_doubt(doubtful_claims(snapshot, memory.content.records))
         memory.content.names_in_doubt({snapshot.items[key].name for key in ended})
+
+
+def _follow_role(snapshot: ZoneSnapshot, memory: ZoneMemory, circumstances: object) -> None:
+    compared_at, role = memory.comparison.compared_at, snapshot.role
+    if role is not None and compared_at is not None and compared_at < role.since + SECOND_COMPARISON <= snapshot.now:
+        memory.comparison.make_due()
+    # A new generation may be the Zone's deletion, and core then relies on the role.
+    memory.content.active_record.follow(snapshot.active_record_name, (snapshot.zone_generation, circumstances))

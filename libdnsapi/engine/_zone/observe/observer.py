@@ -79,6 +79,7 @@ class Observer:
             await see_sharing(snapshot, memory, service)
             await self._read_content(snapshot, memory, service)
             memory.polling.round_ended(snapshot.now, memory.content.doubtful)
+            await _see_active_record(snapshot, memory, service)
             await see_networks(snapshot, memory, service)
             await see_apex(snapshot, memory, service)
             if snapshot.unit.spec.zone.is_compared:
@@ -132,6 +133,7 @@ class Observer:
         if memory.comparison.listing is not None and memory.comparison.listing.complete:
             share(snapshot.items.values(), memory.comparison.listing.found)
             memory.take_list(memory.comparison.listing, snapshot.now)
+            memory.content.active_record.doubt()  # or the new cluster's records would be reported as drift
             memory.comparison.schedule(snapshot, self._random)
 
 
@@ -164,6 +166,20 @@ def _unless_deferred(memory: ZoneMemory) -> Iterator[None]:
         if caller.has_failed or (memory.content.records is None and caller.line == FIRST_READ):
             raise
         memory.content.note_budget(deferred=True)
+
+
+async def _see_active_record(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+    """Read the record that names the active ledger if the plan needs it, and regularly when no other read waits."""
+    content, known = memory.content, memory.content.active_record
+    if not known.name:
+        return
+    if known.found is None:
+        with current_caller().insisting(), current_caller().step(Priority.USER):
+            known.note_read(await service.read_txt(memory.zone_id, known.name, Priority.USER), snapshot.now)
+    elif known.read_at and known.read_at <= snapshot.now and not (content.deferred or content.doubtful):
+        priority = Priority.USER if known.awaited_until else Priority.DRIFT
+        with _unless_deferred(memory), current_caller().step(priority):
+            known.note_read(await service.read_txt(memory.zone_id, known.name, priority), snapshot.now)
 
 
 async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, priority: Priority) -> None:

@@ -37,16 +37,17 @@ def waiting_adoptions(snapshot: ZoneSnapshot, records: Records) -> set[str]:
     return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
 
 
-def confirmations(snapshot: ZoneSnapshot) -> tuple[frozenset[str], bool] | None:
+def confirmations(snapshot: ZoneSnapshot) -> tuple[frozenset[str], bool, bool] | None:
     """Return the confirmed takeovers, and whether they must wait. After a pause, the records are read once more."""
-    return (snapshot.confirmed_adoptions, paused(snapshot)) if snapshot.confirmed_adoptions else None
+    tokens = snapshot.confirmed_adoptions
+    return (tokens, paused(snapshot), snapshot.is_passive) if tokens else None
 
 
 def unowned_names(snapshot: ZoneSnapshot, records: Records, index: MarkerIndex) -> set[str]:
     """Return the names to read again before a confirmation counts: those of items that may use it, and markers."""
     names: set[str] = set()
     for item in snapshot.restless.values():
-        observed = same_set(item, records.get(item.name, ()))
+        observed = None if item.passive else same_set(item, records.get(item.name, ()))
         if observed is not None and (item.facts.mark is None or item.restored or item.facts.adoptable):
             names.update([item.name], possible_markers(item, observed, index, snapshot.dialect))
     return names

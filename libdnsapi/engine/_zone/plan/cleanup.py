@@ -11,7 +11,14 @@ from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine._zone.model.actions import DeleteProviderZone, Notice, Plan, Release, ZoneOutcome
+from libdnsapi.engine._zone.model.actions import (
+    ChangeActiveRecord,
+    DeleteProviderZone,
+    Notice,
+    Plan,
+    Release,
+    ZoneOutcome,
+)
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
@@ -19,7 +26,7 @@ from libdnsapi.engine._zone.model.state import ZONE_CHANGE, named
 from libdnsapi.engine._zone.model.work import (
     ZoneWork,
     is_protected,
-    is_shared,
+    is_used_by_others,
     pause_message,
     paused,
     zone_condition,
@@ -40,6 +47,7 @@ from libdnsapi.engine._zone.plan.zone.provider_zone import (
     TakeZone,
     zone_step,
 )
+from libdnsapi.engine._zone.plan.zone.roles import can_write_record, plan_role, report_role_problem
 from libdnsapi.engine._zone.plan.zone_records import work_on_records
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 
@@ -65,7 +73,7 @@ def deletes_zones(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> boo
     """Return True if the class deletes zones together with their Zones, and this zone is not known to be shared."""
     parameters = snapshot.parameters
     deletes = isinstance(parameters, ZonePolicy) and parameters.deletes and not snapshot.kind_removed
-    return deletes and not is_shared(snapshot, sight or ZoneSight())
+    return deletes and not is_used_by_others(snapshot, sight or ZoneSight())
 
 
 def deletes_now(snapshot: ZoneSnapshot, observation: Observation) -> bool:
@@ -102,7 +110,7 @@ def retains_everything(snapshot: ZoneSnapshot) -> bool:
 def _removes_servers(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> bool:
     """Return True if added name servers must go first. Nothing would keep their records equal afterwards."""
     return bool(snapshot.state.added_servers) and not (
-        snapshot.kind_removed or is_shared(snapshot, sight or ZoneSight())
+        snapshot.kind_removed or is_used_by_others(snapshot, sight or ZoneSight())
     )
 
 
@@ -126,7 +134,8 @@ def _towards_end(snapshot: ZoneSnapshot, observation: Observation, acceptance: A
             message = f"Deletion waits until it is known whether a {snapshot.dialect.words.zone} was created."
             return _waiting(snapshot, observation, acceptance, work, message)
         case Managed(zone=zone):
-            return _clean_zone(snapshot, observation, acceptance, work, zone)
+            first = plan_role(snapshot, observation, acceptance, work, ends=True)
+            return first or _clean_zone(snapshot, observation, acceptance, work, zone)
         case Refused() as refused if snapshot.state.zone_id and (not refused.vanished or _awaits_deletions(snapshot)):
             return _beyond_reach(snapshot, observation, acceptance, work, refused)
         case _:
@@ -191,7 +200,7 @@ def _clean_zone(
         message = f"Deletion waits until the added name servers have left the apex NS.{problem}"
         return _waiting(snapshot, observation, acceptance, work, message)
     if not deletes:
-        shared = is_shared(snapshot, observation.zone)
+        shared = is_used_by_others(snapshot, observation.zone)
         return _release(snapshot, observation, acceptance, work, _retained(snapshot, shared=shared))
     return _delete_zone(snapshot, observation, acceptance, work, zone)
 
@@ -209,6 +218,11 @@ def _delete_zone(
         if must_unsign(snapshot, observation):
             message = "Deletion waits until signing has stopped; see status.dnssec."
             return _waiting(snapshot, observation, acceptance, work, message)
+        if found := observation.active_record.found:
+            if can_write_record(snapshot, observation):
+                work.actions.append(ChangeActiveRecord(found, ()))
+            programmed = report_role_problem(snapshot, observation)
+            return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
         work.actions.append(DeleteProviderZone(zone.id))
     if work.actions and _was_refused(snapshot):
         return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work)
@@ -290,6 +304,8 @@ def _deleted(snapshot: ZoneSnapshot) -> Notice:
 
 def _retained(snapshot: ZoneSnapshot, *, shared: bool = False) -> Notice:
     why = f", because the tag {SHARED_TAG} says that other clusters use it" if shared else ""
+    if shared and snapshot.group:
+        why = ", because another cluster may use it"
     note = f"{_named(snapshot, snapshot.state.zone_id)} of {snapshot.unit.spec.zone.domain_name} was retained{why}."
     return zone_notice(snapshot, "ExternalResourceRetained", note, snapshot.dialect.words.zone_action("Retain"))
 

@@ -14,10 +14,10 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import ZONE_CHANGE, PendingZoneChange, named
 from libdnsapi.engine._zone.model.work import (
     ZoneWork,
+    is_paused_by_owner,
     is_protected,
     override_live,
     pause_message,
-    paused,
     zone_condition,
     zone_notice,
 )
@@ -51,6 +51,7 @@ from libdnsapi.engine._zone.plan.zone.provider_zone import (
     Write,
     zone_step,
 )
+from libdnsapi.engine._zone.plan.zone.roles import plan_role, report_role_problem
 from libdnsapi.engine._zone.plan.zone.tags import work_on_tags
 from libdnsapi.engine._zone.plan.zone_records import work_on_records
 from libdnsapi.engine.adapter import NetworkAction, ProviderZone
@@ -85,7 +86,8 @@ def _with_zone(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acc
     accepted = zone_fact(snapshot, acceptance.accepted)
     match zone_step(snapshot, observation.zone):
         case Managed(zone=zone):
-            return _in_zone(snapshot, observation, acceptance, work, zone)
+            first = plan_role(snapshot, observation, acceptance, work)
+            return first or _in_zone(snapshot, observation, acceptance, work, zone)
         case Refused() as refused:
             return _refused(snapshot, observation, accepted, work, refused)
         case GetZone() | ListZones():
@@ -117,7 +119,7 @@ def _towards_zone(
 ) -> Plan:
     """Plan the next step to get a zone. Record sets wait until the zone exists."""
     creates = not isinstance(write, TakeZone) and bool(write.reference)
-    if observation.writing is not None or (paused(snapshot) and creates):
+    if observation.writing is not None or (is_paused_by_owner(snapshot) and creates):
         return _held_up(snapshot, observation, accepted, work)
     work.items.update(unmanaged.unread(snapshot, None))
     match write:
@@ -184,7 +186,8 @@ def _in_zone(
         work.state = work.state.model_copy(update={"account": own_account(snapshot)})
     if work.state.private != zone.private:  # an earlier release drops the field
         work.state = work.state.model_copy(update={"private": zone.private})
-    untagged = work_on_tags(snapshot, observation, work) if serving else None
+    tends_zone = serving and not snapshot.is_passive
+    untagged = work_on_tags(snapshot, observation, work) if tends_zone else None
     exempt = snapshot.zone_deleting and deletes_zones(snapshot, observation.zone)
     children = () if zone.private else child_reports(snapshot, observation)
     reports = {one.domain_name: one.dnssec for one in children or () if one.dnssec is not None}
@@ -193,9 +196,10 @@ def _in_zone(
     work.wake_at = earliest(work.wake_at, *(time for one in reports.values() for time in deadlines(one)))
     if not serving:
         override_live(snapshot, work, unmanaged.without_service(snapshot, acceptance))
-    networks = work_on_networks(snapshot, observation, work, zone) if serving else None
+    networks = work_on_networks(snapshot, observation, work, zone) if tends_zone else None
     work_on_apex(snapshot, observation, work, zone, serving=serving, ends=False)
-    programmed = _zone_programmed(snapshot, observation, work, zone, untagged, networks)
+    obstacle = report_role_problem(snapshot, observation) or untagged
+    programmed = _zone_programmed(snapshot, observation, work, zone, obstacle, networks)
     outcome = ZoneOutcome(
         accepted=zone_fact(snapshot, acceptance.accepted),
         programmed=None if programmed is None else with_held(programmed, work.held, protected=is_protected(snapshot)),
@@ -216,7 +220,7 @@ def _zone_programmed(
     observation: Observation,
     work: ZoneWork,
     zone: ProviderZone,
-    untagged: ConditionValue | None,
+    obstacle: ConditionValue | None,
     networks: ConditionValue | None,
 ) -> ConditionValue | None:
     if snapshot.unit.metadata.deleting:
@@ -231,8 +235,8 @@ def _zone_programmed(
     elif change is not None:
         message = f"{words.subject} is propagating {words.zone} {zone.id}."
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
-    if untagged is not None:
-        return untagged
+    if obstacle is not None:
+        return obstacle
     tries_tags = any(isinstance(action, ChangeTags) for action in work.actions)
     tagging = observation.last_tagging if tries_tags else observation.tagging
     if tagging is not None and not observation.zone.is_shared:

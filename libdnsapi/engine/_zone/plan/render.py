@@ -147,6 +147,7 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
         **({"expires": expires} if expires else {}),
         **({"childZones": [child.to_json() for child in children]} if children else {}),
         **({"dnssec": result.signing.to_json()} if result.signing else {}),
+        **({"activePassive": result.role.to_json()} if result.role else {}),
         **({"adoptable": result.adoptable.to_json()} if result.adoptable else {}),
     }
     is_private = old.visibility is not None if result.private is None else result.private

@@ -13,10 +13,10 @@ from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
-from libdnsapi.engine._zone.model.outcomes import says_nothing_new
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, says_nothing_new
 from libdnsapi.engine._zone.model.restless import is_leaving
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
-from libdnsapi.engine._zone.model.work import ZoneWork, is_shared
+from libdnsapi.engine._zone.model.work import ZoneWork, has_unclear_role, is_shared
 from libdnsapi.engine._zone.plan.evidence.context import AdoptionRules, ZoneContext
 from libdnsapi.engine._zone.plan.evidence.lost_answers import confirm_by_reads
 from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, note_own_markers, unread_markers
@@ -27,6 +27,7 @@ from libdnsapi.engine._zone.plan.evidence.stored_changes import drop_settled
 from libdnsapi.engine._zone.plan.evidence.writes import read_evidence
 from libdnsapi.engine._zone.plan.markers.removal import names_in_removal, work_on_markers
 from libdnsapi.engine._zone.plan.names.events import note_adoptions, note_deletions
+from libdnsapi.engine._zone.plan.names.passive import decide_passive
 from libdnsapi.engine._zone.plan.names.previews import decide_previews, is_decided, without_previews
 from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
 from libdnsapi.engine._zone.plan.names.restores import covered_by_restore, with_restore, without_saved_consent
@@ -75,7 +76,7 @@ def work_on_records(
     plan = decide_records(found, context)
     if markers := unread_markers(_adopting(items, plan, context), observation, snapshot.dialect):
         plan = decide_records(found, replace(context, doubtful=context.doubtful | markers))
-    plan.outcomes.update(decide_previews(previews, context))
+    plan.outcomes.update(_compare_only(previews, snapshot, context))
     plan.open_names.update(item.name for item in previews if not is_decided(item, plan.outcomes[item.key]))
     active = {item.name for item in (*items, *previews) if not _only_awaits_read(item, plan, context)}
     plan.open_names -= (plan.open_names & observation.doubtful) - active
@@ -97,6 +98,13 @@ def work_on_records(
     note_neighbours(snapshot, observation, (*items, *previews), work.items)
     work.open_names = _keep_open(plan, with_writes, set(find_resting_names(found, work)) - {x.name for x in previews})
     work.unowned = find_unowned(snapshot, observation, work, names, items)
+
+
+def _compare_only(items: list[Item], snapshot: ZoneSnapshot, context: ZoneContext) -> dict[ObjectKey, RecordOutcome]:
+    results = decide_previews((item for item in items if not item.passive), context)
+    if snapshot.role is not None:
+        results |= decide_passive((item for item in items if item.passive), context, snapshot.role.active)
+    return results
 
 
 def _open_names(
@@ -191,8 +199,8 @@ def zone_context(
             OwnMarkers(snapshot),
             snapshot.tenancy,
             snapshot.removable_tokens,
-            snapshot.unit.metadata.uid,
-            snapshot.confirmed_adoptions,
+            snapshot.unit.metadata.uid + (f" turn {snapshot.role.takeover_turn}" if snapshot.role else ""),
+            frozenset() if has_unclear_role(snapshot) else snapshot.confirmed_adoptions,
             observation.marker_index,
         ),
     )

@@ -96,6 +96,8 @@ def _is_held(known: MarkerSurvey, snapshot: ZoneSnapshot) -> bool:
 
 
 def _obstacle(snapshot: ZoneSnapshot, context: ZoneContext) -> str | None:
+    if snapshot.is_passive:
+        return "This cluster is passive. Remove the markers in the active one."
     if paused(snapshot):
         return "The Zone is paused or a preview, so nothing is written at the provider."
     if not context.serving or snapshot.zone_deleting or snapshot.unit.metadata.deleting:

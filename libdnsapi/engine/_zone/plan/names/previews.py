@@ -37,7 +37,7 @@ def decide_previews(previews: Iterable[Item], context: ZoneContext) -> dict[Obje
             results[item.key] = outcomes.completed(item)
         else:
             names.setdefault(item.name, []).append(replace(item, facts=ItemFacts()))
-    blank = _without_history(context)
+    blank = without_history(context)
     for name, items in names.items():
         draft = decide_name(list(map(blank.state_of, items)), NameDraft(name, context.records.get(name, ())), blank)
         results.update((item.key, _result(item, draft, context)) for item in items)
@@ -50,7 +50,7 @@ def is_decided(item: Item, result: RecordOutcome) -> bool:
     return not is_waiting and outcomes.says_nothing_new(item, result)
 
 
-def _without_history(context: ZoneContext) -> ZoneContext:
+def without_history(context: ZoneContext) -> ZoneContext:
     """Return the context without the state that earlier items with the same keys have left in it."""
     return ZoneContext(
         context.now,

@@ -17,7 +17,7 @@ from libdnsapi.engine._zone.model.outcomes import outcome
 from libdnsapi.engine._zone.model.room import waits_for_room
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import STORED_ITEM, PendingChange, Stage
-from libdnsapi.engine._zone.model.work import ZoneWork, managed_count, may_have_delays, paused
+from libdnsapi.engine._zone.model.work import ZoneWork, is_paused_by_owner, managed_count, may_have_delays, paused
 from libdnsapi.engine._zone.plan.evidence.fingerprints import with_fingerprints
 from libdnsapi.engine._zone.plan.names import restores
 from libdnsapi.engine._zone.plan.names.events import overwrite_notices
@@ -60,7 +60,9 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
     if paused(snapshot):
         if may_have_delays(snapshot):  # core must know of a hold before the pause ends
             guarded(snapshot, plan, work, records, exempt=exempt)
-        report_waiting(plan.groups, snapshot, work, WaitCause.RESUME)
+        report_waiting(
+            plan.groups, snapshot, work, WaitCause.RESUME if is_paused_by_owner(snapshot) else WaitCause.ROLE
+        )
         return
     groups = without_unwanted_copies(guarded(snapshot, plan, work, records, exempt=exempt), snapshot, records, work)
     if observation.writing is not None:

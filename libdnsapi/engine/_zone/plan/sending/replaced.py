@@ -56,7 +56,7 @@ def _is_of(item: Item | None, old: ReplacedRecord) -> bool:
 
     It never belongs to a restored item, whose record may have been deleted on purpose since the backup.
     """
-    if item is None or item.restored or item.facts.deletion_completed:
+    if item is None or item.passive or item.restored or item.facts.deletion_completed:
         return False
     return (item.name, item.type) == (old.name, old.type)
 

@@ -37,7 +37,7 @@ def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *
     stored, new = _with_largest_ttl(snapshot, observation, plan, is_due=is_due), None
     if not is_served or observation.zone.lost or (observation.reading and observation.reading.failures >= LASTING):
         new = told(stored, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
-    elif observation.records is not None:
+    elif observation.records is not None and not plan.settles_role:
         call = read if is_due else None
         # A call that hangs can be outdated whenever it ends, so a failure counts until the next result.
         if sight is not None and sight.signing is None and sight.call.circumstances == read.circumstances:
@@ -116,7 +116,10 @@ def _read(snapshot: ZoneSnapshot, observation: Observation, *, wanted: bool | No
     circumstances = (snapshot.unit.metadata.uid, snapshot.state.zone_id, circumstances_of(snapshot))
     occasion = (observation.compared_at, has_waited, snapshot.unit.spec.zone.dnssec, *parents)
     has_tags = snapshot.dialect.traits.tags_zones
-    return SigningCall(snapshot.state.zone_id, wanted, occasion, circumstances, key=key, has_tags=has_tags)
+    record = snapshot.active_record_name, observation.active_record.found
+    return SigningCall(
+        snapshot.state.zone_id, wanted, occasion, circumstances, key=key, has_tags=has_tags, active_record=record
+    )
 
 
 def _with_largest_ttl(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *, is_due: bool) -> SigningReport:
@@ -164,7 +167,7 @@ def _step(
         sight=sight,
         parents=snapshot.parents,
         ds_removed=snapshot.unit.metadata.annotations.get(DS_REMOVED_ANNOTATION, ""),
-        paused=paused(snapshot),
+        paused=paused(snapshot) or snapshot.is_passive,
         propagation=timedelta() if sight.has_propagated else snapshot.propagation,
         late_call=max(snapshot.settings.unconfirmed_wait, snapshot.settings.longest_call),
         serves_together=_serves_together(snapshot),

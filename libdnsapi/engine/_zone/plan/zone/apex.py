@@ -9,7 +9,7 @@ from libdnsapi.engine._zone.model.actions import ChangeApex
 from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, cached_until
 from libdnsapi.engine._zone.model.observation import LASTING, ApexRead, Observation, RetryAfter
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
-from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, pause_message, paused
+from libdnsapi.engine._zone.model.work import ZoneWork, is_used_by_others, pause_message, paused
 from libdnsapi.engine.adapter import ProviderZone, RecordSet
 from libdnsapi.engine.failures import Recovery, consequence, failure_message
 
@@ -90,7 +90,7 @@ def _why_no_additions(observation: Observation, read: ApexRead, of_others: froze
 def _obstacle(snapshot: ZoneSnapshot, observation: Observation, staying: frozenset[str]) -> str | None:
     if paused(snapshot):
         return pause_message(snapshot, "its apex NS is not changed")
-    if is_shared(snapshot, observation.zone):
+    if is_used_by_others(snapshot, observation.zone):
         return "Several clusters share the zone, so change its apex NS at the provider."
     return None if staying else "The apex NS would be empty. Add the zone's own name servers to it again."
 

@@ -12,10 +12,12 @@ from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import LASTING, Observation, RetryAfter
 from libdnsapi.engine._zone.model.restless import is_served
+from libdnsapi.engine._zone.model.roles import SECOND_COMPARISON
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
-from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, zone_condition
+from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, is_used_by_others, zone_condition
 from libdnsapi.engine._zone.plan.zone.aggregate import aggregate
 from libdnsapi.engine._zone.plan.zone.apex import apex_report
+from libdnsapi.engine._zone.plan.zone.role_status import report_role
 from libdnsapi.engine._zone.plan.zone.unmanaged import keeps_programmed
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.failures import consequence, failure_message
@@ -77,8 +79,9 @@ def assemble(
     zone = replace(
         zone,
         private=_is_private(snapshot, work),
-        shared=_is_shared(snapshot, observation),
+        shared=_is_shared(snapshot, observation, work),
         apex=apex_report(snapshot, work),
+        role=report_role(snapshot, news),
     )
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     served = snapshot.unsteady(news, is_served)
@@ -97,7 +100,13 @@ def assemble(
         ),
         actions=tuple(work.actions),
         notices=tuple(work.notices),
-        wake_at=earliest(work.wake_at, _parameters_at(snapshot), *_holds(observation), observation.next_read),
+        wake_at=earliest(
+            work.wake_at,
+            _parameters_at(snapshot),
+            _comparison_at(snapshot),
+            *_holds(observation),
+            observation.next_read,
+        ),
         again=again,
         waiting=work.waiting,
         open_names=work.open_names,
@@ -112,11 +121,16 @@ def _is_private(snapshot: ZoneSnapshot, work: ZoneWork) -> bool | None:
     return snapshot.wants_private if isinstance(snapshot.parameters, ZonePolicy) else None
 
 
-def _is_shared(snapshot: ZoneSnapshot, observation: Observation) -> bool | None:
+def _is_shared(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> bool | None:
     """Return True if other clusters use the unit's zone. None until its tags are read."""
     sight = observation.zone
     if sight.missing:
         return False
+    if snapshot.group and work.state.zone_id:
+        # Core withdraws a deleted Zone's delegation on this answer, so it needs the newest role.
+        if observation.active_record.found is None:
+            return None if snapshot.unit.metadata.deleting else True
+        return is_used_by_others(replace(snapshot, state=work.state), sight)
     return is_shared(snapshot, sight) or (None if sight.tags is None else False)
 
 
@@ -124,6 +138,11 @@ def _parameters_at(snapshot: ZoneSnapshot) -> datetime | None:
     return snapshot.now + snapshot.settings.later_first if snapshot.parameters_retry else None
 
 
+def _comparison_at(snapshot: ZoneSnapshot) -> datetime | None:
+    due_at = snapshot.role.since + SECOND_COMPARISON if snapshot.role else snapshot.now
+    return due_at if due_at > snapshot.now else None
+
+
 def _holds(observation: Observation) -> list[datetime]:
-    holds = (observation.reading, observation.writing, observation.tagging)
+    holds = (observation.reading, observation.writing, observation.tagging, observation.active_record.failure)
     return [hold.until for hold in holds if hold is not None]

@@ -233,7 +233,7 @@ def _referenced(snapshot: ZoneSnapshot, sight: ZoneSight, reference: str) -> Ste
         return TakeZone(ours, adopted=False)
     refusal = _creation_refused(snapshot, sight)
     if refusal is not None:
-        return refusal
+        return _unless_confirmed(snapshot, sight, refusal) if snapshot.group else refusal
     burned_at = sight.burned.get(reference)
     return _used_up(snapshot, burned_at) if burned_at is not None else _unused(snapshot, reference)
 
@@ -283,7 +283,7 @@ def _unless_confirmed(snapshot: ZoneSnapshot, sight: ZoneSight, refusal: Refused
         return refusal
     zone = twins[0]
     token = adoption_token(metadata.uid, zone.id)
-    if token in snapshot.confirmed_adoptions:
+    if token in snapshot.confirmed_adoptions or snapshot.group:  # a group says that another cluster has this zone
         return _known(snapshot, replace(sight, zone=zone), zone.id)
     message = f"{refusal.verdict.message} Or take it over with `kubectl dns restore`."
     adoptable = Adoptable(token=token, found=f"{snapshot.dialect.words.zone} {zone.id}")
@@ -315,7 +315,7 @@ def _creation_refused(snapshot: ZoneSnapshot, sight: ZoneSight) -> Refused | Non
     if not _may_create(snapshot):
         return _creation_denied(snapshot)
     parameters = snapshot.parameters
-    if isinstance(parameters, ZonePolicy) and parameters.twins:
+    if isinstance(parameters, ZonePolicy) and parameters.twins and not snapshot.group:
         return None
     twins = _twins(snapshot, sight)
     if not twins and snapshot.rival is None:

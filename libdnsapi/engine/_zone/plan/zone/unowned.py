@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Iterator
 
+from libdnsapi.api._roles import is_active_record
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_index import has_only_markers
 from libdnsapi.engine._zone.model.observation import Observation
@@ -21,7 +22,9 @@ def find_unowned(
     old, changed = known.by_name if known is not None else {}, dict[str, tuple[RecordSet, ...]]()
     owned = {*_owned(items, work), RecordKey(domain, "NS"), RecordKey(domain, "SOA")}
     for name in {*records, *old} if names is None else names:
-        found = tuple(each for each in records.get(name, ()) if each.key not in owned and not has_only_markers(each))
+        found = tuple(
+            each for each in records.get(name, ()) if each.key not in owned and not _is_bookkeeping(each, domain)
+        )
         if found and known is not None and name in observation.doubtful:
             before = {each.key for each in old.get(name, ())}
             found = tuple(each for each in found if each.key in before)  # a slow list may show what we have deleted
@@ -31,6 +34,10 @@ def find_unowned(
     if known is not None and not changed:
         return known
     return Unowned(domain, {name: found for name, found in {**old, **changed}.items() if found})
+
+
+def _is_bookkeeping(found: RecordSet, domain: str) -> bool:
+    return has_only_markers(found) or is_active_record(found.key.name, found.key.type, domain)
 
 
 def _owned(items: Iterable[Item], work: ZoneWork) -> Iterator[RecordKey]:

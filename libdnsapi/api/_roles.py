@@ -1,0 +1,21 @@
+"""The roles of clusters that replace each other. It imports no models, so that commands start quickly."""
+
+from enum import StrEnum
+
+ACTIVE_RECORD_PREFIX = "_dnsapi-active-"
+"""With the group, the name of the TXT record that names the active ledger. It lies directly below the apex."""
+CLUSTER_NAME = r"[A-Za-z0-9._-]{0,63}"
+
+
+class Role(StrEnum):
+    """Whether a cluster publishes a Zone's records. The values are part of the API."""
+
+    ACTIVE = "Active"
+    PASSIVE = "Passive"
+    UNKNOWN = "Unknown"
+    """The record does not show who is active, so nothing is written."""
+
+
+def is_active_record(name: str, type_: str, domain: str) -> bool:
+    """Return True for the record of any group. `name` is a full name without a final dot."""
+    return type_ == "TXT" and name.startswith(ACTIVE_RECORD_PREFIX) and name.partition(".")[2] == domain

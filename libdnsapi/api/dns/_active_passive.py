@@ -1,0 +1,31 @@
+"""`spec.activePassive` and its status: several clusters have the same Zone, and one of them publishes."""
+
+from pydantic import Field
+
+from libdnsapi.api.meta import WireModel
+
+
+class ActivePassive(WireModel):
+    """The clusters that replace each other. It is the same in all of them."""
+
+    group: str = Field(min_length=1, max_length=48, pattern=r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+    """A name for these clusters. The TXT record _dnsapi-active-GROUP says which of them is active."""
+    own_names: str | None = Field(default=None, min_length=1, max_length=1024)
+    """An RE2 expression for whole record names, relative to the zone. A passive cluster publishes these too."""
+
+
+class ActivePassiveStatus(WireModel):
+    """The role of this cluster."""
+
+    role: str = Field(max_length=16)
+    """Active, Passive, or Unknown. With Unknown nothing is written, and the condition Programmed says why."""
+    active: str | None = Field(default=None, max_length=64)
+    """The active cluster's name, or else its ledger's hash. Absent if the record names none."""
+    equal: int | None = Field(default=None, ge=0)
+    """In a passive cluster: how many of its record sets the provider has as declared."""
+    differing: int | None = Field(default=None, ge=0)
+    """In a passive cluster: for how many the provider has something else."""
+    missing: int | None = Field(default=None, ge=0)
+    """In a passive cluster: how many the provider lacks."""
+    token: str | None = Field(default=None, max_length=64)
+    """In the annotation confirm-adoptions, it makes this cluster active. It works once."""

@@ -1,0 +1,39 @@
+"""Reads the record that names the active ledger before each write, and changes that record."""
+
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.actions import ChangeActiveRecord
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine.adapter import NameChange, Priority, Service
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.runtime.clock import Clock
+
+
+async def confirm_role(memory: ZoneMemory, service: Service, clock: Clock, settings: ZoneUnitSettings) -> bool:
+    """Return True if the record is still as the plan saw it, or the zone has no group. Raises ServiceError."""
+    known, began = memory.content.active_record, clock.now()
+    if not known.name:
+        return True
+    if known.found is None:
+        return False
+    found = await service.read_txt(memory.zone_id, known.name, Priority.USER)
+    if clock.now() - began > settings.unconfirmed_wait:  # the process may have been suspended since the answer
+        raise ServiceError(Failure.UNAVAILABLE, f"reading {known.name} took too long")
+    if found != known.found:
+        known.doubt()
+        return False
+    known.note_read(found, began)
+    return True
+
+
+async def change_active_record(
+    action: ChangeActiveRecord, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service
+) -> None:
+    """Send the change. Only the next read decides the role, so a crash or a lost answer needs no stored intent."""
+    known, failure = memory.content.active_record, None
+    beside = tuple(other for other in (memory.content.records or {}).get(known.name, ()) if other.key.type != "TXT")
+    try:
+        await service.submit(memory.zone_id, [NameChange(known.name, action.before, action.after, beside)])
+    except ServiceError as error:
+        failure = error
+    known.note_write(failure, snapshot.now, snapshot.settings)
