@@ -28,6 +28,8 @@ class State(StrEnum):
     """A change is in progress. The object becomes Live without help."""
     HELD = "Held"
     """A change waits for a person, for example because of a pause, a preview or the guard against mass deletion."""
+    PASSIVE = "Passive"
+    """This cluster only compares the record with the provider. The active cluster publishes its own version."""
     REFUSED = "Refused"
     """A policy or a check refuses the object."""
     CONFLICT = "Conflict"
@@ -49,7 +51,7 @@ _FALSE_REASONS: Mapping[str, State] = {
     Reason.PROVIDER_UNAVAILABLE: State.PENDING,
     Reason.RECONCILE_ERROR: State.PENDING,
     Reason.PROVIDER_CHANGE_DEFERRED: State.HELD,
-    Reason.PASSIVE: State.HELD,
+    Reason.PASSIVE: State.PASSIVE,
     **dict.fromkeys(sorted(PREVIEW_REASONS), State.HELD),
     Reason.EXTERNAL_RESOURCE_NOT_MARKED: State.CONFLICT,
     Reason.RECORD_SET_CONFLICT: State.CONFLICT,
