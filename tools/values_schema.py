@@ -7,6 +7,7 @@ import json
 import sys
 from pathlib import Path
 
+from libdnsapi.api._roles import CLUSTER_NAME
 from libdnsapi.api.meta import JsonObject
 from sources_controller.settings import KNOWN_SOURCES as SOURCES
 from tools.generated import ROOT, run
@@ -120,6 +121,7 @@ def _global(*more_components: str) -> JsonObject:
     policy = closed({"enabled": BOOLEAN, "healthFrom": OBJECTS, "egress": egress})
     return closed(
         {
+            "clusterName": {"type": "string", "pattern": f"^{CLUSTER_NAME}$"},
             "image": closed({"registry": STRING, "tag": STRING}),
             "imagePullSecrets": OBJECTS,
             "serviceAccountNames": accounts,

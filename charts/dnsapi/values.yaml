@@ -2,6 +2,9 @@
 # name here, for example `core.replicas: 1`.
 
 global:
+  # This cluster's name for people, such as blue. A Zone with spec.activePassive publishes it in a TXT record while
+  # this cluster is active. Empty: other clusters show a hash.
+  clusterName: ""
   image:
     # Registry and path of the images. Empty: the registry of the release, which `helm show chart` shows, unless
     # image.repository has a slash. A chart from a checkout has no such registry.

@@ -101,3 +101,13 @@ def test_the_lease_has_the_name_that_the_role_grants(component: str) -> None:
 
 def test_the_sources_have_a_lease_of_their_own() -> None:
     assert importlib.import_module("core_controller.main").SOURCES_NAME == "dnsapi-sources"
+
+
+@pytest.mark.parametrize(("own", "name"), [({}, "blue"), ({"clusterName": "green"}, "green")])
+def test_a_provider_gets_the_clusters_name_unless_it_has_its_own(
+    render: Render, own: dict[str, str], name: str
+) -> None:
+    documents = render({"global": {"clusterName": "blue"}, "route53": {"settings": own}})
+    route53: Any = SERVICES["route53"](_cli_parse_args=arguments(documents, "route53"))
+
+    assert route53.cluster_name == name

@@ -105,3 +105,15 @@ async def test_a_record_set_whose_deletion_failed_gets_the_whole_delay_again(wor
     world.put(RECORD_SETS, changed(made, metadata__annotations=annotations | {GRACE_SPENT_ANNOTATION: "300s"}))
     await world.settle()
     assert world.record_sets()[0]["metadata"]["annotations"] == annotations
+
+
+async def test_the_zones_of_a_pipeline_follow_its_group(managed: World) -> None:
+    for value in ({"group": "prod", "ownNames": "blue"}, {"group": "prod"}, None):
+        await manage(managed, "main", activePassive=value)
+        assert [one["spec"].get("activePassive") for one in every(managed, ZONES)] == [value]
+
+
+async def test_a_new_zone_has_the_group_in_its_first_generation(managed: World) -> None:
+    await manage(managed, "own", "apps", activePassive={"group": "prod"}, credentialsRef={"name": "aws"})
+    (zone,) = (one for one in every(managed, ZONES) if one["metadata"]["namespace"] == "apps")
+    assert (zone["metadata"]["generation"], zone["spec"]["activePassive"]) == (1, {"group": "prod"})

@@ -554,6 +554,25 @@ spec:
                 required:
                 - level
                 type: object
+              activePassive:
+                description: The spec.activePassive of the Zones that the controller makes. Not with spec.zones.
+                properties:
+                  group:
+                    description: A name for these clusters. The TXT record _dnsapi-active-GROUP says which of them
+                      is active.
+                    maxLength: 48
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                  ownNames:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: An RE2 expression for whole record names, relative to the zone. A passive cluster
+                      publishes these too.
+                required:
+                - group
+                type: object
               allowedNamespaces:
                 description: Which namespaces may publish into the managed Zones; required without spec.zones.
                 properties:
@@ -736,6 +755,10 @@ spec:
             - fieldPath: .protection
               message: this pipeline makes no Zones, because it has spec.zones; set spec.protection in those Zones
               rule: '!has(self.protection) || !has(self.zones)'
+            - fieldPath: .activePassive
+              message: this pipeline makes no Zones, because it has spec.zones; set spec.activePassive in those
+                Zones
+              rule: '!has(self.activePassive) || !has(self.zones)'
             - fieldPath: .zoneIDFilter
               message: zones on a DNS server have no id
               rule: self.type != 'rfc2136' || !has(self.zoneIDFilter)

@@ -214,3 +214,11 @@ rollingUpdate:
 - {{- merge (dict "labelSelector" (.labelSelector | default $own)) . (dict "maxSkew" 1 "whenUnsatisfiable" "ScheduleAnyway") | toYaml | nindent 2 }}
 {{- end }}
 {{- end }}
+
+{{/* The options of a provider's controller. Its own settings come later, and so they win. */}}
+{{- define "dnsapi.providerArgs" -}}
+{{ include "dnsapi.leaseArgs" . }}
+{{- with .Values.global.clusterName }}
+- {{ printf "--cluster-name=%s" . | quote }}
+{{- end }}
+{{- end }}

@@ -194,8 +194,8 @@ def _zone(source: PipelineObject, class_name: str, found: FoundZone) -> JsonObje
 
 def _rules(source: PipelineObject) -> JsonObject:
     """Return the fields of a Zone that follow its pipeline."""
-    protection = source.spec.protection
-    spec: JsonObject = {"protection": None if protection is None else protection.to_json()}
+    copied = {"protection": source.spec.protection, "activePassive": source.spec.active_passive}
+    spec: JsonObject = {name: None if value is None else value.to_json() for name, value in copied.items()}
     if isinstance(source, ClusterDNSProvider):
         spec["allowedRecordSets"] = _admission(source)
         spec["quotas"] = [quota.to_json() for quota in source.spec.quotas or ()] or None

@@ -14,6 +14,7 @@ from pydantic_core import PydanticCustomError
 
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._active_passive import ActivePassive
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._protection import Protection
 from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef
@@ -253,10 +254,13 @@ class PublishedRecords(WireModel):
 
 _COMMON_RULES = (
     rule("self.type != 'dns-api' || has(self.zones)", "zones is required when type is dns-api", "zones"),
-    rule(
-        "!has(self.protection) || !has(self.zones)",
-        "this pipeline makes no Zones, because it has spec.zones; set spec.protection in those Zones",
-        "protection",
+    *(
+        rule(
+            f"!has(self.{field}) || !has(self.zones)",
+            f"this pipeline makes no Zones, because it has spec.zones; set spec.{field} in those Zones",
+            field,
+        )
+        for field in ("protection", "activePassive")
     ),
     rule("self.type != 'rfc2136' || !has(self.zoneIDFilter)", "zones on a DNS server have no id", "zoneIDFilter"),
     *(
@@ -391,6 +395,8 @@ class PipelineSpec(WireModel):
     """The protection of the Zones that the controller makes. Not with spec.zones."""
     compatibility: Compatibility | None = None
     """Follows ExternalDNS in more cases, which can add names and change answers. Set it in new pipelines."""
+    active_passive: ActivePassive | None = None
+    """The spec.activePassive of the Zones that the controller makes. Not with spec.zones."""
 
     @property
     def is_managed(self) -> bool:

@@ -2,6 +2,7 @@
 
 {{/* What `global` is where the umbrella chart has not said it. */}}
 {{- define "dnsapi.globalDefaults" -}}
+clusterName: ''
 image:
   registry: ''
   tag: ''
@@ -841,6 +842,14 @@ rollingUpdate:
 {{- $own := dict "matchLabels" (include "dnsapi.selectorLabels" . | fromYaml) }}
 {{- range $constraints }}
 - {{- merge (dict "labelSelector" (.labelSelector | default $own)) . (dict "maxSkew" 1 "whenUnsatisfiable" "ScheduleAnyway") | toYaml | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* The options of a provider's controller. Its own settings come later, and so they win. */}}
+{{- define "dnsapi.providerArgs" -}}
+{{ include "dnsapi.leaseArgs" . }}
+{{- with .Values.global.clusterName }}
+- {{ printf "--cluster-name=%s" . | quote }}
 {{- end }}
 {{- end }}
 
