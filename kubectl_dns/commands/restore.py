@@ -29,6 +29,7 @@ ACTIONS = ("write", "delete", "release", "compare", "leave")
 @click.option("--in-cluster", is_flag=True, help="Begin with the ledgers that Velero or etcd has brought back.")
 @click.option("--adopt-matching", is_flag=True, help="Adopt records that equal a RecordSet, whoever wrote them.")
 @click.option("--confirm", "codes", metavar="CODE", multiple=True, help="Take over what a list showed with this code.")
+@click.option("--replace-other-types", is_flag=True, help="Also remove the listed A, AAAA and CNAME of wanted names.")
 @click.option("--dry-run", is_flag=True, help="Only list what would be done.")
 @click.option("--yes", is_flag=True, help="Finish the restore of a backup without asking. It takes nothing over.")
 @click.option("--timeout", default="5m", show_default=True, help="How long to wait for the controllers, such as 90s.")
@@ -40,6 +41,7 @@ def command(  # noqa: PLR0913 — one argument an option
     in_cluster: bool,
     adopt_matching: bool,
     codes: tuple[str, ...],
+    replace_other_types: bool,
     dry_run: bool,
     yes: bool,
     timeout: str,
@@ -62,18 +64,20 @@ def command(  # noqa: PLR0913 — one argument an option
     begins = file is not None or in_cluster
     if sum((file is not None, in_cluster, adopt_matching)) > 1:
         raise CommandError("FILE or --in-cluster begins a restore, and --adopt-matching finishes it: use one at a time")
-    if begins and codes:
-        raise CommandError("FILE or --in-cluster begins a restore, and --confirm comes later: use one at a time")
+    if begins and (codes or replace_other_types):
+        option = "--confirm" if codes else "--replace-other-types"
+        raise CommandError(f"FILE or --in-cluster begins a restore, and {option} comes later: use one at a time")
     if begins:
         return _begin(connection, file, dry_run=dry_run)
     if not (yes or dry_run or codes or sys.stdin.isatty()):
         raise CommandError("without a terminal, use --dry-run, and then --yes or --confirm")
     with connection.open() as cluster:
-        dialogue = Dialogue(cluster, connection.namespace, patience)
+        dialogue = Dialogue(cluster, connection.namespace, patience, replace_other_types)
         if codes and not (yes or dry_run):
-            listed = dialogue.look(codes).listed
-            questions.show(takeovers.named_by(codes, listed)[0])
-            return dialogue.confirm(codes, listed)
+            found = dialogue.look(codes)
+            questions.show(takeovers.named_by(codes, found.listed)[0])
+            questions.warn_of_old_owner(found)
+            return max(questions.show_staying(found), dialogue.confirm(codes, found.listed))
         return _review(dialogue, codes, adopts=adopt_matching, dry_run=dry_run, yes=yes)
 
 
@@ -84,11 +88,13 @@ def _review(dialogue: Dialogue, codes: Collection[str], *, adopts: bool, dry_run
     ready, surveyed = [one for one in found if one.is_ready], dialogue.look(codes)
     adopting = {one.ledger.key for one in ready if adopts}
     waiting = {one.ledger.key for one in found if one.obstacle}
-    listed = [one for one in surveyed.listed if one.zone not in waiting and (one.wanted or one.zone not in adopting)]
+    listed = [one for one in surveyed.listed if one.zone not in waiting]
+    listed = [one for one in listed if one.wanted or one.removals or one.zone not in adopting]
     code = _show(found, adopts=adopts, can_choose=dry_run or not yes)
     questions.show(listed)
+    questions.warn_of_old_owner(surveyed)
     code = max(code, questions.show_obstacles(surveyed, {one.ledger.key for one in found}))
-    if not (found or listed):
+    if not (found or listed or surveyed.staying):
         output.say("No restore waits, no name is reserved for a missing RecordSet, and nothing can be taken over.")
     if dry_run:
         dialogue.say_how(listed, adopt_matching=adopts and bool(ready), yes=bool(ready))

@@ -19,8 +19,8 @@ from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
 from libdnsapi.api.states import State
 
-AT_ONCE = 4000
-"""The maximum number of tokens in one request. They take 84 kB, and an object's annotations may have 256 KiB."""
+AT_ONCE = 3000
+"""The maximum number of rows in one request. With three tokens each they take 189 kB; annotations may have 256 KiB."""
 CHANGED = "it changed meanwhile. Run the command again."
 Result = tuple[State, str]
 
@@ -33,7 +33,7 @@ def take_over(cluster: Cluster, namespace: str, chosen: Sequence[Takeover], pati
     for one, (state, message) in results.items():
         if state is not State.LIVE:
             waits = state in {State.PENDING, State.HELD}
-            said = "is confirmed, and still waits" if waits else "is not taken over"
+            said = "is confirmed, and still waits" if waits else f"is not {'fully ' if one.removals else ''}taken over"
             output.say(f"{one.name} {one.title} {said}: {message or 'its controller has not answered yet.'}")
     states = [state for state, _ in results.values()]
     output.say(f"Took over {states.count(State.LIVE)} of {len(chosen)}.")
@@ -45,7 +45,7 @@ def take_over(cluster: Cluster, namespace: str, chosen: Sequence[Takeover], pati
 def _confirm(cluster: Cluster, namespace: str, chosen: Sequence[Takeover], patience: float) -> dict[Takeover, Result]:
     zones = sorted({one.zone for one in chosen})
     for key in zones:
-        tokens = ",".join(one.token for one in chosen if one.zone == key)
+        tokens = ",".join(token for one in chosen if one.zone == key for token in one.tokens)
         annotate(cluster, "zones", key, {CONFIRM_ADOPTIONS_ANNOTATION: tokens})
     until = time.monotonic() + patience
     while True:
@@ -79,11 +79,13 @@ def _of_record_set(one: Takeover, pair: tuple[Document, Document] | None) -> Res
     if pair is None or not takeovers.is_wanted(pair[0]):
         return State.CONFLICT, "its RecordSet is gone."
     item, entry = pair
-    if "adoptable" not in entry:
-        said = summary_of(item, entry)
+    offer, said = entry.get("adoptable", {}), summary_of(item, entry)
+    others = offer.get("otherTypes", ()) if one.removals else ()
+    offered = {part["token"] for part in (offer, *others) if part.get("found")}
+    if not offered:
         return said.state, said.message
-    if entry["adoptable"]["token"] != one.token:
+    if not offered.issubset(one.tokens):
         return State.CONFLICT, CHANGED
     if ledgers.is_unconfirmed(item):
         return State.HELD, "the restore of its Zone is not finished. Run the command again, without --confirm."
-    return State.PENDING, ""
+    return (said.state, said.message) if said.state is State.HELD else (State.PENDING, "")

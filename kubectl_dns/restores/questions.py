@@ -14,18 +14,26 @@ from kubectl_dns.restores.takeovers import Takeover
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
 INDENT = " " * (takeovers.CODE_DIGITS + 4)
 WARNING = "A record that differs is overwritten. Leave out what another cluster, tool or person still uses."
+STILL_OWNED = (
+    "warning: A cluster that still runs keeps owning an equal record, and can delete it. Before you retire that "
+    f"cluster, annotate its RecordSets with {DELETION_POLICY_ANNOTATION}=Retain. Or give the Zone spec.activePassive "
+    "in both clusters."
+)
 
 
 def described(one: Takeover) -> Iterator[str]:
     """Yield the lines of one takeover, with all that its code stands for."""
-    kind = "exists" if one.owner is None else "differs" if one.wanted else "equal"
+    kind = "exists" if one.owner is None else "differs" if one.wanted or one.removals else "equal"
     yield f"  {one.code}  {kind:<7}  {one.name}  {one.title}  {'/'.join(one.owner or one.zone)}"
-    yield f"{INDENT}provider:  {one.found}"
+    if one.found:
+        yield f"{INDENT}provider:  {one.found}"
     if one.wanted:
         yield f"{INDENT}RecordSet: {one.wanted}"
+    yield from (f"{INDENT}removes:   {found}" for _, found in one.removals)
     if one.rivals:
         yield f"{INDENT}Needs its own confirmation: also wanted by {', '.join(map('/'.join, one.rivals))}."
     if one.marker_owners:
@@ -42,6 +50,21 @@ def show(listed: Sequence[Takeover]) -> None:
             output.line(text)
 
 
+def warn_of_old_owner(found: Survey) -> None:
+    """Say that a takeover does not end another cluster's ownership, unless the Zone has roles."""
+    if any(one.owner and one.found and one.zone not in found.with_roles for one in found.listed):
+        output.say(STILL_OWNED)
+
+
+def show_staying(found: Survey) -> ExitCode:
+    """Print the records of other types that stay. They keep a RecordSet out, or lead some clients elsewhere."""
+    for key, lines in sorted(found.staying.items()):
+        output.line(f"Zone {'/'.join(key)}: records of other types stay")
+        for text in lines:
+            output.line(f"  {text}")
+    return ExitCode.NO if found.staying else ExitCode.DONE
+
+
 def show_obstacles(found: Survey, known: Collection[ZoneKey] = ()) -> ExitCode:
     """Print what no confirmation can solve, except in the `known` Zones."""
     for key in sorted(found.obstacles.keys() - found.uncompared - set(known)):
@@ -52,7 +75,7 @@ def show_obstacles(found: Survey, known: Collection[ZoneKey] = ()) -> ExitCode:
         output.say(f"Zone {'/'.join(key)} is not fully compared with the provider yet. Run the command again later.")
     if found.listed and not found.sees_all:
         output.say("warning: You may not list all RecordSets, so the list does not show who else wants a name.")
-    return ExitCode.TIMEOUT if late else ExitCode.DONE
+    return max(show_staying(found), ExitCode.TIMEOUT if late else ExitCode.DONE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +85,7 @@ class Dialogue:
     cluster: Cluster
     namespace: str
     patience: float
+    replace_other_types: bool = False
 
     def look(self, codes: Collection[str] = ()) -> Survey:
         """Return the present list. With `codes`, wait only until they are all in it."""
@@ -69,11 +93,12 @@ class Dialogue:
         def has_all(found: Survey) -> bool:
             return bool(codes) and not takeovers.named_by(codes, found.listed)[1]
 
-        return survey.settled(self.cluster, self.namespace, self.patience, has_all)
+        return survey.settled(self.cluster, self.namespace, self.patience, has_all, replaces=self.replace_other_types)
 
     def say_how(self, listed: Sequence[Takeover], **switches: bool) -> None:
         """Name the command that confirms a list without a terminal."""
         if ordinary := sum(not one.is_doubtful for one in listed):
+            switches["replace_other_types"] = self.replace_other_types
             command = spell_dns("restore", namespace=self.namespace, confirm=takeovers.code_of_list(listed), **switches)
             output.say(f"{WARNING} To take over {ordinary} of {len(listed)} as listed, run")
             output.say(f"  {command}")
@@ -101,7 +126,7 @@ class Dialogue:
         for each in unknown:
             output.say(f"The code {each} confirms nothing: it is mistyped, used, or its list has changed.")
         if unknown:
-            output.say("To see the present list, use --dry-run, with the same --namespace as now.")
+            output.say("To see the present list, use --dry-run, with the same --namespace and --replace-other-types.")
         code = self._take_over(chosen) if chosen else ExitCode.DONE
         if any(one.owner is None for one in chosen):
             news, late = self._show_news({one.code for one in listed})
@@ -132,6 +157,7 @@ class Dialogue:
         if all(one.code in seen for one in found.listed):
             return [], show_obstacles(found)
         show(found.listed)
+        warn_of_old_owner(found)
         return found.listed, show_obstacles(found)
 
 

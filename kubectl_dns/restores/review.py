@@ -65,7 +65,7 @@ class Review:
         """Return True if --adopt-matching would compare a record. `offered`: also count those that can be confirmed."""
         entries = {ledgers.owner(item): entry for item, entry in self.ledger.pairs()}
         compared = (row.record.owner for row in self.rows(adopts=True) if row.action == "compare")
-        return any(offered or "adoptable" not in entries.get(owner, {}) for owner in compared)
+        return any(offered or not entries.get(owner, {}).get("adoptable", {}).get("found") for owner in compared)
 
     def rows(self, *, adopts: bool) -> Iterator[Row]:
         """Yield all record sets that are not simply live."""
@@ -164,7 +164,7 @@ def _change(item: Document, entry: Document, *, adopts: bool) -> tuple[str, str]
     said = ledgers.programmed(entry)
     if fields_of(item).kept or said.get("status") == ConditionStatus.TRUE:
         return None
-    offer = entry.get("adoptable")
+    offer = entry["adoptable"] if entry.get("adoptable", {}).get("found") else None
     if offer and ("wanted" in offer or not adopts) and not claims.is_preview({"spec": item}):
         return None  # it is in the list of takeovers
     may_write = fields_of(item).is_allowed or (ledgers.is_unconfirmed(item) and item.get("observedGeneration"))

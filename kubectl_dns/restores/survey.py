@@ -2,13 +2,14 @@
 
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims, ledgers
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.restores import takeovers
+from kubectl_dns.restores.other_types import sort_other_types
 from kubectl_dns.restores.takeovers import Takeover
 from kubectl_dns.terminal import output
 from libdnsapi.api.condition_types import ConditionType
@@ -29,13 +30,19 @@ class Survey:
     """Why a Zone is not live, and the conflicts at the provider that no confirmation ends."""
     sees_all: bool
     """False if the RecordSets of other namespaces may not be read, so that rivals can be missing."""
+    staying: Mapping[ZoneKey, Sequence[str]] = field(default_factory=dict)
+    """The records of other types at wanted names that no row removes, each with the cause."""
+    with_roles: frozenset[ZoneKey] = frozenset()
+    """The Zones with spec.activePassive."""
 
 
-def settled(cluster: Cluster, namespace: str, patience: float, is_enough: Callable[[Survey], bool]) -> Survey:
+def settled(
+    cluster: Cluster, namespace: str, patience: float, is_enough: Callable[[Survey], bool], *, replaces: bool = False
+) -> Survey:
     """Look until everything is compared, or the result `is_enough`. New objects are refused for a moment."""
     until, last, is_said = time.monotonic() + patience, None, False
     while True:
-        found = _look(cluster, namespace)
+        found = _look(cluster, namespace, replaces=replaces)
         is_calm = found == last or not (found.listed or found.obstacles)
         if (is_calm and not found.uncompared) or is_enough(found) or time.monotonic() >= until:
             return found
@@ -52,12 +59,13 @@ def summary_of(item: Document, entry: Document) -> Summary:
     return accepted if accepted.state is State.REFUSED else summarise(shaped, [ConditionType.PROGRAMMED])
 
 
-def _look(cluster: Cluster, namespace: str) -> Survey:
+def _look(cluster: Cluster, namespace: str, *, replaces: bool) -> Survey:
     listed = claims.requested(cluster, "zones", namespace)
     zones = {claims.key_of(one): one for one in listed if "deletionTimestamp" not in one["metadata"]}
     found = [one for one in ledgers.read(cluster, namespace) if one.key in zones]
     record_sets, sees_all = claims.widest(cluster, "recordsets", namespace)
-    offers = [one for one in takeovers.in_ledgers(found, record_sets) if not one.is_preview]
+    replacing, staying = sort_other_types(cluster, zones, found, replaces=replaces)
+    offers = [one for one in takeovers.in_ledgers(found, record_sets, replacing) if not one.is_preview]
     states = {key: summarise(zone, CONDITIONS["Zone"]) for key, zone in zones.items()}
     offered = {one.zone for one in offers if one.owner is None}
     live = {key for key, said in states.items() if said.state is State.LIVE or _is_under_way(said)}
@@ -65,7 +73,8 @@ def _look(cluster: Cluster, namespace: str) -> Survey:
     uncompared |= live & {*_with_new_items(found), *_with_new_claims(found, record_sets)}
     obstacles = {key: [f"{states[key].state}: {states[key].message}"] for key in zones.keys() - live - offered}
     obstacles |= {one.key: said for one in found if one.key in live and (said := [*_conflicts(one)])}
-    return Survey(offers, frozenset(uncompared), obstacles, sees_all)
+    with_roles = frozenset(key for key, zone in zones.items() if "activePassive" in zone["spec"])
+    return Survey(offers, frozenset(uncompared), obstacles, sees_all, staying, with_roles)
 
 
 def _is_under_way(said: Summary) -> bool:

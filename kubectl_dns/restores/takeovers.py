@@ -1,7 +1,7 @@
 """The record sets and zones that a Zone's owner can take over. The provider's controller has compared them. Pure."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 
@@ -23,17 +23,25 @@ class Takeover:
     title: str
     token: str
     found: str
+    """Empty if there is nothing to take over, only `removals`."""
     wanted: str = ""
     """Empty if the provider has what is wanted."""
     marker_owners: tuple[str, ...] = ()
     rivals: tuple[ZoneKey, ...] = ()
     """The other RecordSets or Zones that ask for the same."""
     is_preview: bool = False
+    removals: tuple[tuple[str, str], ...] = ()
+    """The token and description of each record set of another type that goes."""
+
+    @property
+    def tokens(self) -> tuple[str, ...]:
+        """All that the Zone's annotation needs for it."""
+        return self.token, *(token for token, _ in self.removals)
 
     @property
     def code(self) -> str:
-        """What a person types to confirm it. The token covers all that is shown, except the rivals."""
-        return _code(self.token, *map("/".join, self.rivals))
+        """What a person types to confirm it. The tokens cover all that is shown, except the rivals."""
+        return _code(*self.tokens, *map("/".join, self.rivals))
 
     @property
     def is_doubtful(self) -> bool:
@@ -53,17 +61,27 @@ def named_by(codes: Collection[str], listed: Sequence[Takeover]) -> tuple[list[T
     return chosen, sorted(set(codes) - {whole, *(one.code for one in chosen)})
 
 
-def in_ledgers(found: Sequence[Ledger], record_sets: Iterable[Document]) -> list[Takeover]:
-    """Return all takeovers, sorted by Zone and name."""
+def in_ledgers(
+    found: Sequence[Ledger], record_sets: Iterable[Document], replacing: Container[ZoneKey] = ()
+) -> list[Takeover]:
+    """Return all takeovers, sorted by Zone and name. The `replacing` RecordSets also remove other types."""
     waiting = defaultdict[object, list[Document]](list)
     for claim in filter(rivals.waits, record_sets):
         waiting[rivals.place(claim)].append(claim)
     listed = [*_zones(found)]
+    for ledger, item, offer in find_offers(found):
+        others = offer.get("otherTypes", ()) if ledgers.owner(item) in replacing else ()
+        if offer["found"] or others:
+            listed.append(_record_set(ledger, item, offer, others, waiting[ledger.key, item["name"]]))
+    return sorted(listed, key=lambda one: (one.zone, one.name.split(".")[::-1], one.title))
+
+
+def find_offers(found: Sequence[Ledger]) -> Iterator[tuple[Ledger, Document, Document]]:
+    """Yield each item that has a current `adoptable`, with its ledger and that field."""
     for ledger in found:
         for item, entry in ledger.pairs():
             if "adoptable" in entry and is_wanted(item) and _is_current(item, entry):
-                listed.append(_record_set(ledger, item, entry["adoptable"], waiting[ledger.key, item["name"]]))
-    return sorted(listed, key=lambda one: (one.zone, one.name.split(".")[::-1], one.title))
+                yield ledger, item, entry["adoptable"]
 
 
 def zone_status(ledger: Ledger) -> Document:
@@ -88,7 +106,9 @@ def _zones(found: Sequence[Ledger]) -> Iterator[Takeover]:
         yield Takeover(key, None, domain, "zone", offer["token"], offer["found"], rivals=others)
 
 
-def _record_set(ledger: Ledger, item: Document, offer: Document, waiting: Iterable[Document]) -> Takeover:
+def _record_set(
+    ledger: Ledger, item: Document, offer: Document, others: Sequence[Document], waiting: Iterable[Document]
+) -> Takeover:
     claim = ledger.as_claim(item)
     record = claims.record(claim, ledger.domains)
     return Takeover(
@@ -99,9 +119,10 @@ def _record_set(ledger: Ledger, item: Document, offer: Document, waiting: Iterab
         offer["token"],
         offer["found"],
         offer.get("wanted", ""),
-        tuple(offer.get("markerOwners", ())),
+        tuple(sorted({owner for one in (offer, *others) for owner in one.get("markerOwners", ())})),
         tuple(sorted(set(map(claims.key_of, waiting)) - {ledgers.owner(item)})),
         claims.is_preview(claim),
+        tuple((one["token"], one["found"]) for one in others),
     )
 
 

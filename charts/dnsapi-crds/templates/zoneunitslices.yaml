@@ -549,7 +549,8 @@ spec:
                           minLength: 1
                           type: string
                         found:
-                          description: What the provider has, for people.
+                          description: What the provider has, for people. Empty if there are only otherTypes; the
+                            token then confirms nothing.
                           maxLength: 1024
                           type: string
                         wanted:
@@ -564,6 +565,39 @@ spec:
                           type: array
                           description: The owner ids in ExternalDNS's markers for this name, except the one that
                             the RecordSet takes over from.
+                        otherTypes:
+                          items:
+                            description: An unowned A, AAAA or CNAME record set that excludes the wanted one, or
+                              has the other address family.
+                            properties:
+                              token:
+                                description: Confirms its removal. It changes with what is found, what is wanted,
+                                  who wants it, and the markers.
+                                maxLength: 64
+                                minLength: 1
+                                type: string
+                              type:
+                                description: Its record type.
+                                maxLength: 16
+                                type: string
+                              found:
+                                description: What the provider has, for people.
+                                maxLength: 1024
+                                type: string
+                              markerOwners:
+                                items:
+                                  maxLength: 64
+                                  type: string
+                                maxItems: 4
+                                type: array
+                                description: The owner ids in ExternalDNS's markers for it.
+                            required:
+                            - token
+                            - type
+                            - found
+                            type: object
+                          type: array
+                          description: The record sets of other types that can be removed in the same change.
                       required:
                       - token
                       - found

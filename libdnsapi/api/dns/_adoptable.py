@@ -14,19 +14,36 @@ MOST_OWNERS, OWNER_LENGTH = 4, 64
 TOKEN_DIGITS = 20
 
 
+class OtherType(WireModel):
+    """An unowned A, AAAA or CNAME record set that excludes the wanted one, or has the other address family."""
+
+    token: str = Field(min_length=1, max_length=64)
+    """Confirms its removal. It changes with what is found, what is wanted, who wants it, and the markers."""
+    type: str = Field(max_length=16)
+    """Its record type."""
+    found: str = Field(max_length=1024)
+    """What the provider has, for people."""
+    marker_owners: tuple[Annotated[str, Field(max_length=OWNER_LENGTH)], ...] | None = Field(
+        default=None, max_length=MOST_OWNERS
+    )
+    """The owner ids in ExternalDNS's markers for it."""
+
+
 class Adoptable(WireModel):
     """A record set or zone that exists at the provider, and that the ledger does not own."""
 
     token: str = Field(min_length=1, max_length=64)
     """Confirms the takeover. It changes with what is found, what is wanted, who wants it, and the markers."""
     found: str = Field(max_length=1024)
-    """What the provider has, for people."""
+    """What the provider has, for people. Empty if there are only otherTypes; the token then confirms nothing."""
     wanted: str | None = Field(default=None, max_length=1024)
     """What would replace it, for people. Absent if both are equal."""
     marker_owners: tuple[Annotated[str, Field(max_length=OWNER_LENGTH)], ...] | None = Field(
         default=None, max_length=MOST_OWNERS
     )
     """The owner ids in ExternalDNS's markers for this name, except the one that the RecordSet takes over from."""
+    other_types: tuple[OtherType, ...] | None = None
+    """The record sets of other types that can be removed in the same change."""
 
 
 def adoption_token(ledger_uid: str, *facts: object) -> str:
