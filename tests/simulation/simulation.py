@@ -1,6 +1,7 @@
 """The world with its actors: what a story is written with."""
 
 from collections.abc import Callable, Sequence
+from itertools import permutations
 from typing import Self
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -17,6 +18,7 @@ from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.gitops import GitOps
 from tests.simulation.actors.owner import Owner
 from tests.simulation.actors.quotas import Quotas
+from tests.simulation.actors.roles import Roles
 from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
 from tests.simulation.judge.history import UNSTORED
@@ -39,7 +41,7 @@ class Cluster:
         self.gitops, self.time = GitOps(world, self.tenants), stage
         self.backups = Backups(world, stage)
         self.account, self.admin = AccountHolder(world), Admin(world)
-        self.quotas = Quotas(world)
+        self.quotas, self.roles = Quotas(world), Roles(world, self.owner)
 
     @property
     def claims(self) -> list[str]:
@@ -79,7 +81,11 @@ class Simulation(Cluster):
         )
         self.clusters: list[Cluster] = [self]
         if clusters > 1:
-            self.green = Cluster(stage, {"zoneCreationPolicy": "Deny", **deletion, "tags": {"cluster": "green"}})
+            own_tags = {"tags": {"cluster": "green"}} if provider == "route53" else {}
+            self.green = Cluster(stage, {"zoneCreationPolicy": "Deny", **deletion, **own_tags})
+            self.green.world.api._uids += 10**6  # no two clusters have a uid in common
+            for judge, other in permutations(stage.judges):
+                judge.roles.others.append(other.objects)
             self.clusters.append(self.green)
         if protected:
             self.owner.protect()

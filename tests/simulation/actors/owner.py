@@ -45,12 +45,13 @@ class Owner:
         if world.parameters.get("zoneCreationPolicy") == "Deny":
             if not world.zone.id:
                 return
-            self.share()
+            if "activePassive" not in more:
+                self.share()
         spec = {"domainName": world.domain, "zoneClassRef": {"name": world.class_key.name}, "provider": world.reference}
         spec["allowedRecordSets"] = [allow(".*", *ALLOWED)]
         if self._protection is not None:
             spec["protection"] = self._protection
-        if world.zone.id and world.provider.zone_field:
+        if world.zone.id and world.provider.zone_field and "activePassive" not in more:
             spec["adoption"] = {world.provider.zone_field: world.zone.id}
         metadata = {"name": self._key.name, "annotations": {"dns.appthrust.io/allow-retain": "true"}}
         world.run(world.api.create(ZONES, self._key.namespace, {"metadata": metadata, "spec": spec | more}))
@@ -184,13 +185,14 @@ class Owner:
     def clear_keep(self) -> None:
         self._world.annotate(ZONES, self._key, "keep-records", None)
 
-    def list_takeovers(self) -> None:
+    def list_takeovers(self) -> list[str]:
         """Look at what can be taken over, as `kubectl dns restore` does before it asks."""
         world, self._takeovers = self._world, []
         for kind in (ZONE_UNITS, ZONE_UNIT_SLICES):
             for key in world.keys(kind):
                 entries = world.api.read(kind, key).get("status", {}).get("recordSets", ())
                 self._takeovers += (entry["adoptable"]["token"] for entry in entries if "adoptable" in entry)
+        return self._takeovers
 
     def confirm_takeovers(self) -> None:
         self._world.annotate(ZONES, self._key, "confirm-adoptions", ",".join(self._takeovers) or None)

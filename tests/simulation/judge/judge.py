@@ -2,6 +2,7 @@
 
 from collections import deque
 from collections.abc import Container, Iterable, Iterator
+from dataclasses import replace
 from datetime import datetime
 from math import inf
 
@@ -17,6 +18,7 @@ from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.quotas import QuotaJudge
+from tests.simulation.judge.roles import RoleJudge
 from tests.simulation.judge.shifts import half_shifts
 from tests.simulation.judge.sizes import SizeJudge
 from tests.simulation.judge.teams import early_entries, find_passed_over
@@ -58,6 +60,8 @@ class Judge:
         self.objects = Objects(network)
         self.zone = ZoneJudge(zone, self.objects, self.broken, deletes=deletes_zones)
         self.ownership = Ownership(self.objects, self.zone, provider)
+        self.roles = RoleJudge(self.objects, self.ownership, self.broken)
+        self.zone.check_role = self.roles.check_call
         self.networks = NetworkJudge(zone, self.objects, self.zone, self.broken)
         self.delegation = delegation.DelegationJudge(child, self.objects, self.broken, deletes=deletes_zones)
         self.history = HistoryJudge(provider.dialect.traits.guard, network, self.broken)
@@ -104,6 +108,7 @@ class Judge:
     def read(self, shown: Records, names: Container[str] | None) -> None:
         in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered)
         self.ownership.read(shown, names, in_doubt=in_doubt)
+        self.roles.read(names)
         if names is None or delegation.KEY.name in names:
             self.delegation.parent_read(shown, in_doubt=in_doubt)
         if any(since <= self.objects.now - IN_DOUBT for since in self._lost):
@@ -117,6 +122,7 @@ class Judge:
 
     def written(self, write: Write) -> None:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
+        write = self._judge_role(write)
         self.history.written(write)
         if write.deletes_zone and not write.ours:
             self._propagation.zone_gone()
@@ -145,6 +151,14 @@ class Judge:
             if part.deletes and not self.ownership.ours_at(part.key):
                 self.ownership.give_up(part.key)
                 self.ownership.unanswered[part.key] = set() if self._provider.has_ids else {content(part.removed)}
+
+    def _judge_role(self, write: Write) -> Write:
+        """No RecordSet owns the record that names the active ledger, so the other rules take it for a stranger's."""
+        self.roles.written(write)
+        if not self.roles.is_of_record(write):
+            return write
+        self.last_write = self.objects.now
+        return replace(write, ours=False)
 
     def _parts_for_claims(self, write: Write) -> Iterator[KeyWrite]:
         for key in (key for key in changed_keys(write) if key != delegation.KEY):
@@ -175,10 +189,12 @@ class Judge:
             case "RecordSet":
                 self._claim_changed(self.objects.claim_changed(document), gone=event == "DELETED")
             case "Zone":
+                self.roles.zone_changed(document)
                 self.zone.object_changed(document, gone=event == "DELETED")
             case "Namespace":
                 self.objects.namespace_changed(document)
             case "ZoneUnit":
+                self.roles.unit_changed(document)
                 self._unit_changed(document, gone=event == "DELETED")
                 self._ledger_changed(document)
             case "ZoneUnitSlice":
@@ -193,6 +209,7 @@ class Judge:
             self.broken("It ends", f"objects changed more than {MOST_CHANGES} times in a minute")
 
     def _claim_changed(self, claim: Claim, *, gone: bool) -> None:
+        self.roles.apply_role(claim)
         self._names.claim_changed(claim, self.objects.now)
         self._found(statuses.false_values(claim))
         if (said := claim.condition("Programmed"))["status"] == "True":
@@ -244,7 +261,7 @@ class Judge:
         for claim in self.objects.claims.values():
             may_be_created = not claim.was_programmed and not self.objects.noticed(claim.deleted_at, self.objects.now)
             may_be_written = self.ownership.ours_at(claim.key) or not claim.leaves or may_be_created
-            if self._unanswered and claim.placed_at < inf and may_be_written:
+            if self._unanswered and claim.placed_at < inf and may_be_written and not claim.is_passive:
                 self.ownership.unanswered[claim.key].update(each.content for each in claim.versions.values())
 
     def _ledger_changed(self, ledger: Document) -> None:
@@ -264,7 +281,7 @@ class Judge:
                 claim.leaves = claim.deleting
                 continue
             self._placed(claim)
-            if said["status"] == "True" and not claim.was_programmed:
+            if said["status"] == "True" and not (claim.was_programmed or claim.is_passive):
                 self._first_programmed(claim)
             if said["status"] == "True" and not self._has_changes and said["observedGeneration"] in claim.versions:
                 self.ownership.settle(claim.key, claim.versions[said["observedGeneration"]].content)

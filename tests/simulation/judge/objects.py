@@ -115,6 +115,7 @@ class Claim:
     disposable_until: float = -inf
     """Until when the controllers may have taken its record for disposable."""
     is_surely_disposable: bool = False
+    is_passive: bool = False
     taken_until: float = -inf
     """In a follower: until when another namespace had its name in the leader, or it would have removed a record."""
 
@@ -209,10 +210,18 @@ class Objects:
         """Since when the Zone has which deletion delay. None: it is not protected."""
         self._ended_waits = {""}
         self.has_frozen_copies = False
+        self.has_unclear_role = False
+        self.spent_tokens: set[str] = set()
+        """Those of earlier activations, and of their takeovers."""
 
     @property
     def was_protected(self) -> bool:
         return len(self.delays) > 1
+
+    @property
+    def is_stopped(self) -> bool:
+        """True if every change has to wait for a person."""
+        return self.pauses[-1][1] or self.has_unclear_role
 
     @property
     def released(self) -> list[Claim]:
@@ -350,7 +359,7 @@ class Objects:
             return all(value in text for _, value in content)
 
         tokens = _annotation(self.zone, "confirm-adoptions").split(",") if self.zone and claim.offers else ()
-        offers = (offer for token, offer in claim.offers.items() if token in tokens)
+        offers = (offer for token, offer in claim.offers.items() if token in tokens and token not in self.spent_tokens)
         return any(
             shows(offer["found"], found) and shows(offer.get("wanted", offer["found"]), wanted) for offer in offers
         )

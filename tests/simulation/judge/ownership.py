@@ -225,7 +225,7 @@ class Ownership:
         )
 
     def _grant(self, claim: Claim, records: list[Record], excuse: Excuse | None = None) -> None:
-        if records:
+        if records and not claim.is_passive:
             self.owners[claim.key].add(claim)
             self.own_contents[claim.key].add(content(records))
             self._allow(records, excuse)

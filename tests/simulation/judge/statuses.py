@@ -71,7 +71,7 @@ def unfinished_zone(objects: Objects, ownership: Ownership) -> Iterator[Finding]
     waits = objects.zone_deleted_at < inf and (
         objects.claims or (said["reason"] == "ProviderConflict" and ownership.records)
     )
-    if objects.zone and said["status"] != "True" and not waits and not objects.pauses[-1][1]:
+    if objects.zone and said["status"] != "True" and not waits and not objects.is_stopped:
         yield "It ends", f"the Zone still says {said['reason']}: {said['message']}"
 
 
@@ -79,8 +79,8 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     accepted, programmed = claim.condition("Accepted"), claim.condition("Programmed")
     if accepted.get("observedGeneration") != max(claim.versions) and not claim.deleting:
         return False
-    if accepted["reason"] == "ZoneNotResolved" or (programmed["reason"] == DEFERRED and objects.pauses[-1][1]):
-        return not objects.zone or objects.pauses[-1][1]
+    if accepted["reason"] == "ZoneNotResolved" or (programmed["reason"] == DEFERRED and objects.is_stopped):
+        return not objects.zone or objects.is_stopped
     if claim.deleting:
         return _may_wait(claim, objects, ownership)
     if accepted["reason"] == "RecordSetConflict":
@@ -125,9 +125,11 @@ def _keeps_out(owner: Claim, new: Claim, ownership: Ownership) -> bool:
     return shares_clients or owner.key.group == new.key.group or ownership.excludes(owner.key, new.key)
 
 
-def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership: Ownership) -> bool:
+def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership: Ownership) -> bool:  # noqa: PLR0911 — one for each reason
     """Return True if an accepted claim is programmed, or has a true reason not to be."""
     reason = programmed["reason"]
+    if reason == "Passive" or (claim.is_passive and not claim.is_preview and reason != "ProviderInvalidRequest"):
+        return claim.is_passive and reason == "Passive"
     if reason.startswith("Would"):
         return claim.is_preview and reason == _forecast(claim, ownership)
     if reason == "ExternalResourceNotMarked":
@@ -200,4 +202,4 @@ def _may_be_awaited(old: Claim, new: Claim, objects: Objects) -> bool:
 
 
 def _follows_a_deletion(claim: Claim, objects: Objects) -> bool:
-    return objects.pauses[-1][1] and any(other.deleting for other in objects.at(claim.key.name))
+    return objects.is_stopped and any(other.deleting for other in objects.at(claim.key.name))

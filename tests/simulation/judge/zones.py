@@ -21,6 +21,8 @@ class ZoneJudge:
         self.shared_at = self._shown_shared_at = inf
         self.is_strangers = False
         """True for a zone that somebody else has created, until the Zone's status shows its id."""
+        self.is_left_to_others = False
+        self.check_role: Callable[..., None] = lambda *_, **__: None
 
     def is_shared(self, time: float) -> bool:
         """Return True if the cluster has seen the tag by then, or must have."""
@@ -36,7 +38,9 @@ class ZoneJudge:
         """Return True if the provider has refused new content at a name since this time."""
         return self._zone.refuses.get(name, -inf) >= since
 
-    def respect_the_pause(self, what: str, sent_at: float) -> None:
+    def respect_the_pause(self, what: str, sent_at: float, *, ends_zone: bool = False) -> None:
+        """Any role but the active one counts as a pause."""
+        self.check_role(what, sent_at, ends_zone=ends_zone)
         if self._objects.is_paused(sent_at):
             self._broken("One owner", f"{what} while the Zone was paused")
 
@@ -53,7 +57,7 @@ class ZoneJudge:
         if write.ours and (not self.deletes or self._objects.zone_deleted_at == inf):
             self._broken("Every deletion was asked for", "nobody asked for the deletion of the zone")
         if write.ours:
-            self.respect_the_pause("the zone was deleted", write.sent_at)
+            self.respect_the_pause("the zone was deleted", write.sent_at, ends_zone=True)
         is_new = self.shared_at >= write.sent_at - PREPARATION
         if write.ours and self.shared_at < inf and not Excuse.SHARED_JUST_BEFORE_DELETION.covers(is_new):
             self._broken("Strangers are safe", "a shared zone was deleted")
@@ -67,7 +71,7 @@ class ZoneJudge:
             gone
             and self.deletes
             and self.exists
-            and not (self.is_strangers or self.may_be_shared or self._came_too_late)
+            and not (self.is_strangers or self.may_be_shared or self._came_too_late or self.is_left_to_others)
             and not Excuse.ZONE_DENIED.covers(self._was_denied_for_long())
         ):
             self._broken("No orphan", "the Zone is gone, and its zone at the provider is not")

@@ -133,6 +133,8 @@ class SimulatedAzure(RestClient):
                 return await calls.ask(self._list)
         type_, name = map(unquote, request.path.split("/")[-2:])
         key = Key(DOMAIN if name == "@" else f"{name}.{DOMAIN}", type_)
+        if request.method == "GET":
+            return await calls.ask(partial(self._get, key))
         successors = [each for each in self.change.creates if calls.zone.excludes(each, key)]
         creates = {"PutRecordSet": [key], "DeleteRecordSet": successors}[request.action]
         change = self.change
@@ -169,6 +171,16 @@ class SimulatedAzure(RestClient):
         listed = [_listed(at(visible, key)) for key in sorted({each.key for each in visible.values()})]
         empty = (_entry(key, etag, {"TTL": 300}) for key, etag in self.server.empty_sets(visible).items())
         return {"value": [*listed, *empty]}
+
+    def _get(self, key: Key) -> Json:
+        """Zones are so small that only the record of the active cluster is read by itself."""
+        self._shown()
+        visible = self.calls.zone.visible
+        if key.type == "TXT":
+            self.calls.log.read(visible, [key.name])
+        if not at(visible, key):
+            raise RefusedError(404, "NotFound", "")
+        return _listed(at(visible, key))
 
     def _write(self, request: ApiRequest, key: Key, calls_in_gap: int | None, records: Records) -> None:
         self._shown()

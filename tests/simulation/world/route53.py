@@ -5,7 +5,7 @@ from contextvars import ContextVar
 from dataclasses import replace
 from functools import partial
 
-from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, RecordKey, RecordSet
+from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, Priority, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws.api import (
     ChangeAction,
@@ -29,6 +29,8 @@ from tests.simulation.world.vpcs import REGION, change_vpc
 from tests.simulation.world.zone import Zone
 
 _WANTED = ContextVar[Collection[str]]("wanted", default=())
+_ONLY = ContextVar[Collection[str]]("only", default=())
+"""The engine does not get to see the page's other names."""
 
 
 class WatchedService(Route53Service):
@@ -40,6 +42,13 @@ class WatchedService(Route53Service):
             return await super().look_up(zone_id, names, *how)
         finally:
             _WANTED.set(())
+
+    async def read_txt(self, zone_id: str, name: str, priority: Priority) -> tuple[RecordSet, ...]:
+        _ONLY.set([name])
+        try:
+            return await super().read_txt(zone_id, name, priority)
+        finally:
+            _ONLY.set(())
 
 
 class SimulatedRoute53:
@@ -124,7 +133,7 @@ class SimulatedRoute53:
             calls = self._calls(zone_id)
             visible, first = calls.zone.visible, start and Key(start.name, *start.set_key)
             wanted = {*_WANTED.get(), *(each.key.name for each in visible.values())} if _WANTED.get() else None
-            records, end = self._pages.read(calls, visible, first, wanted)
+            records, end = self._pages.read(calls, visible, first, _ONLY.get() or wanted)
             return RecordPage(tuple(sorted(listed(records), key=lambda each: place(each.key))), end and RecordKey(*end))
 
         return await self._ask(page)
