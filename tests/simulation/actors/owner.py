@@ -51,7 +51,8 @@ class Owner:
         spec["allowedRecordSets"] = [allow(".*", *ALLOWED)]
         if self._protection is not None:
             spec["protection"] = self._protection
-        if world.zone.id and world.provider.zone_field and "activePassive" not in more:
+        joins_by_name = "activePassive" in more and world.parameters.get("zoneCreationPolicy") == "Create"
+        if world.zone.id and world.provider.zone_field and not joins_by_name:
             spec["adoption"] = {world.provider.zone_field: world.zone.id}
         metadata = {"name": self._key.name, "annotations": {"dns.appthrust.io/allow-retain": "true"}}
         world.run(world.api.create(ZONES, self._key.namespace, {"metadata": metadata, "spec": spec | more}))

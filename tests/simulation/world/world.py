@@ -142,7 +142,7 @@ class World:
             self.run(self.api.delete(resource, key))
 
     def _install(self) -> None:
-        if not self.provider.zone_field:
+        if not (self.provider.zone_field or self.zone.id):
             self.zone.create()
         ready = [condition(type_, "True", type_) for type_ in ("Accepted", "Ready")]
         zone_class = {
