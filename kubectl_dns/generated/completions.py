@@ -32,7 +32,7 @@ explain|--help||Show this message and exit.
 records|0|name|
 records|--zone|zone|Only records of this Zone, by name or domain.
 records|--type|text|Only records of this type, such as CNAME.
-records|--state|Live,Pending,Held,Refused,Conflict,Failed,Leaving|Only this state.
+records|--state|Live,Pending,Held,Passive,Refused,Conflict,Failed,Leaving|Only this state.
 records|--owner|recordset|Only the RecordSet of this name.
 records|--points-to|text|Only records with this address, network (192.0.2.0/24) or host name.
 records|-l|text|Only RecordSets with these labels.
@@ -516,6 +516,23 @@ move|--as|text|User to impersonate.
 move|--request-timeout|text|How long to wait for one request, such as 30s.
 move|-h||Show this message and exit.
 move|--help||Show this message and exit.
+activate|0|zone|
+activate|--confirm|text|Do what a list showed with this code.
+activate|--dry-run||Only compare, and list what would be done.
+activate|--timeout|text|How long to wait for each step, such as 90s.
+activate|-n|namespace|Only the Zones of this namespace. Default: all.
+activate|--namespace|namespace|Only the Zones of this namespace. Default: all.
+activate|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
+activate|--as-group|text|Group to impersonate; can be given several times.
+activate|--kubeconfig|files|Path of the kubeconfig file to use.
+activate|--context|text|The kubeconfig context to use.
+activate|--cluster|text|The kubeconfig cluster to use.
+activate|--user|text|The kubeconfig user to use.
+activate|--token|text|Bearer token for authentication to the API server.
+activate|--as|text|User to impersonate.
+activate|--request-timeout|text|How long to wait for one request, such as 30s.
+activate|-h||Show this message and exit.
+activate|--help||Show this message and exit.
 restore|0|files|
 restore|--in-cluster||Begin with the ledgers that Velero or etcd has brought back.
 restore|--adopt-matching||Adopt records that equal a RecordSet, whoever wrote them.

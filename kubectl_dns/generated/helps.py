@@ -36,6 +36,7 @@ Commands:
   pause      Pause changes of a Zone at the provider.
   resume     Resume changes of a Zone at the provider.
   move       Move a RecordSet to another namespace, without a gap in DNS.
+  activate   Make this cluster publish, in place of another.
   restore    Restore the ledger from a backup, and list what would change.
   release    Remove finalizers when no controller runs any more.
   crds       Print the CustomResourceDefinitions as YAML.
@@ -98,7 +99,7 @@ Options:
   --zone [NAMESPACE/]NAME         Only records of this Zone, by name or
                                   domain.
   --type TEXT                     Only records of this type, such as CNAME.
-  --state [live|pending|held|refused|conflict|failed|leaving]
+  --state [live|pending|held|passive|refused|conflict|failed|leaving]
                                   Only this state.
   --owner [NAMESPACE/]NAME        Only the RecordSet of this name.
   --points-to VALUE               Only records with this address, network
@@ -1056,6 +1057,38 @@ Options:
                                print the steps as kubectl commands.
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
+  --color [auto|always|never]  Colour the output. Default: on terminals,
+                               unless NO_COLOR is set.
+  --as-group TEXT              Group to impersonate; can be given several
+                               times.
+  --kubeconfig TEXT            Path of the kubeconfig file to use.
+  --context TEXT               The kubeconfig context to use.
+  --cluster TEXT               The kubeconfig cluster to use.
+  --user TEXT                  The kubeconfig user to use.
+  --token TEXT                 Bearer token for authentication to the API
+                               server.
+  --as TEXT                    User to impersonate.
+  --request-timeout TEXT       How long to wait for one request, such as 30s.
+  -h, --help                   Show this message and exit.
+""",
+    "activate": """\
+Usage: kubectl dns activate [OPTIONS] [[NAMESPACE/]ZONE]
+
+  Make this cluster publish a Zone, or all Zones with spec.activePassive. The
+  other clusters become passive.
+
+  It compares each Zone with its provider, lists what would change, and asks.
+  The other clusters need not run.
+
+  Exit status: 0 active and live; 1 something was left out, or the answer was
+  no; 4 timed out.
+
+Options:
+  --confirm CODE               Do what a list showed with this code.
+  --dry-run                    Only compare, and list what would be done.
+  --timeout TEXT               How long to wait for each step, such as 90s.
+                               [default: 5m]
+  -n, --namespace NAMESPACE    Only the Zones of this namespace. Default: all.
   --color [auto|always|never]  Colour the output. Default: on terminals,
                                unless NO_COLOR is set.
   --as-group TEXT              Group to impersonate; can be given several

@@ -24,6 +24,7 @@ COMMANDS = {
     "pause": "Pause changes of a Zone at the provider.",
     "resume": "Resume changes of a Zone at the provider.",
     "move": "Move a RecordSet to another namespace, without a gap in DNS.",
+    "activate": "Make this cluster publish, in place of another.",
     "restore": "Restore the ledger from a backup, and list what would change.",
     "release": "Remove finalizers when no controller runs any more.",
 }

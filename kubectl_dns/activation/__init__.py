@@ -1,0 +1,1 @@
+"""`kubectl dns activate`: compares the Zones, lists what a switch would change, and follows it."""
