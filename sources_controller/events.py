@@ -10,6 +10,7 @@ from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import LIVE, SourceKey, concerned_entries
 from libdnsapi.api.externaldns._open_endpoints import entry_path
 from libdnsapi.api.meta import ObjectKey, ObjectReference
+from libdnsapi.api.reasons import Reason
 from libdnsapi.runtime.events import Event, EventRecorder
 from sources_controller.metrics import SourcesMetrics
 
@@ -76,10 +77,10 @@ class SourceEvents:
         stands: Callable[[], bool] = lambda: True,
     ) -> None:
         """Report the state of a RecordSet to one of its objects."""
+        if finding.reason in (LIVE, Reason.PASSIVE) and self.has_recovered(source):
+            del self._last_warnings[source]
         if finding.reason == LIVE:
             self._not_live.get(source, set()).discard(record_set)
-            if self.has_recovered(source):
-                del self._last_warnings[source]
         elif self._lookup(source) is not None:
             self._not_live.setdefault(source, set()).add(record_set)
         self.emit(source, finding, "Program", stands)

@@ -13,6 +13,7 @@ from pathlib import Path
 
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, WAITING_REASONS
 from tools.generated import ROOT, run
 
@@ -70,7 +71,9 @@ for _, name in ipairs(wanted) do
   end
   if condition.status ~= "True" then
     health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-    if condition.status == "False" and not waiting[condition.reason] then
+    if condition.reason == "{passive}" then
+      health.status = "Healthy"
+    elseif condition.status == "False" and not waiting[condition.reason] then
       health.status = "Degraded"
     end
     return health
@@ -90,6 +93,7 @@ return health
 def lua(checked: Checked) -> str:
     """Return the health check of a kind for Argo CD."""
     return LUA.format(
+        passive=Reason.PASSIVE,
         waiting=", ".join(f"{reason} = true" for reason in WAITING_REASONS),
         wanted=", ".join(f'"{name}"' for name in checked.conditions),
     )
@@ -111,7 +115,10 @@ def argocd() -> str:
 def expressions(checked: Checked) -> dict[str, str]:
     """Return Flux's three expressions of a kind; Flux asks for inProgress, failed and current in this order."""
     present = "has(status.conditions)"
-    true = [_condition(name, "c.status == 'True'") for name in checked.conditions]
+    healthy = "c.status == 'True'"
+    if ConditionType.PROGRAMMED in checked.conditions:
+        healthy = f"({healthy} || c.reason == '{Reason.PASSIVE}')"
+    true = [_condition(name, healthy) for name in checked.conditions]
     reasons = ", ".join(f"'{reason}'" for reason in WAITING_REASONS)
     types = ", ".join(f"'{name}'" for name in checked.conditions)
     failed = (

@@ -64,7 +64,7 @@ the hosted zone) or `many`.
 """,
     "The Route 53 controller: zones": """\
 `zone` is `namespace/name` of the Zone. `state` of a record set is `programmed`, `pending`, `deferred`, `failed`,
-`unknown`, `leaving`, `waiting` (its RecordSet was deleted in a protected Zone), `withheld` or `preview`.
+`unknown`, `leaving`, `waiting` (its RecordSet was deleted in a protected Zone), `withheld`, `preview` or `passive`.
 
 Of a problem, `team` is the namespace of the RecordSets, and empty for the zone itself. `reason` is that of the
 [condition](conditions.md), or `ZoneMissing`, `ZoneFull`, `QuotaReached` or `RestoreUnfinished`.

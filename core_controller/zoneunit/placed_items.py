@@ -10,6 +10,7 @@ from libdnsapi.ledger.edits import LedgerRef
 
 _NOT_PUBLISHED = frozenset(
     {
+        Reason.PASSIVE,
         Reason.PROVIDER_CONFLICT,
         Reason.PROVIDER_INVALID_REQUEST,
         Reason.EXTERNAL_RESOURCE_MISMATCH,

@@ -36,7 +36,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -77,7 +79,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -118,7 +122,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -159,7 +165,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -200,7 +208,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -241,7 +251,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -282,7 +294,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -323,7 +337,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -364,7 +380,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -405,7 +423,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health
@@ -446,7 +466,9 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.status == "False" and not waiting[condition.reason] then
+        if condition.reason == "Passive" then
+          health.status = "Healthy"
+        elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
         return health

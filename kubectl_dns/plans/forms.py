@@ -34,6 +34,7 @@ EXAMPLES = {
     "zoneRef": "{namespace: NAMESPACE, name: ZONE}",
     "zoneClassRef": "{namespace: NAMESPACE, name: CLASS}",
     "protection": "{} or {deletionDelay: 5m}",
+    "activePassive": "{group: NAME}",
     "identityRef": "{name: IDENTITY}",
 }
 """The right form of the fields of a spec."""

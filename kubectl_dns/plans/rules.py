@@ -19,10 +19,11 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.contract._provider_rules import payload_advice
+from libdnsapi.dns._active_passive import check_name_in_zone
 from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
 from libdnsapi.dns._placeholders import fill_entry
 from libdnsapi.dns.advice import content_advice, name_advice
-from libdnsapi.dns.names import fqdn_problem, is_subdomain, record_name_problem
+from libdnsapi.dns.names import is_subdomain, record_name_problem
 from libdnsapi.dns.policy import policy_refusal
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.zone_advice import zone_advice
@@ -150,7 +151,7 @@ def _in_zone(change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, arou
         change = change.noted(*name_advice(content, zone.domain_name))
     if content.provider.name != zone.provider.name:
         return change.refused(f"spec.provider.name: Zone {key} uses {zone.provider.name}.")
-    if wrong := fqdn_problem(content.name, zone.domain_name):
+    if wrong := check_name_in_zone(content.name, zone):
         return change.refused(f"spec.name: {wrong}")
     if namespace == key.namespace:
         return change

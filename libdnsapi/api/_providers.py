@@ -55,6 +55,8 @@ class ProviderRow:
     """False if its controller cannot add name servers to the apex NS."""
     wildcards_cover_empty_names: bool = False
     """True if a wildcard also answers for a name that has only records below it, unlike RFC 4592."""
+    can_be_passive: bool = True
+    """False if its Zones cannot have `activePassive`, which needs a current read of one name before each write."""
 
     @property
     def has_instances(self) -> bool:
@@ -152,6 +154,7 @@ BUILT_IN = (
         instance_pattern=INSTANCE_PATTERN,
         keeps_ttls=True,
         can_serve_together=False,
+        can_be_passive=False,
     ),
 )
 

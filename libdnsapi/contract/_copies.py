@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import NamedTuple, TypeVar
 
 from libdnsapi.api._followers import copy_name
+from libdnsapi.api._roles import is_active_record
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, CNAMEBody, RecordType
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetSpec
 from libdnsapi.api.dns.references import LocalRef, ProviderRef
@@ -18,7 +19,7 @@ from libdnsapi.contract.record_sets import own_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
-from libdnsapi.dns.names import fqdn_problem
+from libdnsapi.dns.names import fqdn, fqdn_problem
 
 AUTOMATIC_TTL = 300
 ALIAS_TTL = 60
@@ -116,7 +117,10 @@ class ZonePair:
         return is_possible and not self._stays_inside(original) and not self._hidden_types(original, at_name)
 
     def needs(self, original: Original) -> bool:
-        """Return False for ACME tokens and delegations that would mean nothing at the follower."""
+        """Return False for ACME tokens, delegations and records of roles that would mean nothing at the follower."""
+        domain = self.follower.spec.domain_name
+        if is_active_record(fqdn(original.name, domain), original.type, domain):
+            return False
         if isinstance(original, RecordSetItem) and original.acme_tokens:
             return self.has_same_clients
         return self.has_one_domain or original.type not in (RecordType.NS, RecordType.DS)

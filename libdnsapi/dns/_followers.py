@@ -10,6 +10,7 @@ from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._active_passive import FIELD
 from libdnsapi.dns._addresses import ADDRESS_TYPES
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.exclusions import dns_excludes
@@ -41,10 +42,14 @@ def follows_problems(zone: Zone) -> Iterator[Problem]:
         yield Problem("spec.follows.name", "a Zone cannot follow itself")
     if zone.spec.protection is None:
         yield Problem("spec.protection", "is required with spec.follows; write `protection: {}`")
+    if zone.spec.active_passive is not None:
+        yield Problem(FIELD, "cannot be combined with spec.follows")
 
 
 def leader_problems(zone: Zone, leader: Zone, classes: Classes = _NO_CLASSES) -> Iterator[Problem]:
     """Yield why a Zone cannot follow this leader."""
+    if leader.spec.active_passive is not None:
+        yield Problem("spec.follows.name", f"Zone {leader.key} has {FIELD}, so it cannot have a follower")
     if leader.leader_key is not None and leader.key != zone.key:
         text = f"Zone {leader.key} follows {leader.leader_key}, and a leader must not follow another Zone"
         yield Problem("spec.follows.name", text)
@@ -79,6 +84,8 @@ def relation_problems(zone: Zone, others: Sequence[Zone], classes: Classes = _NO
     if zone.spec.follows is not None and (chained := next((one for one in followers if one is not leader), None)):
         text = f"Zone {chained.key} follows this Zone, and a leader must not follow another Zone"
         yield Problem("spec.follows.name", text)
+    if zone.spec.active_passive is not None and followers:
+        yield Problem(FIELD, f"cannot be set in a leader, and Zone {followers[0].key} follows this Zone")
     yield from together_problems(zone, leader, classes)
     if asks_signing(zone) and (serving := next(filter(_may_serve, (zone, *followers)), None)):
         steps = f"set {_SERVE} of Zone {serving.key} to Standby, and wait until Leaving is over"

@@ -95,6 +95,10 @@ class Interceptor(Service):
         """Forward the call to the wrapped service."""
         return await self._pass("look_up", lambda: self.inner.look_up(zone_id, names, known, goes_on, priority))
 
+    async def read_txt(self, zone_id: str, name: str, priority: Priority) -> tuple[RecordSet, ...]:
+        """Forward the call to the wrapped service. It counts as a `look_up`."""
+        return await self._pass("look_up", lambda: self.inner.read_txt(zone_id, name, priority))
+
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         """Forward the batch, unless `check_batch` refuses it."""
 

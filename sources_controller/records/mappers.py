@@ -14,8 +14,8 @@ from libdnsapi._sources.records.published import (
     contributors_of,
     group_of,
     host_of,
-    is_live,
     is_ours,
+    is_ready,
     leaves_alias_behind,
     pipeline_key,
     settings_of,
@@ -102,7 +102,7 @@ class PublicationMappers:
     def record_set_changed(self, change: Change[RecordSet], events: SourceEvents) -> None:
         """Queue the host name if more than the status changed. Report the record's result to its source objects."""
         old, new = change.old, change.new
-        if new is not None and not is_ours(new) and is_live(new):
+        if new is not None and not is_ours(new) and is_ready(new):
             self._member_answers(new)
         if old is not None and new is not None and same_but_status(old, new):
             self._tell_outcome(old, new, events)

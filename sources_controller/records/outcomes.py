@@ -3,7 +3,8 @@
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import LIVE
 from libdnsapi._sources.pipelines.status import PASSING
-from libdnsapi._sources.records.published import set_key
+from libdnsapi._sources.records.published import is_passive, set_key
+from libdnsapi.api._comparisons import COMPARED_REASONS
 from libdnsapi.api.conditions import Condition, ConditionType, changed, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
@@ -24,7 +25,7 @@ def outcome_findings(old: RecordSet, new: RecordSet, *, hands_over: bool = False
         if now is None or not _is_news(before, now):
             continue
         if now.is_false:
-            warning, patient = now.reason not in PASSING | PREVIEW_REASONS, now.reason == Reason.RECORD_SET_CONFLICT
+            warning, patient = now.reason not in PASSING | COMPARED_REASONS, now.reason == Reason.RECORD_SET_CONFLICT
             note = f"{_shown(new)} is not {type_}: {now.message}"
             if now.reason == Reason.RECORD_SET_CONFLICT and new.spec.set_identifier:
                 note = f"{note.removesuffix('.')}. All members of a name must come from objects of one namespace"
@@ -41,7 +42,10 @@ def outcome_findings(old: RecordSet, new: RecordSet, *, hands_over: bool = False
 
 
 def live_finding(record_set: RecordSet) -> SourceFinding:
-    """Return the finding that a RecordSet is live, or the warning that a serving follower lacks it."""
+    """Return the finding that a RecordSet is live or passive, or the warning that a serving follower lacks it."""
+    if is_passive(record_set):
+        note = f"{_shown(record_set)} is accepted. This cluster is passive, so it does not publish the record"
+        return SourceFinding(Reason.PASSIVE.value, note, warning=False)
     warnings = {warning.reason: warning.message for warning in record_set.status.warnings or ()}
     if differs := warnings.get(WarningReason.ANSWERS_DIFFER):
         note = f"{_shown(record_set)} is published only at the leader. {differs}"
@@ -67,7 +71,7 @@ def is_progress(finding: SourceFinding, old: RecordSet) -> bool:
 def is_refused(record_set: RecordSet) -> bool:
     """Return True if the Zone or the provider does not publish a RecordSet, for a cause that needs somebody's help."""
     reasons = {one.reason for one in record_set.status.conditions if not one.is_true}
-    return bool(reasons - PASSING - PREVIEW_REASONS) and not record_set.metadata.deleting
+    return bool(reasons - PASSING - COMPARED_REASONS) and not record_set.metadata.deleting
 
 
 def still_stands(finding: SourceFinding, now: RecordSet | None) -> bool:

@@ -15,7 +15,14 @@ from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi._sources.records.families import UNEVEN
 from libdnsapi._sources.records.plan import Delete, HostPlan, HostSnapshot
 from libdnsapi._sources.records.previews import plan_host
-from libdnsapi._sources.records.published import comes_from, contributors_of, group_of, is_ours, pipeline_key
+from libdnsapi._sources.records.published import (
+    comes_from,
+    contributors_of,
+    group_of,
+    is_ours,
+    is_passive,
+    pipeline_key,
+)
 from libdnsapi._sources.records.withholding import Held
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
@@ -262,5 +269,5 @@ class HostReconciler:
         asking = dict.fromkeys(one.source for one in snapshot.endpoints if one.source not in kept)
         for source in filter(self._events.has_recovered, asking):
             own = [one for one in snapshot.existing if comes_from(one, source)]
-            for record_set in own if all(map(is_settled, own)) else ():
+            for record_set in own if all(is_settled(each) or is_passive(each) for each in own) else ():
                 self._events.tell_outcome(source, record_set.key, live_finding(record_set))

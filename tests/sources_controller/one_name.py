@@ -23,6 +23,7 @@ class OneName:
     refused: set[str] = field(default_factory=set)
     blocked: set[str] = field(default_factory=set)
     gaps: int = 0
+    passive: set[str] = field(default_factory=set)
     _published: dict[ObjectKey, tuple[str, list[str]]] = field(default_factory=dict)
 
     @property
@@ -59,6 +60,8 @@ class OneName:
             self._say(key, Accepted="NotAllowedByZone")
         elif not all(other.metadata.deleting and other.key.namespace == key.namespace for other in owners):
             self._say(key, Accepted="RecordSetConflict")
+        elif _is_among(one, self.passive):
+            self._say(key, Accepted="Accepted", Programmed="Passive")
         elif _is_among(one, self.blocked) or any(_same_role(one, other) for other in self._serving(one)):
             self._say(key, Accepted="Accepted", Programmed="ProviderConflict")
         else:

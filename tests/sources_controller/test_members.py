@@ -332,3 +332,14 @@ async def report_ipv6_alias(world: World, key: ObjectKey) -> None:
     status: Document = {"warnings": [{"reason": WarningReason.ALIAS_LEFT_BEHIND, "message": "An AAAA alias is left."}]}
     await world.api.merge_patch(RECORD_SETS, key, {"status": status}, subresource="status")
     await world.settle()
+
+
+@every_change
+async def test_a_passive_cluster_follows_a_change_without_a_warning(
+    name: OneName, before: dict[str, str], after: dict[str, str], old: str, new: str
+) -> None:
+    name.passive = {"apps"}
+    for annotations, expected in ((before, old), (after, new)):
+        await put(name, "one", annotations)
+        await name.world.settle(11)
+        assert (list(members(name.world)), warnings(name.world)) == ([expected], [])

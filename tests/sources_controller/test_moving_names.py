@@ -120,3 +120,15 @@ async def test_a_refused_object_of_another_namespace_keeps_no_record_alive(name:
     await name.run()
 
     assert name.answers == {}
+
+
+@pytest.mark.parametrize(("passive", "zones"), [("apps", ["other"]), ("other", ["example-com", "other"])])
+async def test_a_passive_zone_takes_a_name_only_from_a_passive_one(
+    name: OneName, passive: str, zones: list[str]
+) -> None:
+    name.passive = {passive}
+    name.world.cluster_provider("new", "other")
+    await put(name, through("main"))
+    await put(name, through("new"))
+
+    assert published_in(name) == zones

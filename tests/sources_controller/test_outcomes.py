@@ -14,6 +14,7 @@ OUTCOMES = [
     ("Programmed", "False", "ProviderConflict", "ProviderConflict", True),
     ("Programmed", "False", "ProviderChangePending", "ProviderChangePending", False),
     ("Programmed", "False", "ProviderChangeDeferred", "ProviderChangeDeferred", False),
+    ("Programmed", "False", "Passive", "Passive", False),
     ("Accepted", "False", "NotAllowedByZone", "NotAllowedByZone", True),
     ("Accepted", "True", "Accepted", None, False),
     ("Accepted", "Unknown", "ZoneNotResolved", None, False),

@@ -28,6 +28,8 @@ HEALTH: list[tuple[str, Conditions, int, str]] = [
     ("its denial is old", {"Accepted": ("False", "DeniedByPolicy")}, 2, "Progressing"),
     ("AWS is at it", {"Accepted": ACCEPTED, "Programmed": ("False", "ProviderChangePending")}, 1, "Progressing"),
     ("a stranger is in the way", {"Accepted": ACCEPTED, "Programmed": ("False", "ProviderConflict")}, 1, "Degraded"),
+    ("the cluster is passive", {"Accepted": ACCEPTED, "Programmed": ("False", "Passive")}, 1, "Healthy"),
+    ("it was passive before an edit", {"Accepted": ACCEPTED, "Programmed": ("False", "Passive")}, 2, "Progressing"),
     ("its class is to come", {"Accepted": ("Unknown", "ZoneClassNotResolved")}, 1, "Progressing"),
 ]
 """What is the case, the conditions at generation 1, the generation, the health."""

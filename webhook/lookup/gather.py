@@ -13,8 +13,8 @@ from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PRO
 from libdnsapi.api.meta import ObjectKey, PartialObject
 from libdnsapi.contract.cel.engine import Deadline
 from libdnsapi.contract.versions import Contract
+from libdnsapi.dns._active_passive import check_name_in_zone
 from libdnsapi.dns._followers import BY_LEADER
-from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.visibility import Visibility, visibility
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import KubernetesError, NotFoundError
@@ -94,7 +94,7 @@ class ClusterLookup:
     async def _with_relatives(self, review: Review, found: Snapshot) -> Snapshot:
         """Add a Zone's leader and followers. They are read live, because one apply often changes several of them."""
         leader = text_at(review.object, "spec", "follows", "name")
-        if not leader and not object_at(review.object, "spec", "dnssec"):
+        if not leader and not any(object_at(review.object, "spec", field) for field in ("dnssec", "activePassive")):
             return found
         keys = {ObjectKey(review.namespace, leader), *self._caches.zones.by_index(BY_LEADER, str(review.key))}
         relatives = [await self._live_zone(key) for key in sorted(keys)]
@@ -102,9 +102,9 @@ class ClusterLookup:
         return replace(found, relatives=tuple(filter(None, relatives)), classes=classes)
 
     async def _zone(self, review: Review) -> Zone | None:
-        """Return a RecordSet's Zone. If the name is too long for the cached Zone, read the live one."""
+        """Return a RecordSet's Zone. If the cached Zone cannot have its name, read the live one."""
         zone = self._cached_zone(review)
-        if zone is None or not fqdn_problem(text_at(review.object, "spec", "name"), zone.spec.domain_name):
+        if zone is None or not check_name_in_zone(text_at(review.object, "spec", "name"), zone.spec):
             return zone
         try:
             return Zone.model_validate_json(await self._client.get(ZONES, zone.key))

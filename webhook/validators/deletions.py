@@ -158,7 +158,7 @@ def _lacks_record(record_set: RecordSet) -> bool:
     """Return True if the status gives no reason to expect a record. After a refused edit, the old one is there."""
     reasons = {one.reason for one in record_set.status.conditions}
     was_never_sent = Reason.PROVIDER_INVALID_REQUEST in reasons and record_set.metadata.generation == 1
-    return was_never_sent or not reasons.isdisjoint(_WITHOUT_RECORD)
+    return was_never_sent or Reason.PASSIVE in reasons or not reasons.isdisjoint(_WITHOUT_RECORD)
 
 
 def _holds_deletions(zone: Zone) -> bool:

@@ -23,6 +23,7 @@ from webhook.review import Operation, Review
 from webhook.validators import shape, statuses
 from webhook.validators.items import enough
 from webhook.validators.pipelines import PipelineObject
+from webhook.validators.roles import warn_of_removal
 from webhook.validators.snapshot import KnownPipeline, Snapshot
 
 REASONS: ReasonTable = {
@@ -42,7 +43,7 @@ def validate_namespaced(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     problems = enough(
         pipeline_problems(source.spec, review.namespace), _owner_problems(review, source.spec, snapshot.pipelines)
     )
-    return AdmissionAnswer(problems, (*idle_settings(source.spec), *_idle_types(source.spec)))
+    return AdmissionAnswer(problems, (*idle_settings(source.spec), *_idle_types(source.spec), *warn_of_removal(review)))
 
 
 def validate_cluster(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -54,9 +55,8 @@ def validate_cluster(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         pipeline_problems(source.spec, review.namespace, review.old),
         _owner_problems(review, source.spec, snapshot.pipelines),
     )
-    return AdmissionAnswer(
-        problems, (*idle_settings(source.spec), *_idle_types(source.spec), *_list_grant_advice(source.spec))
-    )
+    advice = (*idle_settings(source.spec), *_idle_types(source.spec), *_list_grant_advice(source.spec))
+    return AdmissionAnswer(problems, (*advice, *warn_of_removal(review)))
 
 
 def validate_namespaced_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:

@@ -3,15 +3,16 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from libdnsapi.api._roles import Role
 from libdnsapi.api.admission_warnings import BELONGS_TO, NOT_ACCEPTED_NOW
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.contract.record_sets import ZonePairRules
+from libdnsapi.dns._active_passive import check_name_in_zone
 from libdnsapi.dns._addresses import ONE_NAMESPACE, address_owner
 from libdnsapi.dns._full_names import explained_refusal, meant_name
 from libdnsapi.dns.advice import name_advice, shared_set_advice
-from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.ownership import NameConflict, conflict, group_advice
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.documents import value_at
@@ -19,6 +20,7 @@ from webhook.review import Review
 from webhook.validators import shape
 from webhook.validators.neighbours import left_delegations, missing_zone, surroundings
 from webhook.validators.policy import zone_refusal
+from webhook.validators.roles import read_role, warn_of_deletion
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
 
 NAMED = 5
@@ -53,7 +55,7 @@ def preview_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     """
     waiting = [record_set for record_set in snapshot.record_sets if record_set.held]
     others = [record_set for record_set in snapshot.record_sets if not record_set.held]
-    warnings: list[str] = []
+    warnings = list(warn_of_deletion(review))
     if waiting:
         verb = "is" if len(waiting) == 1 else "are"
         warnings.append(f"The Zone stays until {counted(waiting)} {verb} deleted: {named(waiting)}")
@@ -61,7 +63,9 @@ def preview_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         warnings.append(f"{counted(others)} without an accepted record will have no Zone: {named(others)}")
     if value_at(review.old, "status", "waitingDeletions") and value_at(review.old, "spec", "protection") is None:
         warnings.append("Records that stay only for a blocked replacement are deleted now.")
-    return AdmissionAnswer(warnings=(*warnings, *left_delegations(review, snapshot)))
+    if read_role(review) not in (Role.PASSIVE, Role.UNKNOWN):  # else the zone stays, and needs its delegation
+        warnings.extend(left_delegations(review, snapshot))
+    return AdmissionAnswer(warnings=tuple(warnings))
 
 
 def preview_record_set(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -113,7 +117,7 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
         found.append(f"Zone {zone.key} is not accepted.")
     if zone.spec.provider.name != record_set.spec.provider.name:
         found.append(f"Zone {zone.key} uses Provider {zone.spec.provider.name}.")
-    if wrong := fqdn_problem(known.name, zone.spec.domain_name):
+    if wrong := check_name_in_zone(known.name, zone.spec):
         found.append(f"spec.name {wrong}.")
     contract = snapshot.contracts.get(zone.spec.provider.name)
     rules = ZonePairRules(

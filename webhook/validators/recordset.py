@@ -11,9 +11,9 @@ from libdnsapi.contract._provider_rules import payload_advice
 from libdnsapi.contract._specs.immutable import IMMUTABLE
 from libdnsapi.contract._specs.record_sets import record_set_problems
 from libdnsapi.contract.targets import Target
+from libdnsapi.dns._active_passive import check_name_in_zone
 from libdnsapi.dns._full_names import admits_namespace, with_meant_name
 from libdnsapi.dns.advice import content_advice
-from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
 from webhook.documents import object_at
@@ -27,7 +27,7 @@ from webhook.validators.writers import newest_generation
 
 
 def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
-    """Check a new or edited RecordSet. Core checks it against its Zone, except for the length of the full name."""
+    """Check a new or edited RecordSet. Core checks it against its Zone, except for a reserved or too long name."""
     record_set = shape.read(RecordSet, review.object, bulky=review.bulky)
     if isinstance(record_set, tuple):
         return AdmissionAnswer(record_set)
@@ -38,7 +38,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *immutable_problems(review, *ZONE_FIELDS, advice=OTHER_ZONE),
         *immutable_problems(review, *(name for name in IMMUTABLE["RecordSet"] if name not in ZONE_FIELDS)),
         *_in_zone(own, review, record_set, snapshot),
-        *_length_problems(review, record_set, snapshot),
+        *_name_problems(review, record_set, snapshot),
     )
     advice = () if problems else payload_advice(object_at(review.object, "spec"))
     return AdmissionAnswer(problems, (*declared.warnings, *content_advice(spec), *_proxy_advice(spec), *advice))
@@ -80,15 +80,15 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     )
 
 
-def _length_problems(review: Review, record_set: RecordSet, snapshot: Snapshot) -> Iterator[Problem]:
-    """Yield a problem if the full name is too long in an existing Zone.
+def _name_problems(review: Review, record_set: RecordSet, snapshot: Snapshot) -> Iterator[Problem]:
+    """Yield a problem if the name is reserved or too long in an existing Zone.
 
-    Users whom the Zone does not allow get no message about it. If the Zone is created later, core checks the length.
+    Users whom the Zone does not allow get no message about it. If the Zone is created later, core checks the name.
     """
     spec, zone = record_set.spec, snapshot.zone
     if zone is None or review.operation is not Operation.CREATE:
         return
-    wrong = fqdn_problem(spec.name, zone.spec.domain_name)
+    wrong = check_name_in_zone(spec.name, zone.spec)
     known = KnownRecordSet(review.key, record_set.zone_key, spec.name, spec.type)
     if wrong and zone_refusal(zone, known, snapshot) is None:
         yield Problem("spec.name", wrong)

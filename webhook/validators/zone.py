@@ -18,6 +18,7 @@ from webhook.review import Review
 from webhook.validators import shape, statuses
 from webhook.validators.immutability import immutable_problems
 from webhook.validators.providers import declared_version
+from webhook.validators.roles import warn_of_removal
 from webhook.validators.snapshot import Snapshot
 from webhook.validators.writers import newest_generation
 
@@ -36,7 +37,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     stored = _stored_problems(review, snapshot) if problems else ()
     has_wrong_rules = any(one.path.startswith("spec.allowedRecordSets") for one in problems)
     about_rules = () if has_wrong_rules else zone_advice(zone.spec)  # refused rules may be too many to read in time
-    advice = (*about_rules, *_lost_protection(review, zone), *_lost_leader(review, zone))
+    advice = (*about_rules, *_lost_protection(review, zone), *_lost_leader(review, zone), *warn_of_removal(review))
     missing = () if problems else missing_leader(zone, snapshot.relatives)
     remaining = (str(one) for one in problems if one in stored)
     refused = tuple(one for one in problems if one not in stored)

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from libdnsapi._sources.pipelines.accounts.account import FoundZone
 from libdnsapi._sources.pipelines.model import PROVIDERS, PipelineObject, former_pipelines
 from libdnsapi._sources.pipelines.visibility import managed_visibility
+from libdnsapi.api._roles import Role
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
@@ -78,5 +79,7 @@ def _identity(zone: Zone) -> tuple[object, ...]:
 
 
 def has_conflict(zone: Zone) -> bool:
-    """Return True if a Zone has a conflict at the provider."""
+    """Return True if a Zone has a conflict about its zone. An unclear role has the same reason, but is none."""
+    if zone.status.active_passive is not None and zone.status.active_passive.role == Role.UNKNOWN:
+        return False
     return any(one.reason == Reason.PROVIDER_CONFLICT for one in zone.status.conditions)

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from libdnsapi._sources.pipelines.accounts.account import FoundZone
 from libdnsapi._sources.pipelines.accounts.table import ACCOUNT_TYPES
+from libdnsapi._sources.pipelines.inheritance import has_conflict
 from libdnsapi._sources.pipelines.managed import spec_problem
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineObject
 from libdnsapi._sources.pipelines.status_notes import held, left_out, refused, skipped, without_address, without_records
@@ -191,7 +192,7 @@ def _zone_problem(zone: Zone, source: PipelineObject) -> Verdict | None:
         if condition is not None and condition.is_false and condition.reason not in PASSING:
             reason = AUTH_FAILED if condition.reason in _AUTHENTICATION else ZONE_NOT_FOUND
             message = f"Zone {zone.key}: {condition.reason}: {condition.message}"
-            if source.spec.is_managed and condition.reason == Reason.PROVIDER_CONFLICT:
+            if source.spec.is_managed and condition.reason == Reason.PROVIDER_CONFLICT and has_conflict(zone):
                 message += (
                     " Only one Zone can manage a zone. To publish through the other Zone, name it in spec.zones, then"
                     f" delete the RecordSets of Zone {zone.key} and that Zone"

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.readings import NEEDS_COMPATIBILITY
 from libdnsapi._sources.pipelines.model import Pipeline
-from libdnsapi._sources.records.published import SetKey, competes, is_live
+from libdnsapi._sources.records.published import SetKey, competes, is_ready
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._compatibility import OPT_IN
 from libdnsapi.api.meta import ObjectKey
@@ -39,6 +39,6 @@ def not_adjusted(shown: str, pipeline: Pipeline, changes: Iterable[str], cause: 
 
 
 def _is_published(record_set: RecordSet) -> bool:
-    """Whether Cloudflare has the record. Its ids stay in the status while an edit is pending or refused."""
+    """Whether Cloudflare has the record, or gets it at an activation. Its ids stay in the status during an edit."""
     provider = record_set.status.provider
-    return is_live(record_set) or bool(provider and provider.data)
+    return is_ready(record_set) or bool(provider and provider.data)

@@ -10,7 +10,14 @@ from dataclasses import replace
 from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.records.plan import Create, Delete, HostPlan, HostSnapshot, Mark, is_as_made, still_serves
-from libdnsapi._sources.records.published import competes, contributors_of, has_record, pipeline_key, set_key
+from libdnsapi._sources.records.published import (
+    competes,
+    contributors_of,
+    has_record,
+    is_passive,
+    pipeline_key,
+    set_key,
+)
 from libdnsapi._sources.records.recordsets import Desired
 from libdnsapi._sources.records.succession import needs_place_of
 from libdnsapi.api.dns.recordset import RecordSet
@@ -78,7 +85,8 @@ def _needs_place(new: RecordSet, old: RecordSet, pipeline: Pipeline) -> bool:
     has_one_owner = has_its_type or (are_addresses and pipeline.protects(old.zone_key))
     if competes(old, new.zone_key, set_key(new)) or (has_one_owner and new.key.namespace != old.key.namespace):
         return _says(new, Reason.RECORD_SET_CONFLICT)
-    return has_its_type and _says(new, Reason.PROVIDER_CONFLICT) and needs_place_of(new.spec.to_json(), old)
+    is_kept_out = _says(new, Reason.PROVIDER_CONFLICT) or is_passive(new)
+    return has_its_type and is_kept_out and needs_place_of(new.spec.to_json(), old)
 
 
 def _takes_kept(plan: HostPlan, new: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot) -> bool:

@@ -12,7 +12,7 @@ from libdnsapi._sources.objects.endpoints import TARGET_TYPES, Lack, SourceEndpo
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.pipelines.routing import route
 from libdnsapi._sources.pipelines.unselected import unselected
-from libdnsapi._sources.records.published import comes_from, competes, is_live, pipeline_key
+from libdnsapi._sources.records.published import comes_from, competes, is_ready, pipeline_key
 from libdnsapi._sources.records.recordsets import Desired
 from libdnsapi._sources.records.withholding import Held
 from libdnsapi.api.dns.recordset import RecordSet
@@ -82,7 +82,7 @@ def _is_answered(old: RecordSet, wanted: Desired, others: Sequence[RecordSet]) -
     keys = {one.key for one in near}
     in_zone = (one for one in others if one.zone_key == old.zone_key and one.spec.type in TARGET_TYPES)
     current = (one for one in in_zone if one.key in keys or (old.spec.set_identifier and pipeline_key(one) is None))
-    return any(is_live(one) and not one.metadata.deleting and _answers_all(one.spec.to_json()) for one in current)
+    return any(is_ready(one) and not one.metadata.deleting and _answers_all(one.spec.to_json()) for one in current)
 
 
 def _answers_all(spec: JsonObject) -> bool:

@@ -13,7 +13,7 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from libdnsapi._sources.records.published import SetKey, competes, has_record, is_live
+from libdnsapi._sources.records.published import SetKey, competes, has_record, is_ready
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, ProviderRef
@@ -61,7 +61,7 @@ def object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
     names = [name for name in identity.names() if name not in inherited] or identity.names()
     own = [name for name in inherited if is_made_for(staying[name], identity)]
     if own := own + [name for name in names if name in staying]:
-        return max(own, key=lambda name: (is_live(staying[name]), has_record(staying[name])))
+        return max(own, key=lambda name: (is_ready(staying[name]), has_record(staying[name])))
     is_waiting = any(has_record(found[name]) for name in names if name in found)
     # Without the identifier: a member may also wait for a successor that has another one.
     if is_waiting and any(competes(one, identity.zone, SetKey(identity.type)) for one in staying.values()):

@@ -16,7 +16,7 @@ from libdnsapi.api.externaldns.names import (
 )
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
-from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.dns._record_set_key import RecordSetKey
 
 
@@ -64,6 +64,16 @@ def is_live(record_set: RecordSet) -> bool:
     """Whether the provider serves a RecordSet."""
     found = find_condition(record_set.status.conditions, ConditionType.PROGRAMMED)
     return found is not None and found.is_true
+
+
+def is_passive(record_set: RecordSet) -> bool:
+    """Whether this cluster leaves a RecordSet's record to the active one."""
+    return any(condition.reason == Reason.PASSIVE for condition in record_set.status.conditions)
+
+
+def is_ready(record_set: RecordSet) -> bool:
+    """Whether others at its name and Zone need not wait for a RecordSet. A passive one never becomes live by itself."""
+    return is_live(record_set) or is_passive(record_set)
 
 
 def leaves_alias_behind(record_set: RecordSet) -> bool:

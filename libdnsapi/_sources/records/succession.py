@@ -17,7 +17,16 @@ from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.pipelines.delegation import delegates, is_above
 from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.pipelines.status import PASSING
-from libdnsapi._sources.records.published import comes_from, competes, has_record, is_live, pipeline_key, set_key
+from libdnsapi._sources.records.published import (
+    comes_from,
+    competes,
+    has_record,
+    is_live,
+    is_passive,
+    is_ready,
+    pipeline_key,
+    set_key,
+)
 from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
@@ -54,7 +63,9 @@ class Succession:
         if not all(self._can_replace(one, old) for one in self._renamed(old)):
             return False
         far = [self.existing.get(one.key) for one in self._in_other_zones(old)]
-        return all(one is not None and is_live(one) for one in far)
+        # Each Zone has its own role, and a passive successor does not replace an answer.
+        is_enough = is_ready if is_passive(old) or not has_record(old) else is_live
+        return all(one is not None and is_enough(one) for one in far)
 
     def is_reachable(self, old: RecordSet, pipeline: Pipeline) -> bool:
         """Return False if a successor is in a Zone below the old one, and resolvers may not get there."""
@@ -122,7 +133,7 @@ class Succession:
 
     def _can_replace(self, one: DesiredRecordSet, old: RecordSet) -> bool:
         found = self.existing.get(one.key)
-        if found is not None and is_live(found):
+        if found is not None and is_ready(found):
             return True
         if (refusal := _obstacle(old)) is not None and refusal.reason == Reason.PROVIDER_INVALID_REQUEST:
             return _is_admitted(found)  # the new member may wait for the refused one
@@ -178,7 +189,7 @@ def progress(record_set: RecordSet) -> tuple[object, ...]:
     """Return the parts of core's results that `Succession` reads. When they change, the name is planned again."""
     cause = _obstacle(record_set)
     reason = cause and (cause.reason, cause.message)
-    return has_record(record_set), _is_admitted(record_set), is_live(record_set), reason
+    return has_record(record_set), _is_admitted(record_set), is_live(record_set), is_passive(record_set), reason
 
 
 def _is_admitted(record_set: RecordSet | None) -> bool:
@@ -191,4 +202,5 @@ def _obstacle(record_set: RecordSet | None) -> Condition | None:
     """Return the condition that says why a RecordSet is not published, unless the cause is temporary."""
     conditions = record_set.status.conditions if record_set else ()
     both = (find_condition(conditions, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED))
-    return next((one for one in both if one is not None and not one.is_true and one.reason not in PASSING), None)
+    harmless = PASSING | {Reason.PASSIVE}
+    return next((one for one in both if one is not None and not one.is_true and one.reason not in harmless), None)

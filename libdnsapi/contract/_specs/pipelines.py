@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
 from libdnsapi.api.externaldns._described import ONLY_RUNTIME_TYPES, RUNTIME_TYPES, SECRETLESS_TYPES
 from libdnsapi.api.externaldns.dnsprovider import (
@@ -18,6 +19,7 @@ from libdnsapi.contract._pipeline_config import config_problems
 from libdnsapi.contract._specs.references import reference_problems
 from libdnsapi.contract._specs.selectors import selector_problems
 from libdnsapi.contract._specs.zones import check_name_pattern, check_quotas, list_patterns
+from libdnsapi.dns._active_passive import check_active_passive
 from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
@@ -50,6 +52,8 @@ def _common_problems(spec: PipelineSpec, namespace: str) -> Iterator[Problem]:
     yield from pipeline_filter_problems(spec, namespace)
     yield from _rdata_type_problems(spec)
     yield from config_problems(spec)
+    if row := PIPELINE_PROVIDERS.get(spec.type):
+        yield from check_active_passive(spec.active_passive, row.group)
     if spec.credentials_ref is not None:
         yield from reference_problems("spec.credentialsRef", spec.credentials_ref)
     yield from _registry_problems(spec.registry)

@@ -12,6 +12,7 @@ from libdnsapi.contract._specs.selectors import selector_problems
 from libdnsapi.contract._specs.versions import Declared
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.targets import Target
+from libdnsapi.dns._active_passive import check_active_passive
 from libdnsapi.dns._followers import follows_problems
 from libdnsapi.dns._placeholders import parse_pattern
 from libdnsapi.dns.names import domain_name_problem
@@ -34,6 +35,7 @@ def zone_problems(
     yield from _domain_name_problems(zone.spec.domain_name)
     yield from reference_problems("spec.zoneClassRef", zone.spec.zone_class_ref)
     yield from follows_problems(zone)
+    yield from check_active_passive(zone.spec.active_passive, zone.spec.provider.name, zone.spec.domain_name)
     yield from declared.problems
     yield from _allowed_record_sets_problems(zone.spec.allowed_record_sets or (), deadline, list_patterns(old))
     yield from check_quotas(zone.spec.quotas or ())

@@ -13,6 +13,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._zone.model.record_sets import fits
 from libdnsapi.engine.adapter import Guard, NameChange, Priority, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.testing.conformance._markers import texts
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
 from libdnsapi.testing.conformance.strangers import THEIRS
 from libdnsapi.testing.items import a, cname
@@ -41,6 +42,18 @@ class TestTraits:
         if world.dialect.traits.guard >= (Guard.CONTENT if theirs else Guard.PRESENCE):
             assert refused, f"{world.dialect.traits.guard!r}: the {change} of a record that was {meanwhile} is accepted"
             await world.check(*theirs)
+
+    async def test_read_txt_shows_the_current_txt_of_one_name_only(self, provider: ProviderSetup) -> None:
+        """The role of a cluster rests on it. Its result must equal that of a list, because it guards a change."""
+        world = await TestedZone.open(provider)
+        name = f"www.{world.domain}"
+        await world.stranger_puts(a("www"))
+        await world.stranger_puts(texts("x.www", "below"))
+        assert await provider.service.read_txt(world.zone_id, name, Priority.USER) == ()
+        for value in ("turn=1", "turn=2"):
+            await world.stranger_puts(item := texts("www", value))
+            found = await provider.service.read_txt(world.zone_id, name, Priority.USER)
+            assert found == ((await world.standing())[world.written(item).key],)
 
     async def test_the_guard_refuses_a_creation_where_a_record_set_exists(self, provider: ProviderSetup) -> None:
         """A creation never replaces a record. `Guard.CONTENT` refuses it; a provider with ids may add a record."""

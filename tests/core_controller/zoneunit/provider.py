@@ -131,6 +131,8 @@ class FakeProvider:
                 self.external[(unit, item.name, item.type.value)] = item.key
             entry["provider"] = {"state": {"mark": "ours"}, "data": {}}
             verdicts = self.item_verdicts.get(item.key, (("True", "Accepted"), ("True", "Programmed")))
+            if verdicts[1] == ("False", "Passive"):
+                del entry["provider"]
             conditions = self._conditions(tuple(conditions), item.observed_generation or 0, *verdicts)
         entry["conditions"] = [c.to_json() for c in conditions]
         return entry

@@ -207,3 +207,15 @@ def test_the_edit_of_an_alias_names_the_override_that_stays_behind(monkeypatch: 
 
     assert "team-a/own has other values" in str(plan([edited])["a"]["notes"])
     assert "has other values" not in str(plan([edited, changed(CNAME, spec__cname__target="new.example.net")]))
+
+
+def test_active_passive_allows_no_follower_and_reserves_its_name(plan: Plan) -> None:
+    leader = changed(LEADER, spec__activePassive={"group": "prod"})
+    for other, path in ((FOLLOWER, "spec.follows.name"), (changed(SPF, spec__name="_dnsapi-active-prod"), "spec.name")):
+        change = plan([leader, other], "--offline")[other["metadata"]["name"]]
+        assert (change["verdict"], path in str(change)) == ("refused", True)
+
+
+def test_a_follower_needs_no_copy_of_a_record_of_roles(plan: Plan) -> None:
+    uncopyable = changed(SPF, spec__name="_dnsapi-active-prod", spec__ttl=5)
+    assert not any(map(causes, plan([LEADER, FOLLOWER, uncopyable], "--offline").values()))

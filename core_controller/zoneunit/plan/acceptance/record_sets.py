@@ -31,9 +31,9 @@ from libdnsapi.contract.record_sets import (
 )
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
+from libdnsapi.dns._active_passive import check_name_in_zone, is_reserved_name
 from libdnsapi.dns._followers import override_refusal
 from libdnsapi.dns._full_names import explained_refusal, with_meant_name
-from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.policy import zone_refusal
 
 
@@ -98,6 +98,8 @@ def zone_refuses(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     zone, unit, labels = snapshot.zone, snapshot.unit, facts.namespace_labels
     if zone is None or (unit is not None and not keeps(unit, zone)):
         return False
+    if is_reserved_name(facts.claim.spec.name, zone.spec):
+        return True
     return labels is not None and _policy_refusal(zone, facts) is not None
 
 
@@ -203,7 +205,7 @@ def _content_is_valid(check: RecordCheck) -> Verdict | None:
 
 def _name_fits(check: RecordCheck) -> Verdict | None:
     zone = check.snapshot.zone
-    problem = fqdn_problem(check.claim.spec.name, zone.spec.domain_name) if zone is not None else None
+    problem = check_name_in_zone(check.claim.spec.name, zone.spec) if zone is not None else None
     return refused(Reason.DENIED_BY_POLICY, f"spec.name: {problem}") if problem else None
 
 

@@ -22,6 +22,7 @@ from libdnsapi.contract.conversion import (
 )
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import Contract
+from libdnsapi.dns._active_passive import check_active_passive
 from libdnsapi.dns._followers import follows_problems, leader_problems
 from libdnsapi.dns.names import domain_name_problem, is_subdomain
 from libdnsapi.dns.problems import Problem
@@ -205,6 +206,11 @@ def _may_follow(check: ZoneCheck) -> Verdict | None:
     return denied([*follows_problems(zone), *(leader_problems(zone, leader) if leader else ())])
 
 
+def _may_have_roles(check: ZoneCheck) -> Verdict | None:
+    spec = check.zone.spec
+    return denied([*check_active_passive(spec.active_passive, spec.provider.name, spec.domain_name)])
+
+
 def denied(problems: Sequence[Problem]) -> Verdict | None:
     """Return a `DeniedByPolicy` verdict that lists the first five problems, or None if there are none."""
     if not problems:
@@ -266,4 +272,5 @@ ZONE_CHECKS: tuple[Callable[[ZoneCheck], Verdict | None], ...] = (
     _payload_is_converted,
     _rules_hold,
     _may_follow,
+    _may_have_roles,
 )

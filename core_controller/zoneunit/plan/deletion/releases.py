@@ -70,8 +70,9 @@ def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem)
 
 def _retained(snapshot: UnitSnapshot, claim: RecordSet) -> EmitEvent:
     """Return the Event for a deleted claim whose record set stays at the provider."""
-    message = (
-        f"{subject(claim.spec)} was deleted from Zone {claim.zone_key}. Its record stays at the provider, unmanaged."
-    )
+    effect = "Its record stays at the provider, unmanaged."
+    if snapshot.zone is not None and snapshot.zone.spec.active_passive is not None:
+        effect = "Nothing changes at the provider, and this cluster does not manage the record."
+    message = f"{subject(claim.spec)} was deleted from Zone {claim.zone_key}. {effect}"
     zone = reference_to(ZONES, snapshot.zone) if snapshot.zone is not None else None
     return EmitEvent(reference_to(RECORD_SETS, claim), warning=False, reason=RETAINED, message=message, related=zone)

@@ -106,7 +106,8 @@ def _find_predecessors(name: NameState, facts: ClaimFacts) -> tuple[list[RecordS
     key, places = facts.claim.key, newest_places(name.group.items)
     olds, successors = [], set()
     for place in (places[one.key] for one in name.owners if one.leaving and one.successor_namespace == key.namespace):
-        if (old := place.item) is None or place.is_clean or not place.may_have_record or is_preview(old.adoption):
+        may_answer = place.may_have_record or place.reason == Reason.PASSIVE  # both clusters must admit the same
+        if (old := place.item) is None or place.is_clean or not may_answer or is_preview(old.adoption):
             continue
         find = own_successors if old.key.namespace == key.namespace else foreign_successors
         if gets_delay(name.snapshot, old) and not (old.is_delayed or old.is_leaving or old.kept):

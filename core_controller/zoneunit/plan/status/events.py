@@ -7,6 +7,7 @@ from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.snapshot import ClaimFacts, PublishedClaim, UnitSnapshot
 from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._comparisons import COMPARED_REASONS
 from libdnsapi.api.conditions import Condition, ConditionType, changed_conditions, find_condition
 from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.provider import PROVIDERS
@@ -14,13 +15,13 @@ from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import KubernetesObject, ObjectReference, ResourceType, reference_to
-from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
+from libdnsapi.api.reasons import Reason
 from libdnsapi.dns.advice import Advice
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.readers import TenantReader
 from libdnsapi.dns.visibility_advice import passing_advice, wildcard_advice
 
-NORMAL_REASONS = PREVIEW_REASONS.union(
+NORMAL_REASONS = COMPARED_REASONS.union(
     {Reason.ACCEPTED, Reason.PROGRAMMED, Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED}
 )
 SILENT_REASONS = frozenset({Reason.RECONCILING})

@@ -11,11 +11,12 @@ from core_controller.zoneunit.plan.actions import Action, UnitPlan, WriteRecordS
 from core_controller.zoneunit.plan.ownership.conflicts import name_conflict, name_owners
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
+from libdnsapi.api._comparisons import COMPARED_REASONS
 from libdnsapi.api._kstatus import KSTATUS_TYPES, RECONCILING, STALLED
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, changed_conditions, find_condition
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
-from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
+from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import WAITING_REASONS
 
 S = TypeVar("S", ZoneStatus, RecordSetStatus)
@@ -42,8 +43,8 @@ def _status(claim: Zone | RecordSet, status: S, now: datetime, *, may_pass: bool
         return status
     conditions = tuple(one for one in status.conditions if one.type not in KSTATUS_TYPES)
     cause = _first_untrue(status)
-    # kstatus sees a deletion by itself, and a preview has done its work.
-    if cause is not None and not claim.metadata.deleting and cause.reason not in PREVIEW_REASONS:
+    # kstatus sees a deletion by itself, and a preview or a passive RecordSet has done its work.
+    if cause is not None and not claim.metadata.deleting and cause.reason not in COMPARED_REASONS:
         has_failed = cause.is_false and cause.reason not in WAITING_REASONS and not may_pass
         conditions += (_repeated(claim, cause, STALLED if has_failed else RECONCILING, now),)
     return status.model_copy(update={"conditions": conditions})

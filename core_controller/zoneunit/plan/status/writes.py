@@ -138,14 +138,15 @@ def _is_under_way(before: RecordSetStatus, after: RecordSetStatus) -> bool:
     accepted, programmed = new[ConditionType.ACCEPTED], new[ConditionType.PROGRAMMED]
     if programmed is None:
         return False
-    earlier = (one for one in old.values() if one is not None and not _is_older_preview(one, programmed))
+    earlier = (one for one in old.values() if one is not None and not _is_older_comparison(one, programmed))
     untrue = [one for one in (*earlier, accepted) if one is not None and not one.is_true]
     return all(one.reason in NO_RESULT for one in (programmed, *untrue))
 
 
-def _is_older_preview(old: Condition, new: Condition) -> bool:
-    """Return True for a preview's result from before an edit. It is False, but no refusal."""
-    return old.reason in PREVIEW_REASONS and old.observed_generation != new.observed_generation
+def _is_older_comparison(old: Condition, new: Condition) -> bool:
+    """Return True for a passive result, or a preview's from before an edit. They are False, but no refusals."""
+    is_edited = old.observed_generation != new.observed_generation
+    return old.reason == Reason.PASSIVE or (old.reason in PREVIEW_REASONS and is_edited)
 
 
 def _waits_for_a_person(claim: RecordSet, after: RecordSetStatus) -> bool:

@@ -86,6 +86,9 @@ def assemble(
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     served = snapshot.unsteady(news, is_served)
     total = aggregate(zone, programmed, served, news, snapshot.unit.metadata.generation, work.in_bulk)
+    if snapshot.is_passive and total.status == ConditionStatus.TRUE:
+        message = "This cluster is passive, and has nothing left to write."
+        total = ConditionValue(total.status, total.reason, message, total.generation)
     return Plan(
         status=StatusPlan(
             work.state,
