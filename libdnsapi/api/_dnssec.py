@@ -63,6 +63,7 @@ class SigningCause(StrEnum):
     PROVIDER = "Provider"
     REPAIR = "Repair"
     RESUME = "Resume"
+    ROLE = "Role"
     UNSUPPORTED = "Unsupported"
     CACHED_ANSWERS = "CachedAnswers"
     CDS = "CDS"
@@ -94,6 +95,7 @@ CAUSES: Mapping[SigningCause, CauseRow] = {
     SigningCause.PROVIDER: CauseRow("Waiting for the provider. {}"),
     SigningCause.REPAIR: CauseRow("{}", needs_person=True),
     SigningCause.RESUME: CauseRow("The Zone is paused, previewed or being restored.", needs_person=True),
+    SigningCause.ROLE: CauseRow("Only the active cluster turns signing on and off; see status.activePassive."),
     SigningCause.UNSUPPORTED: CauseRow("spec.dnssec.state has no effect, because {}. Remove it.", needs_person=True),
     SigningCause.CACHED_ANSWERS: CauseRow("Resolvers may have unsigned answers until {}."),
     SigningCause.CDS: CauseRow("Waiting until the provider offers a DS. A DNS server does so with a CDS record."),

@@ -27,6 +27,7 @@ class ActiveRecordMemory:
     occasion: object = None
     replaced: tuple[RecordSet, ...] | None = None
     """What our last write was to replace."""
+    written_at: datetime | None = None
     awaited_until: datetime | None = None
     """Until when our last write may still appear. No other is sent before."""
     writing: RetryState = field(default_factory=RetryState)
@@ -48,13 +49,15 @@ class ActiveRecordMemory:
             self.writing.clear()
         elif self.awaited_until is not None and now >= self.awaited_until:
             self.awaited_until = None
-        self.found, self.read_at = found, now + (READ_BACK_INTERVAL if self.awaited_until else READ_INTERVAL)
+        # Even after a read has shown our write, the next may lag.
+        lags = found == self.replaced and self.written_at is not None and now < self.written_at + READ_INTERVAL
+        self.found, self.read_at = found, now + (READ_BACK_INTERVAL if self.awaited_until or lags else READ_INTERVAL)
 
     def note_write(self, error: ServiceError | None, now: datetime, settings: ZoneUnitSettings) -> None:
         """Schedule the read that shows what became of a write."""
         self.replaced, self.found = self.found, None
         if error is None or consequence(error).maybe_applied:
-            self.awaited_until = now + settings.unconfirmed_wait
+            self.written_at, self.awaited_until = now, now + settings.unconfirmed_wait
         if error is not None:
             self.writing.note(error, now, settings)
 

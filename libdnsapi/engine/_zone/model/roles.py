@@ -43,6 +43,7 @@ class StoredRole(WireModel):
     ledger: str
     """The hash of the ZoneUnit's uid. A restored ledger has another, so this role does not count there."""
     group: str
+    """Empty between the last read of an old group's record and the first of the new one's."""
     own_names: str = ""
     role: Role = Role.UNKNOWN
     """The last role that was clear."""

@@ -169,7 +169,7 @@ class ZoneSnapshot:
     @property
     def group(self) -> str:
         """The group of `spec.activePassive`, or "". It outlasts that field until the ledger has left the group."""
-        source = self.unit.spec.zone.active_passive or self.role
+        source = role if (role := self.role) and role.group else self.unit.spec.zone.active_passive
         return source.group if source else ""
 
     @property

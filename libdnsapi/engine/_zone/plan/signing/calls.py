@@ -14,7 +14,7 @@ from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.dnssec import SigningCall, SigningSight, effective_ttl, ledger_basis
 from libdnsapi.engine._zone.model.observation import LASTING, Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
-from libdnsapi.engine._zone.model.work import circumstances_of, is_shared, paused
+from libdnsapi.engine._zone.model.work import circumstances_of, has_unclear_role, is_shared, paused
 from libdnsapi.engine._zone.plan.signing.facts import Facts, Step, after_ttl, changed, told
 from libdnsapi.engine._zone.plan.signing.states import WITHDRAWAL_TIME, error_wait, next_step
 from libdnsapi.engine.adapter import ZonePolicy
@@ -176,6 +176,9 @@ def _step(
     step = next_step(facts, stored)
     if obstacle and step.report.state != SigningState.FAILING:
         return Step(told(step.report, SigningState(step.report.state), SigningCause.UNSUPPORTED, obstacle))
+    cause = step.report.waits_for.cause if step.report.waits_for else None
+    if (snapshot.is_passive or has_unclear_role(snapshot)) and cause in {SigningCause.RESUME, SigningCause.REGISTRAR}:
+        return Step(told(step.report, SigningState(step.report.state), SigningCause.ROLE))
     return step
 
 

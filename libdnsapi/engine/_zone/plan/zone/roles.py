@@ -59,11 +59,12 @@ def _decide(
     role = _read_role(snapshot, old, found)
     if (role.role, role.turn) != (old.role, old.turn):
         role = role.model_copy(update={"since": snapshot.now})
-    if snapshot.unit.spec.zone.active_passive is None:
-        if found and role.effective is Role.ACTIVE:
+    if (spec := snapshot.unit.spec.zone.active_passive) is None or spec.group != role.group:
+        if spec is None and found and role.effective is Role.ACTIVE:
             return role, ()
-        is_done = role.role is old.role and _has_let_go(snapshot)
-        return None if is_done else role, found
+        # The record of a former group stays, or a cluster that has missed a switch would write it again.
+        after = None if spec is None else role.model_copy(update={"group": ""})
+        return after if role.role is old.role and _has_let_go(snapshot) else role, found
     if not found and role.role is not Role.PASSIVE:
         if ends:
             return role, found
@@ -76,7 +77,7 @@ def _decide(
 
 
 def _follow_spec(snapshot: ZoneSnapshot, found: Found) -> StoredRole:
-    """Return the stored role with today's spec. In a new group, only a passive ledger keeps its role."""
+    """Return the stored role with today's spec. A new group begins with the role and the turn of the old one."""
     spec, role = snapshot.unit.spec.zone.active_passive, snapshot.role
     if role is None or role.group != snapshot.group:
         changing, name = snapshot.state.changing, snapshot.active_record_name
@@ -84,7 +85,8 @@ def _follow_spec(snapshot: ZoneSnapshot, found: Found) -> StoredRole:
         role = StoredRole(
             ledger=hash_ledger(snapshot.unit.metadata.uid),
             group=snapshot.group,
-            role=Role.PASSIVE if snapshot.is_passive else Role.UNKNOWN,
+            role=role.role if role else Role.UNKNOWN,
+            turn=role.turn if role else 0,
             since=snapshot.now,
             distrusted=(*written, *map(snapshot.dialect.digest, found)) if written else (),
         )
