@@ -320,3 +320,10 @@ async def test_a_zone_is_also_found_if_the_filter_takes_only_punycode(monkeypatc
     zone = cf.world.add_zone("faß.example", ACCOUNT)
     monkeypatch.setattr(type(zone), "listed_name", property(lambda each: each.name))
     assert [found.id for found in await cf.service.zones_of("xn--fa-hia.example")] == [zone.id]
+
+
+async def test_read_txt_takes_one_call() -> None:
+    async with cloudflare() as cf:
+        cf.world.calls.clear()
+        assert await cf.service.read_txt(cf.zone.id, "_x.example.com", Priority.USER) == ()
+        assert cf.world.calls == {"list_records": 1}

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from google_controller.dialect import DIALECT
-from libdnsapi.engine.adapter import Guard
+from libdnsapi.engine.adapter import Guard, Priority
 from libdnsapi.testing.conformance import *  # noqa: F403
 from libdnsapi.testing.conformance import ProviderSetup, declared_types
 from tests.google_controller.builders import Google
@@ -29,3 +29,11 @@ async def provider(emulated: Google) -> ProviderSetup:
 
 def test_the_scenarios_demand_the_strongest_guard() -> None:
     assert (DIALECT.traits.guard, DIALECT.traits.atomic) == (Guard.CONTENT, True)
+
+
+async def test_read_txt_takes_one_call(emulated: Google) -> None:
+    service = emulated.service()
+    created = await service.create_zone("example.com", "token")
+    emulated.world.calls.clear()
+    assert await service.read_txt(created.zone.id, "_x.example.com", Priority.USER) == ()
+    assert emulated.world.calls == {"resourceRecordSets.list": 1}

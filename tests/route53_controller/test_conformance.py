@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
 from libdnsapi.testing.conformance import *  # noqa: F403
 from libdnsapi.testing.conformance import ProviderSetup, declared_types
 from route53_controller.dialect import ROUTE53
@@ -34,3 +34,11 @@ def provider() -> ProviderSetup:
         remove_record_set=remove,
         types=TYPES,
     )
+
+
+async def test_read_txt_takes_one_call() -> None:
+    service = Route53Service(route53 := FakeRoute53())
+    created = await service.create_zone("example.com", "token")
+    route53.calls.clear()
+    assert await service.read_txt(created.zone.id, "_x.example.com", Priority.USER) == ()
+    assert route53.calls.total() == 1

@@ -343,3 +343,12 @@ async def test_a_passive_cluster_follows_a_change_without_a_warning(
         await put(name, "one", annotations)
         await name.world.settle(11)
         assert (list(members(name.world)), warnings(name.world)) == ([expected], [])
+
+
+async def test_the_end_of_a_warning_is_told_in_a_passive_cluster(name: OneName) -> None:
+    name.passive = {"apps"}
+    for weight in ("1", "x", "1"):
+        await put(name, "one", weighted("blue", weight))
+        await name.world.settle(11)
+
+    assert name.world.notes().count("This cluster is passive, so it does not publish") == 1

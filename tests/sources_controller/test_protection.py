@@ -6,10 +6,12 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import GRACE_SPENT_ANNOTATION
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECORDSET_FINALIZER
 from sources_controller.settings import SourcesSettings
 from tests.apiserver.manifests import changed
+from tests.core_controller.zoneunit.objects import condition
 from tests.sources_controller.test_deployments import ready
 from tests.sources_controller.test_renamed_pipelines import every, manage, managed, remove
 from tests.sources_controller.world import SERVICES, World, load_balancer
@@ -117,3 +119,13 @@ async def test_a_new_zone_has_the_group_in_its_first_generation(managed: World) 
     await manage(managed, "own", "apps", activePassive={"group": "prod"}, credentialsRef={"name": "aws"})
     (zone,) = (one for one in every(managed, ZONES) if one["metadata"]["namespace"] == "apps")
     assert (zone["metadata"]["generation"], zone["spec"]["activePassive"]) == (1, {"group": "prod"})
+
+
+async def test_an_unclear_role_is_no_cause_to_advise_deleting_the_zone(managed: World) -> None:
+    (zone,) = every(managed, ZONES)
+    for role, advises in ((None, True), ({"role": "Unknown"}, False)):
+        status = {"conditions": [condition("Programmed", "False", "ProviderConflict")], "activePassive": role}
+        managed.put(ZONES, zone | {"status": status})
+        await managed.settle(11)
+        (ready,) = every(managed, CLUSTER_DNS_PROVIDERS)[0]["status"]["conditions"]
+        assert (ready["status"], "delete the RecordSets" in ready["message"]) == ("False", advises)

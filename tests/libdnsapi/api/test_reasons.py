@@ -16,7 +16,7 @@ FAILURES = (
     "ProviderChangePending ProviderIdentityNotReady ExternalResourceNotFound ExternalResourceMismatch ProviderConflict "
     "ProviderAccessDenied ProviderInvalidRequest ProviderUnavailable ReconcileError"
 )
-TAKE_OVER = "ExternalResourceNotMarked WouldAdopt WouldCorrect WouldOverwrite WouldCreate"
+TAKE_OVER = "ExternalResourceNotMarked WouldAdopt WouldCorrect WouldOverwrite WouldCreate Passive"
 """Not in the specification. Only RecordSets with `adoption.marker` or `adoption.preview` get them."""
 ROWS: list[tuple[ReasonTable, str, str, str]] = [
     (ZONE_REASONS, "Accepted", "True", "Accepted"),

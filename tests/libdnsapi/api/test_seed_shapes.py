@@ -72,9 +72,18 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
 
 
 ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
-    (Zone, "spec"): {"protection", "dnssec", "follows", "quotas"},
-    (ZoneUnit, "spec.zone"): {"protection", "dnssec", "followed", "follows", "servingZones", "additionalNameServers"},
+    (Zone, "spec"): {"protection", "dnssec", "follows", "quotas", "activePassive"},
+    (ZoneUnit, "spec.zone"): {
+        "protection",
+        "dnssec",
+        "followed",
+        "follows",
+        "servingZones",
+        "additionalNameServers",
+        "activePassive",
+    },
     (Zone, "status"): {
+        "activePassive",
         "waitingDeletions",
         "paused",
         "heldDeletions",
@@ -100,6 +109,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "lastEdit",
     },
     (ZoneUnit, "status.zone"): {
+        "activePassive",
         "heldDeletions",
         "handledReconcileRequest",
         "markers",
