@@ -6,7 +6,9 @@ from datetime import datetime
 from typing import Literal
 
 from libdnsapi.api._chosen_deletions import read_choices
+from libdnsapi.api._roles import Role
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns._active_passive import ActivePassive
 from libdnsapi.api.dns._zonegrant import GrantDeletions, GrantFollows, ZoneGrantSpec
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, FullRef, ProviderRef
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Quota, Zone, ZoneStatus
@@ -27,6 +29,7 @@ class ZoneFacts:
     follows: GrantFollows | None = None
     name_servers: tuple[str, ...] | None = None
     record_set_limit: int | None = None
+    passive: ActivePassive | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +72,8 @@ def offer_of(zone: Zone | None) -> Offer | None:
     follows = GrantFollows(name=asked.name, aliases=asked.aliases) if asked else None
     servers = None if zone.status.visibility else zone.status.name_servers
     facts = ZoneFacts(zone.key, zone.spec.domain_name, zone.spec.provider, _visibility(zone.status), follows, servers)
+    if (status := zone.status.active_passive) and status.role == Role.PASSIVE:
+        facts = replace(facts, passive=zone.spec.active_passive)
     return Offer(facts, zone.spec.allowed_record_sets, zone.spec.quotas)
 
 
@@ -92,6 +97,7 @@ def grant_of(zone: ZoneFacts, records: list[AllowedRecords], deletions: GrantDel
         records=tuple(records),
         record_set_limit=zone.record_set_limit,
         deletions=deletions,
+        passive=zone.passive,
     )
 
 

@@ -23,7 +23,8 @@ def warn_of_records(view: View, zone: ZoneKey, offers: Sequence[Takeover]) -> It
             yield f"warning: This cluster refuses {'/'.join(record.owner)} for {record.name}: {said.message}"
         elif not claims.is_preview(claim):
             wanted[record.name, record.title] = _read_values(record)
-    found = {(record.name, record.title): _read_values(record) for record in view.inventory(zone).records}
+    unowned = view.inventory(zone, even_if_passive=True)
+    found = {(record.name, record.title): _read_values(record) for record in unowned.records}
     taken, replaced = {(offer.name, offer.title) for offer in offers}, set[str]()
     for key in taken & found.keys():
         replaced |= found[key] - wanted.get(key, set())
@@ -53,5 +54,5 @@ def name_unchecked(view: View, zones: Sequence[ZoneKey]) -> Iterator[str]:
     unread = [kind.name for kind in kinds if reader.listed(kind.group, kind.resource, "") is None]
     if names := ", ".join(unread if view.whole else ["RecordSet", *unread]):
         yield f"Not checked: missing addresses and refusals of objects that you may not list everywhere: {names}."
-    for doubt in filter(None, (view.inventory(zone).doubt for zone in zones)):
+    for doubt in filter(None, (view.inventory(zone, even_if_passive=True).doubt for zone in zones)):
         yield f"Not checked: whether unowned records keep a value that is replaced. {doubt}"

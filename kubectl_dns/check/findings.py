@@ -211,8 +211,10 @@ def _record_sets(view: View, troubles: ProblemList) -> Finding:
         return Finding("records", ExplanationResult.OK, f"{len(found)} RecordSets{where} are live")
     person = f"{output.count(needing, 'needs', 'need')} attention" if needing else "none needs attention"
     where += f" and {output.count(len(left), 'record set')} without one" if left else ""
-    requests = sum(one.record is None for one in troubles.items)
+    requests = sum(one.record is None and one.subject.kind != "Zone" for one in troubles.items)
     where += f" and {output.count(requests, 'request')} without a record" if requests else ""
     message = f"of {len(found)} RecordSets{where}: {'; '.join(filter(None, (', '.join(wrong), person)))}"
+    if not needing and states.keys() <= {State.LIVE, State.PASSIVE}:
+        return Finding("records", ExplanationResult.OK, message)
     hint = spell_dns("records", problems=True, all_namespaces=whole, namespace="" if whole else namespace)
     return Finding("records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", hint if needing else "")

@@ -8,6 +8,7 @@ import click
 
 from kubectl_dns.inputs.options import ConnectionOptions, connected, seconds
 from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import roles
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.takeover import pipelines, report
 from kubectl_dns.takeover.comparison import Comparison, compare
@@ -76,6 +77,8 @@ def _request(ref: PipelineRef, pipeline: Document) -> str:
 
 
 def _check(found: Comparison, zones: Iterable[Document]) -> None:
+    for passive in filter(None, map(roles.explain_passive, found.zones.values())):
+        raise CommandError("only the active cluster removes markers", passive, code=ExitCode.NO)
     if problems := list(report.problems(found)):
         raise CommandError("no removal was started, because the comparison is incomplete", *problems, code=found.code)
     for metadata in (zone["metadata"] for zone in zones if status(zone).get("paused")):

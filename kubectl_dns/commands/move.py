@@ -105,8 +105,7 @@ def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
     until = time.monotonic() + patience
     for one in moves:
         while (summary := summarise(claim := cluster.get("recordsets", *one.new[::-1]))).state is not State.LIVE:
-            if summary.waits_for == WaitCause.SHARED_ZONE:
-                _check_adoption(cluster, claim)
+            _check_adoption(cluster, claim)
             if time.monotonic() > until:
                 return _late(one.new, summary.message)
             time.sleep(PAUSE_SECONDS)
@@ -116,11 +115,13 @@ def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
 
 
 def _check_adoption(cluster: Cluster, claim: Document) -> None:
-    """Raise CommandError if a shared Zone does not allow adoption, because waiting would not help.
+    """Raise CommandError if the cluster is passive or a shared Zone allows no adoption: waiting would not help.
 
     Only the provider's controller can see that another tool has tagged the zone as shared.
     """
-    zone = claims.readable_zone(cluster, claims.zone_of(claim))
+    if (summary := summarise(claim)).state is State.PASSIVE:
+        raise CommandError("the new RecordSet gets no record", summary.message, code=ExitCode.NO)
+    zone = claims.readable_zone(cluster, claims.zone_of(claim)) if summary.waits_for == WaitCause.SHARED_ZONE else None
     if zone is not None and not allows(zone, ALLOW_ADOPTION_ANNOTATION):
         raise CommandError(
             f"the zone is shared, so RecordSet {'/'.join(claims.key_of(claim))} may not take over its record yet",

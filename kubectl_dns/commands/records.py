@@ -22,7 +22,7 @@ from kubectl_dns.inputs.options import (
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.listings import records
 from kubectl_dns.listings.filters import RecordFilter, matches
-from kubectl_dns.objects import inventory, members
+from kubectl_dns.objects import inventory, members, roles
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.problems import QUOTA_REMEDY
@@ -117,7 +117,7 @@ def command(  # noqa: PLR0913 — one argument an option
 
 
 def _counts(zones: Mapping[ZoneKey, Document | None]) -> Iterator[str]:
-    if number := sum(inventory.count(zone) or 0 for zone in zones.values() if zone):
+    if number := sum(inventory.count(zone) or 0 for zone in zones.values() if zone and not roles.explain_passive(zone)):
         yield f"Not shown: {output.count(number, 'unmanaged record set')}. To list them, add --unmanaged."
 
 
@@ -169,7 +169,7 @@ def _sum_up(
         output.say(f"{unmanaged}, as of the last comparison with the provider.")
         return
     more = f", and {unmanaged}" if others else ""
-    if number := sum(one.record is None for one in (troubles.items if troubles else ())):
+    if number := sum(one.record is None and one.subject.kind != "Zone" for one in (troubles.items if troubles else ())):
         more = f", and {output.count(number, 'request')} of source objects"
     output.say(
         f"{output.count(len(found.items), 'record set')} of {found.total} in {namespace or 'all namespaces'}{more}."

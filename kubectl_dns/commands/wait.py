@@ -11,7 +11,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import awaited
 from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, grants, problems, zone_facts
+from kubectl_dns.objects import claims, grants, problems, roles, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
@@ -29,7 +29,7 @@ GROUP_SECONDS = 10.0
 """How long a conflict between members is tolerated, because the edits of a group arrive one by one."""
 SOURCES_SECONDS = 10.0
 """How long the sources may write no RecordSet before an entry without one can count as refused."""
-FINAL = {State.REFUSED, State.CONFLICT, State.FAILED}
+FINAL = {State.REFUSED, State.CONFLICT, State.FAILED, State.PASSIVE}
 """States that do not change without a person's help."""
 RESULTS = {ExitCode.DONE: "met", ExitCode.NO: "refused", None: "timeout"}
 
@@ -105,11 +105,13 @@ def command(  # noqa: PLR0913 — one argument an option
             awaited.check_kind(cluster, name, namespace)
         meant: dict[str, list[ZoneKey]] = {}
         entries = _Entries(cluster, endpoints, goal, servers)
-        first = True
+        first, used = True, set[ZoneKey]()
         while True:
             keys = awaited.of_names(cluster, names, namespace, goal, meant) if names else keys
             found = _found(cluster, namespace, keys, selector)
             rows = [_row(key, one, goal, cluster, servers) for key, one in found.items()] + entries.rows()
+            rows = _await_activation(cluster, rows)
+            used.update(claims.zone_of(row.record_set) for row in rows if row.record_set)
             is_early = time.monotonic() < min(begun + GROUP_SECONDS, until)
             states = [(State.PENDING if is_early and one.may_soon_fit else one.state, one.message) for one in rows]
             code = verdict(states, goal)
@@ -127,7 +129,20 @@ def command(  # noqa: PLR0913 — one argument an option
                 output.document("Wait", _json(rows, code, round(time.monotonic() - begun)))
             else:
                 _print(rows, code)
+            known = roles.read_zones(cluster, rows[0].owner[0] if rows else namespace) if goal == "gone" else {}
+            # A RecordSet that was gone from the start may have been in any Zone.
+            for passive in filter(None, (roles.explain_passive(known.get(key)) for key in sorted(used or known))):
+                output.say(f"{passive} The active cluster's records stay when you delete RecordSets here.")
             return ExitCode.TIMEOUT if code is None else code
+
+
+def _await_activation(cluster: Cluster, rows: Sequence[Row]) -> list[Row]:
+    """Return the rows, with Pending for those that still say Passive after their Zone was activated."""
+    passive = [row for row in rows if row.state is State.PASSIVE]
+    zones = roles.read_zones(cluster, passive[0].owner[0]) if passive else {}
+    active = {key for key, zone in zones.items() if not roles.explain_passive(zone)}
+    late = {row.label for row in passive if row.record_set and claims.zone_of(row.record_set) in active}
+    return [replace(row, state=State.PENDING) if row.label in late else row for row in rows]
 
 
 class _Entries:

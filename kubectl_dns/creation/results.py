@@ -98,6 +98,9 @@ def conclude(claim: Document, subject: str, *, wait: bool) -> ExitCode:
         differs = zone_facts.warnings(claim).get(WarningReason.ANSWERS_DIFFER)
         output.say(f"{subject} is published only at the leader. {differs}" if differs else f"{subject} is live.")
         return ExitCode.DONE
+    if summary.state is State.PASSIVE:
+        output.say(f"{subject} is saved, but not published from here. {summary.message}")
+        return ExitCode.NO if wait else ExitCode.DONE
     namespace, name = claims.key_of(claim)
     output.say(f"{subject} is not live yet. {summary.message}".rstrip())
     output.say(f"To wait {'longer' if wait else 'for it'}: {spell_dns('wait', name, namespace=namespace)}")

@@ -19,6 +19,7 @@ from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.objects import followers, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from libdnsapi.api.states import State
 from libdnsapi.dns import _generic, _quoting, _rdata
 
 SECONDS = 2.0
@@ -136,6 +137,8 @@ def step(record: ClaimedRecord, answers: Sequence[DnsAnswer], siblings: Sequence
 
 
 def _excuse(record: ClaimedRecord, answer: DnsAnswer) -> str:
+    if record.summary.state is State.PASSIVE and not answer.error:
+        return "; the active cluster decides that"
     return "" if answer.error else excuse(record, answer.values)
 
 

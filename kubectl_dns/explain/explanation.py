@@ -329,7 +329,7 @@ def _condition(name: str, type_: ConditionType, condition: Mapping[str, Any] | N
     state = state_of_condition(type_, condition["status"], condition["reason"])
     if state is State.LIVE:
         return Step(name, ExplanationResult.OK, _GOOD[type_])
-    waits = state.passes or state is State.HELD
+    waits = state.passes or state in {State.HELD, State.PASSIVE}
     return Step(
         name, ExplanationResult.WAIT if waits else ExplanationResult.FAIL, condition["message"], condition["reason"]
     )

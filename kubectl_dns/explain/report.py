@@ -90,7 +90,9 @@ def headline(one: Explanation, *, with_zone: bool) -> str:
         state = "needs no record now"
     if stopped is None and record.problem:
         state = "is published, but needs attention"
-    if one.blocked:
+    if record.summary.state is State.PASSIVE:
+        state = "is not published by this cluster (Passive)"
+    elif one.blocked:
         state = f"{'answers' if one.answered else 'may still answer'}, but changes are blocked"
     if record.deleted:
         state = "is being deleted, and may still answer"

@@ -38,15 +38,17 @@ class View:
     cluster: Cluster
     chosen: ZoneKey | None = None
     """The Zone of `--zone`."""
-    _inventories: dict[ZoneKey, Inventory] = field(default_factory=dict)
+    _inventories: dict[tuple[ZoneKey, bool], Inventory] = field(default_factory=dict)
     _published: dict[ZoneKey, "PublishedZone"] = field(default_factory=dict)
 
-    def inventory(self, key: ZoneKey) -> Inventory:
+    def inventory(self, key: ZoneKey, *, even_if_passive: bool = False) -> Inventory:
         """Return the unmanaged records of a Zone. They are read once."""
-        if key not in self._inventories:
-            found = inventory.read(self.cluster, self.zones[key]) if key in self.zones else inventory.unreadable(key)
-            self._inventories[key] = found.without(self.around.records)
-        return self._inventories[key]
+        if key not in self.zones:
+            return inventory.unreadable(key)
+        if (key, even_if_passive) not in self._inventories:
+            found = inventory.read(self.cluster, self.zones[key], even_if_passive=even_if_passive)
+            self._inventories[key, even_if_passive] = found.without(self.around.records)
+        return self._inventories[key, even_if_passive]
 
     def published(self, place: Place) -> "PublishedZone":
         """Return the records that a Zone is known to have at its provider."""

@@ -23,7 +23,7 @@ WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
     WaitCause.DUPLICATE: (AUTHOR, "Delete one of the two RecordSets."),
     WaitCause.POLICY: (ZONE_OWNER, "Allow this RecordSet in spec.allowedRecordSets of Zone {zone}."),
     WaitCause.ACCEPTANCE: (AUTHOR, "Read the condition Accepted, and correct the edit."),
-    WaitCause.ZONE: (ZONE_OWNER, "Read the status of Zone {zone}."),
+    **dict.fromkeys((WaitCause.ZONE, WaitCause.ROLE), (ZONE_OWNER, "Read the status of Zone {zone}.")),
     WaitCause.UNLISTED_ZONE: (OPERATOR, "Check that the zone of Zone {zone} still exists at the provider."),
     WaitCause.ROOM: _MAKE_ROOM,
     WaitCause.ZONE_FULL: _MAKE_ROOM,

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
-from kubectl_dns.objects import claims, followers, inventory, sharing, unclaimed, zone_facts
+from kubectl_dns.objects import claims, followers, inventory, roles, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.inventory import Inventory
@@ -15,6 +15,7 @@ from kubectl_dns.objects.zone_contents import ZoneContents, read_contents
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api._roles import is_active_record
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.states import State
 
@@ -59,7 +60,7 @@ def _read_as_owner(cluster: Cluster, contents: ZoneContents, shape: str, *, unma
     ]
     if others is not None and others.doubt:
         notes.append(f"  {others.doubt}")
-    elif others is None and inventory.count(zone):
+    elif others is None and inventory.count(zone) and not roles.explain_passive(zone):
         way = "To add them: --unmanaged" + " -o bind" * (shape == "manifests")
         notes.append(f"  {inventory.describe_count(zone)}, which this backup lacks. {way}")
     if not has_ledger:
@@ -82,6 +83,8 @@ def of(
         why_not = selection.explain_missing_row
     reasons = {claims.key_of(one): why_not(one) for one in record_sets}
     everything = files.entries(record_sets, domain)
+    reserved = (entry.record for entry in everything if is_active_record(entry.record.name, entry.record.type, domain))
+    reasons |= {record.owner: "dnsapi names the active cluster in it" for record in reserved}
     taken = [one for one in everything if not reasons[one.record.owner]]
     remarks = [(LEFT_OUT, one, reasons[one.record.owner]) for one in everything if reasons[one.record.owner]]
     for item in others.items if others else ():
@@ -120,6 +123,8 @@ def _advice(zone: Document, *, has_zone: bool) -> Iterator[str]:
     """Yield what a restore needs."""
     if leader := "/".join(followers.leader_of(zone) or ()):
         yield f"It includes the copies from Zone {leader}. For their originals, run: {spell_dns('export', leader)}"
+    if "activePassive" in zone["spec"]:
+        yield f"The TXT record that names the active cluster is left out. {roles.explain_passive(zone)}".rstrip()
     if zone_facts.is_private(zone):
         yield manifests.PRIVATE if has_zone else files.PRIVATE
     if zone_facts.is_signed(zone):
@@ -145,6 +150,7 @@ def _not_live(records: Sequence[ClaimedRecord], team: str) -> Iterator[str]:
     """List the records that are not Live. They are in the backup, because they may have been published earlier."""
     for state, number in Counter(one.summary.state for one in records).items():
         yield f"  {number} {state}: DNS may have other values than this backup, or none"
+    records = [record for record in records if record.summary.state is not State.PASSIVE]
     for one in records[:SHOWN]:
         why = ": ".join(filter(None, [one.summary.state, one.summary.reason]))
         yield _remark("not live", one, why)

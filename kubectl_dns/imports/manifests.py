@@ -12,6 +12,7 @@ from kubectl_dns.imports.rules import ImportRules, Spec
 from kubectl_dns.imports.target import ImportTarget
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
+from libdnsapi.api._roles import is_active_record
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.names import API_VERSION
@@ -22,6 +23,7 @@ from libdnsapi.dns.policy import is_reserved
 OWNERSHIP = "heritage=external-dns"
 MANAGED = "the provider manages it"
 """Why the SOA and the zone's own NS are left out. Nothing is lost by that."""
+ACTIVE_RECORD = "dnsapi names the active cluster in it"
 _RESERVED = "only the Zone's own namespace may have this type at a label that begins with _"
 _NO_NAMESPACE = "manifests without a namespace still have none: give it to kubectl apply --namespace"
 _BESIDE_ZONE = "manifests without a namespace in metadata and zoneRef got the Zone's namespace"
@@ -107,7 +109,7 @@ def _reason(one: Found, target: ImportTarget, apexes: set[str]) -> str:
         return MANAGED
     if one.name == f"{APEX}.{target.domain}":
         return 'its name has the label "@", which does not mean the apex here'
-    return one.left
+    return ACTIVE_RECORD if is_active_record(one.name, one.type, target.domain) else one.left
 
 
 def _admitted(one: Found, target: ImportTarget, rules: ImportRules) -> tuple[Found, Spec]:

@@ -16,7 +16,7 @@ from kubectl_dns.imports.target import (
     given_owner,
     given_provider,
 )
-from kubectl_dns.objects import zone_facts
+from kubectl_dns.objects import roles, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -82,6 +82,7 @@ def run(  # noqa: PLR0913 — one argument an option
     if is_private and not name_suffix and not read.from_record_sets:
         notes.append("if a public Zone has this domain too, --name-suffix private keeps the objects' names apart")
     notes += [*read.notes, *sorted(result.notes), *read.unread, *signatures.notes(read, adopts=adopt)]
+    notes += filter(None, [roles.explain_passive(stored_zone)])
     protected = protection.protected(stored_zone) if protect and stored_zone else None
     if stored_zone:
         notes += protection.notes(protected or stored_zone, result.adopting, is_printed=bool(protected))

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from kubectl_dns.imports import signatures
 from kubectl_dns.imports.found import Found, Read
-from kubectl_dns.imports.manifests import MANAGED, ImportResult
+from kubectl_dns.imports.manifests import ACTIVE_RECORD, MANAGED, ImportResult
 from kubectl_dns.objects import members
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
@@ -48,7 +48,8 @@ def tell_missing(read: Read, result: ImportResult, *, everything: bool) -> bool:
     for part in read.unread:
         output.say(f"  missing   {part}")
     _list("missing ", losses, everything=everything)
-    return bool(read.unread or losses) or any(one.left != MANAGED and not one.is_disposable for one in result.left)
+    needed = {found.left for found in result.left if not found.is_disposable} - {MANAGED, ACTIVE_RECORD}
+    return bool(read.unread or losses or needed)
 
 
 def _check_texts(result: ImportResult) -> Iterator[tuple[Found, str]]:

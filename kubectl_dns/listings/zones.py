@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, followers, grants, inventory, ledgers, problems, quotas, zone_facts
+from kubectl_dns.objects import claims, followers, grants, inventory, ledgers, problems, quotas, roles, zone_facts
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.problems.model import ProblemList
@@ -72,6 +72,8 @@ class ListedZone:
     quota: quotas.QuotaUse
     dnssec: zone_facts.ZoneSigning | None
     """None if its signing is not watched."""
+    active_passive: Document
+    role_summary: str
     following: followers.Progress | None = None
     unmanaged: int | None = None
     """None before the provider was read."""
@@ -103,6 +105,7 @@ class ListedZone:
             "delegated": self.delegated,
             "dnssec": self.dnssec and self.dnssec.as_json(),
             "following": self.following and self.following.as_json(),
+            "activePassive": self.active_passive or None,
             "records": {state.lower(): count for state, count in self.counts.items()},
             "notices": self.notices,
             "unmanaged": self.unmanaged,
@@ -164,8 +167,10 @@ def _listed(cluster: Cluster, zone: Document, counts: Counter[State], delegated:
         waiting=zone_facts.waiting_deletions(zone),
         quota=quotas.describe_zone(zone, ledger) if spec.get("quotas") else quotas.QuotaUse(),
         dnssec=zone_facts.signing(zone),
+        active_passive={name: value for name, value in roles.read_role(zone).items() if name != "token"},
+        role_summary=roles.sum_up_role(zone),
         following=followers.progress(zone),
-        unmanaged=inventory.count(zone),
+        unmanaged=None if roles.explain_passive(zone) else inventory.count(zone),
     )
 
 
@@ -197,6 +202,7 @@ def _notices(zone: Document) -> list[str]:
     if not following and (last := status.get("following")):
         until = f" until {last['until']}" if "until" in last else ""
         found.append(f"{last['state']}{until}, and edits are no longer copied")
+    found += filter(None, [roles.sum_up_role(zone)])
     if hold := status.get("heldDeletions"):
         deletions, key = output.count(hold["count"], "deletion"), "/".join(claims.key_of(zone))
         found.append(f"{deletions} held: {spell_dns('confirm', key)}, or {spell_dns('keep', key)}")

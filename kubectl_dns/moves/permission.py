@@ -77,7 +77,7 @@ def _check_object(move: Move, before: Document) -> None:
     if not before["metadata"].get("deletionTimestamp") and summarise(before).state is not State.LIVE:
         message = f"RecordSet {'/'.join(move.old)} is not live, so there is no record to hand over"
         explain = spell_dns("explain", f"rset/{move.old[1]}", namespace=move.old[0])
-        raise CommandError(message, f"See: {explain}")
+        raise CommandError(message, *filter(None, [summarise(before).message]), f"See: {explain}")
     if move.after is None and is_made_by_source(before):
         raise CommandError(
             f"RecordSet {'/'.join(move.old)} is made by a source, which would create it again",

@@ -8,6 +8,7 @@ from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, ClaimedRecord,
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
@@ -66,6 +67,8 @@ def record(
 def _is_published(claim: Document, summary: Summary) -> bool:
     if summary.state is State.LIVE or claim.get(UNCLAIMED):
         return not has_no_ds(claim)
+    if summary.reason == Reason.PASSIVE:
+        return summary.waits_for == WaitCause.PASSIVE_EQUAL
     is_later = claim["metadata"].get("generation", 1) > 1 or summary.state is not State.PENDING
     return has_finalizer(claim) and is_later and summary.reason not in problems.NOT_AT_PROVIDER
 

@@ -4,11 +4,12 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from kubectl_dns.client.cluster import Cluster, collection
-from kubectl_dns.objects import claims, sharing, zone_facts
+from kubectl_dns.objects import claims, roles, sharing, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.states import State
 
 REASON = "ExternalResourceDrifted"
@@ -47,7 +48,7 @@ def differences(
     for one in claims.records(accepted, claims.domains([zone]), {claims.key_of(zone): zone}):
         state, message = one.summary.state, one.summary.message or "The change is in progress."
         if one.owner not in drifted:
-            if state is not State.LIVE:
+            if state is not State.LIVE and one.summary.waits_for != WaitCause.PASSIVE_EQUAL:
                 yield one, f"{state}: {message}"
         elif zone_facts.is_paused(zone) or claims.is_preview(zone):
             yield one, "Changed at the provider. Not restored."
@@ -64,6 +65,6 @@ def limits(cluster: Cluster, zone: Document) -> str:
         return f"It is paused, so nothing is corrected. To resume: {resume}"
     if claims.is_preview(zone):
         return "It is a preview, so nothing is corrected."
-    if sharing.is_shared(cluster, zone):
+    if sharing.is_shared(cluster, zone) and not roles.explain_passive(zone):
         return "It is shared: missing records are restored, but other content is not overwritten."
-    return ""
+    return roles.explain_passive(zone)

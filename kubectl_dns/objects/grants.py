@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from libdnsapi.api._roles import Role
 
 if TYPE_CHECKING:
     from kubectl_dns.client.cluster import Cluster, Document
@@ -32,9 +33,11 @@ def zone_of(grant: "Document") -> tuple[str, str]:
 
 
 def as_zone(grant: "Document") -> "Document":
-    """Return what a grant tells of its Zone's domain and name servers, in the form of that Zone."""
+    """Return what a grant tells of its Zone's domain, name servers and role, in the form of that Zone."""
     spec = {name: grant[name] for name in ("domainName", "provider", "follows") if name in grant}
     status = {name: grant[name] for name in ("nameServers", "visibility") if name in grant}
+    if "passive" in grant:
+        spec["activePassive"], status["activePassive"] = grant["passive"], {"role": Role.PASSIVE}
     return {"metadata": grant["zoneRef"], "spec": spec, "status": status}
 
 

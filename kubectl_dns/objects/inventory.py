@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, members, zone_facts
+from kubectl_dns.objects import claims, members, roles, zone_facts
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
@@ -74,8 +74,10 @@ def unreadable(key: ZoneKey) -> Inventory:
     return Inventory(doubt=f"Only the owner of Zone {'/'.join(key)} sees its unmanaged records.")
 
 
-def read(cluster: Cluster, zone: Document) -> Inventory:
+def read(cluster: Cluster, zone: Document, *, even_if_passive: bool = False) -> Inventory:
     """Return the unmanaged record sets of a Zone, as far as they are stored and may be read."""
+    if not even_if_passive and (passive := roles.explain_passive(zone)):
+        return Inventory(doubt=f"{passive} Only the active cluster knows which records are unmanaged.")
     key, number = claims.key_of(zone), count(zone)
     if number is None:
         return Inventory(doubt=f"Zone {'/'.join(key)} has not counted its unmanaged records yet.")

@@ -39,7 +39,7 @@ QUOTA_REMEDY = (
     "The team can delete RecordSets, or the Zone's owner can raise the quota. "
     "A held deletion makes no room until the owner confirms it."
 )
-_NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY}
+_NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY} - {Reason.PASSIVE}
 
 
 def needs_somebody(reason: str) -> bool:
@@ -71,7 +71,7 @@ def problem(
         return WarningReason.RECORD_SETS_MISSING.value
     needs_help = needs_somebody(summary.reason) and not is_queued(summary)
     if summary.state is not State.LIVE and (not summary.state.passes or needs_help):
-        return summary.reason or summary.state.value
+        return "" if summary.state is State.PASSIVE else summary.reason or summary.state.value
     if zone is not None and summary.state is State.LIVE:
         if zone_facts.is_gone(zone):
             return Reason.EXTERNAL_RESOURCE_NOT_FOUND.value

@@ -87,6 +87,8 @@ class PlannedChange:
     """True for a deletion whose record a successor replaces."""
     is_disposable: bool = False
     """True for a deletion that the guard ignores."""
+    is_passive: bool = False
+    """True if this cluster leaves the record or zone to the active one."""
     not_copied: tuple[Document, ...] = ()
     """The record sets that a follower will lack, in the form that scripts read."""
 
@@ -173,7 +175,7 @@ def values_of(spec: Document, namespace: str = "") -> tuple[str, ...]:
 def guarded(changes: Iterable[PlannedChange]) -> Iterator[str]:
     """Yield a sentence for each Zone that loses unusually many record sets."""
     counted = (one for one in changes if one.action is PlannedAction.DELETE and not one.is_disposable)
-    counts = Counter(one.place[0] for one in counted if one.place)
+    counts = Counter(one.place[0] for one in counted if one.place and not one.is_passive)
     for zone, number in counts.items():
         if number > DELETIONS_AT_ONCE:
             yield f"{number} deletions in Zone {'/'.join(zone)}: its owner may have to confirm them."

@@ -17,6 +17,7 @@ from kubectl_dns.plans import (
     owners,
     protection,
     quotas,
+    roles,
     rules,
     signing,
     targets,
@@ -94,7 +95,7 @@ def _together(
     owned = owners.judged(children.judged(found, domains, around), pairs, around)
     owned = quotas.judge_changes(owned, pairs, around)
     noted = targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
-    noted, notes = protection.noted(noted, pairs, around)
+    noted, notes = protection.noted([roles.note_role(change, around) for change in noted], pairs, around)
     return signing.noted(noted, domains, around), notes
 
 

@@ -40,7 +40,7 @@ def _noted(
 ) -> PlannedChange:
     if change.place is None or change.action is not PlannedAction.CREATE or change.verdict is PlanVerdict.REFUSED:
         return change
-    named = servers.get(change.place[0])
+    named = () if change.is_passive else servers.get(change.place[0])
     _, after = record(change, domains)
     if not named or after is None or change.place[0] not in domains or "adoption" in (change.after or {}):
         return change

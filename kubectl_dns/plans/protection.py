@@ -30,7 +30,7 @@ def noted(
     result, notes = {one.key: one for one in changes}, list[str]()
     by_zone = defaultdict[ZoneKey, list[PlannedChange]](list)
     for one in changes:
-        if one.place and not one.is_refused:
+        if one.place and not one.is_refused and not one.is_passive:
             by_zone[one.place[0]].append(one)
     for key, own in by_zone.items():
         zone = around.zone(key) if any(one.action is not PlannedAction.NONE or one.waits_for for one in own) else None

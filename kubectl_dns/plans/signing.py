@@ -42,7 +42,7 @@ def noted(
 ) -> list[PlannedChange]:
     """Add the notes about DNSSEC. The verdicts must be final."""
     chains = _Chains([one for one in changes if one.verdict is PlanVerdict.ACCEPTED], domains, around)
-    return [chains.noted(one) if one.verdict is PlanVerdict.ACCEPTED else one for one in changes]
+    return [chains.noted(one) if one.verdict is PlanVerdict.ACCEPTED and not one.is_passive else one for one in changes]
 
 
 def _state(spec: Document) -> str | None:

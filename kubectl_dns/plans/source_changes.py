@@ -49,8 +49,8 @@ class Draft:
         if found is not None:
             notes = (f"{change.entry}: {note}" if change.entry else note for note in found.notes)
             change = replace(change, verdict=found.verdict, needs_care=change.needs_care or found.needs_care)
-            is_undone = bool(found.notes) and self.manifest is None
-            change = replace(change, is_disposable=found.is_disposable)
+            is_undone = bool(found.notes) and self.manifest is None and not found.is_passive
+            change = replace(change, is_disposable=found.is_disposable, is_passive=found.is_passive)
             change = change.noted(*notes, *[_COMES_BACK.format(change.key[0])] * is_undone)
         if self.may_be_unread and change.verdict is not PlanVerdict.ACCEPTED:
             unread = replace(change.untried(), action=PlannedAction.NONE, may_be_refused=True)

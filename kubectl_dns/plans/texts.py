@@ -97,6 +97,7 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
         "removed": differing and differing.removed,
         "notes": change.notes,
         **({"notCopied": change.not_copied} if change.not_copied else {}),
+        **({"passive": True} if change.is_passive else {}),
         "file": change.file or None,
     }
 

@@ -7,10 +7,12 @@ from kubectl_dns.explain.explanation import Explanation, ExplanationResult, is_z
 from kubectl_dns.explain.groups import Pair
 from kubectl_dns.explain.sources import marks
 from kubectl_dns.explain.view import View
-from kubectl_dns.objects import zone_facts
+from kubectl_dns.objects import roles, zone_facts
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, SourceName
 from kubectl_dns.problems.model import Problem, ProblemList
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._dnssec import SigningState
+from libdnsapi.api._roles import Role
 from libdnsapi.api.advice import AUTHOR, ZONE_OWNER
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
@@ -25,7 +27,7 @@ def find_problems(
     """
     pairs = [pair for pair in view.pairs if namespace in ("", pair[1].owner[0])]
     items = [_explain_record(pair, view) for pair in pairs if pair[1].problem and (with_copies or not pair[1].is_copy)]
-    items += _find_signing_problems(view, namespace)
+    items += _find_zone_problems(view, namespace)
     unseen: list[str] = []
     sources = view.around.sources(namespace or view.namespace, everywhere=not namespace)
     if sources := [source for source in sources if source.kind is not CERTIFICATE]:
@@ -57,14 +59,20 @@ def _explain_record(pair: Pair, view: View) -> Problem:
     return Problem(subject, record.name, record.title, record.zone, record.problem, message, actor, record)
 
 
-def _find_signing_problems(view: View, namespace: str) -> Iterator[Problem]:
-    """Yield one problem for a Zone that validators may refuse, because all of its names would fail alike."""
+def _find_zone_problems(view: View, namespace: str) -> Iterator[Problem]:
+    """Yield one problem for a Zone that nobody publishes or validators may refuse. All its names fail alike."""
     for key, zone in view.zones.items():
+        if namespace not in ("", key[0]) or view.chosen not in (None, key):
+            continue
+        subject, domain = SourceName("Zone", *key), zone["spec"]["domainName"]
+        if (role := roles.read_role(zone)) and role["role"] != Role.ACTIVE and "active" not in role:
+            advice = f"No cluster is known to publish it. To use this one: {spell_dns('activate', '/'.join(key))}"
+            yield Problem(subject, domain, "", key, "NoActiveCluster", advice, ZONE_OWNER)
         signing = zone_facts.signing(zone)
         fails = signing is not None and signing.state == SigningState.FAILING
         reason = (WarningReason.SIGNING_STALLED if fails else WarningReason.UNSIGNED_FOLLOWER).value
-        if namespace in ("", key[0]) and view.chosen in (None, key) and (text := zone_facts.warnings(zone).get(reason)):
-            yield Problem(SourceName("Zone", *key), zone["spec"]["domainName"], "DS", key, reason, text, ZONE_OWNER)
+        if text := zone_facts.warnings(zone).get(reason):
+            yield Problem(subject, domain, "DS", key, reason, text, ZONE_OWNER)
 
 
 def _find_limits(view: View, namespace: str, pairs: Sequence[Pair]) -> Iterator[str]:

@@ -58,6 +58,7 @@ _BY_REASON: Mapping[str, Result] = {
     Reason.EXTERNAL_RESOURCE_NOT_MARKED: Result.LEFT,
     Reason.PROVIDER_CHANGE_DEFERRED: Result.HELD,
     Reason.PROVIDER_ACCESS_DENIED: Result.UNKNOWN,
+    Reason.PASSIVE: Result.UNKNOWN,
     Reason.ZONE_NOT_ACCEPTED: Result.UNKNOWN,
 }
 

@@ -7,7 +7,7 @@ from datetime import datetime
 from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.history import events, reading
 from kubectl_dns.history.writes import History, Subject, key_of, start_of
-from kubectl_dns.objects import claims, ledgers, unclaimed, waiting, zone_facts
+from kubectl_dns.objects import claims, ledgers, roles, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns, spell_helm
@@ -35,7 +35,7 @@ def find(
         told = events.selected(listed, around.record_sets, subject, None, lambda _: False)  # no existing RecordSet
         around = replace(around, deleted=[datetime.fromisoformat(event.time) for event in told])
     question = Question(subject, now, since, deletions=bool(deleted_from))
-    plans = dict(_plans(read, question, around))
+    plans = dict(_plans(read, question, around, roles.read_zones(cluster, read.home)))
     if name and sum(one.is_relevant for one in plans.values()) > 1:
         leaders = claims.leaders(cluster, (one.zone for one in read.readable if one.zone), read.home)
         plans = _of_leaders(plans, leaders)
@@ -47,8 +47,9 @@ def find(
     found.notes += [*check.notes(cluster, found, around.gone), *_advise_tools(found, around)]
     if since is None and not found.is_relevant:
         hint = "It has only what dnsapi wrote, within its bounds on age and size. ACME tokens are never undone."
+        passive = [note.line for note in found.notes if note.kind is Step.PASSIVE]
         explain = f"If the name is not live, see: {spell_dns('explain', name)}"
-        raise CommandError(f"the history has no change of {name}", hint, explain, code=ExitCode.NO)
+        raise CommandError(f"the history has no change of {name}", hint, *passive, explain, code=ExitCode.NO)
     if (
         deleted_from
         and zone
@@ -89,7 +90,9 @@ def _advise_tools(found: UndoPlan, around: Surroundings) -> Iterator[Note]:
         yield Note(Remark.UNLABELLED, command)
 
 
-def _plans(read: reading.Histories, question: Question, around: Surroundings) -> Iterator[tuple[ZoneKey, UndoPlan]]:
+def _plans(
+    read: reading.Histories, question: Question, around: Surroundings, zones: dict[ZoneKey, Document]
+) -> Iterator[tuple[ZoneKey, UndoPlan]]:
     """Yield the undo of each Zone. If all of them are printed, their manifests need different object names."""
     histories = {one.key: one for one in read.readable}
     for key in [*histories, *read.forbidden]:
@@ -101,6 +104,8 @@ def _plans(read: reading.Histories, question: Question, around: Surroundings) ->
             continue
         else:
             found = plan(histories[key], question, around)
+        if passive := roles.explain_passive(zones.get(key)):
+            found = UndoPlan(notes=[Note(Step.PASSIVE, passive)], is_relevant=found.is_relevant)
         yield key, found
         if question.deletions:
             around = replace(around, taken=around.taken | set(map(claims.key_of, found.manifests)))

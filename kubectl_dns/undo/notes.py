@@ -84,6 +84,7 @@ class Remark(Enum):
 class Step(Enum):
     """The headings of notes about changes that manifests cannot undo. Each tells the user what to do."""
 
+    PASSIVE = "The history here lacks the active cluster's writes. Revert the change in Git, or undo it there:"
     GAP = "The history has a gap, so this undo may be incomplete. Compare with Git or a backup:"
     UNCERTAIN = (
         "The history cannot tell what was wanted for these, because a change waited or was made at the provider. A "

@@ -8,6 +8,11 @@ _DELETE_PIPELINE = "Delete the pipeline; its RecordSets stay."
 class Hazard(Enum):
     """A risk of rolling back. A member's name is the finding's id, and its value is the advice."""
 
+    PASSIVE = (
+        "0.5.0 ignores spec.activePassive. A passive cluster then owns nothing, but creates missing names and obeys "
+        "spec.adoption. Pause the Zone until you upgrade again, or activate this cluster."
+    )
+    ROLES = "0.5.0 ignores spec.activePassive, and writes unless paused. Do not switch clusters until you upgrade."
     PLACEHOLDER = (
         "0.5.0 knows no placeholders, so this record would stay but get no edits or certificates. Add a rule without "
         "placeholders for it."
@@ -79,6 +84,7 @@ class Hazard(Enum):
 
 WARNINGS = frozenset(
     {
+        Hazard.ROLES,
         Hazard.QUOTAS,
         Hazard.ALIAS_COPIES,
         Hazard.RETIRED_KEYS,
@@ -100,6 +106,8 @@ OF_RELEASE = {
     "0.3.0": tuple(Hazard),
     "0.4.0": (
         *_OF_MANY_TEAMS,
+        Hazard.PASSIVE,
+        Hazard.ROLES,
         Hazard.DEFAULT_TARGETS,
         Hazard.LEVEL,
         Hazard.KEPT_ADDRESS,
@@ -112,6 +120,6 @@ OF_RELEASE = {
         Hazard.FOLLOWER,
         Hazard.DNSSEC,
     ),
-    "0.5.0": (*_OF_MANY_TEAMS, Hazard.ALIAS_COPIES, Hazard.RETIRED_KEYS),
+    "0.5.0": (Hazard.PASSIVE, Hazard.ROLES, *_OF_MANY_TEAMS, Hazard.ALIAS_COPIES, Hazard.RETIRED_KEYS),
 }
 """The hazards of a rollback to each release."""

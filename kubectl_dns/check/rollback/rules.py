@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from kubectl_dns.check.rollback.hazards import Hazard
-from kubectl_dns.objects import claims, followers, zone_facts
+from kubectl_dns.objects import claims, followers, roles, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger, annotations
 from libdnsapi.api import names
@@ -17,6 +17,7 @@ from libdnsapi.api._domains import is_below
 from libdnsapi.api._followers import TOGETHER, FollowerState
 from libdnsapi.api._lifecycle import delay_in, fields_of
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
+from libdnsapi.api._roles import Role
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule
@@ -56,7 +57,10 @@ def of_zone(zone: Document) -> Hazards:
     """Return the rollback hazards of a Zone."""
     follows, seen = zone["spec"].get("follows", {}), zone.get("status", {}).get("following", {})
     still_serves = seen.get("nameServers") or seen.get("state") == FollowerState.LEAVING
+    may_be_passive = "activePassive" in zone["spec"] and roles.read_role(zone).get("role") != Role.ACTIVE
     return {
+        Hazard.PASSIVE: may_be_passive and annotations(zone).get(names.PAUSED_ANNOTATION) != "true",
+        Hazard.ROLES: "activePassive" in zone["spec"],
         Hazard.MANY_RULES: len(zone["spec"].get("allowedRecordSets", ())) > _MOST_RULES,
         Hazard.QUOTAS: zone["spec"].get("quotas"),
         Hazard.FOLLOWER: follows,

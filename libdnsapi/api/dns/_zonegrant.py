@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from libdnsapi.api.dns._active_passive import ActivePassive
 from libdnsapi.api.dns._following import ServerName
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
@@ -78,6 +79,8 @@ class ZoneGrantSpec(WireModel):
     """The lowest perNamespace of the Zone's quotas for this namespace; absent if there is none."""
     deletions: GrantDeletions | None = None
     """The namespace's deleted records that still wait; absent if there are none."""
+    passive: ActivePassive | None = None
+    """The Zone's spec.activePassive, only while this cluster is passive."""
 
 
 class ZoneGrant(KubernetesObject):

@@ -214,9 +214,30 @@ def test_rules_for_many_teams_concern_each_rollback(
     assert title in ended.out
 
 
+GROUPED = changed(PUBLIC, spec__activePassive={"group": "prod"})
+OF_ROLES = [
+    ("fail passive, warn roles", GROUPED),
+    ("fail passive, warn roles", changed(GROUPED, status__activePassive={"role": "Passive"})),
+    ("warn roles", changed(GROUPED, status__activePassive={"role": "Active"})),
+    ("warn roles", changed(GROUPED, metadata__annotations={names.PAUSED_ANNOTATION: "true"})),
+]
+
+
+@pytest.mark.parametrize("release", ["0.3.0", "0.4.0", "0.5.0"])
+@pytest.mark.parametrize(("said", "stored"), OF_ROLES)
+def test_a_zone_must_be_active_or_paused(
+    monkeypatch: pytest.MonkeyPatch, release: str, said: str, stored: Document
+) -> None:
+    ReadOnly(monkeypatch, stored)
+
+    *found, _ = json.loads(check(f"--rollback-to={release}", "--output=json").out)["findings"]
+
+    assert ", ".join(f"{finding['result']} {finding['id']}" for finding in found) == said
+
+
 def test_each_hazard_has_a_case() -> None:
     cases = (MANY_RULES, PLACEHOLDER, QUOTAS, WAITS_FOR_QUOTA, ALIAS_COPIES, RETIRED_KEYS, SECOND_LEVEL, *CASES)
-    named = (said.split()[1].rstrip(",") for said, _ in cases if said)
+    named = (said.split()[1].rstrip(",") for said, _ in (*cases, *OF_ROLES) if said)
     assert {Hazard[name.upper().replace("-", "_")] for name in named} == set(Hazard)
 
 

@@ -450,3 +450,16 @@ def test_a_record_without_any_marker_is_named_with_its_step_and_the_switch_is_no
 
     assert (row["result"], ended.status) == (result, status)
     assert (f"restore --namespace dns --confirm {row.get('code')} " in ended.err) == bool(status)
+
+
+def test_a_passive_cluster_reports_no_finished_switch_and_removes_no_marker(world: World) -> None:
+    world.switch()
+    world.record_sets = [record_set("www", "Passive")]
+    world.zone["spec"] = {"activePassive": {"group": "prod"}}
+    world.more_status = {"activePassive": {"role": "Passive", "active": "blue"}}
+
+    shown = called("migrate", "status", "main", "-n=dns")
+    removal = called("migrate", "remove-markers", "main", "--yes", "-n=dns")
+
+    assert (shown.status, removal.status, world.markers["count"]) == (2, 1, 2)
+    assert all("cluster blue publishes" in ended.err for ended in (shown, removal))

@@ -1,0 +1,121 @@
+"""What the commands say in a passive cluster, with the statuses of the real controllers."""
+
+import json
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+import yaml
+
+from kubectl_dns.check import findings
+from kubectl_dns.explain import dns_queries
+from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.meta import ObjectKey
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.memory_cluster import MemoryCluster
+from tests.kubectl_dns.whole_zone.running import ZONE, Running, read_json, record_set, stranger
+
+Start = Callable[..., Running]
+GROUP, TEAM = {"group": "prod", "ownNames": r".+\.green"}, "--namespace=team-a"
+BLUE = stranger("_dnsapi-active-prod", "TXT", '"v=1 ledger=other turn=1 name=blue"')
+WANTED = {name: record_set("team-a", name, "A", "192.0.2.1") for name in ("equal", "other", "absent", "a.green")}
+
+
+@pytest.fixture
+def passive(start: Start, monkeypatch: pytest.MonkeyPatch) -> Running:
+    addresses = {"equal": "192.0.2.1", "other": "192.0.2.2", "newer": "192.0.2.3"}
+    records = (stranger(name, "A", address) for name, address in addresses.items())
+    running = start(BLUE, *records, activePassive=GROUP, protection={})
+    running.served = [*running.served, ZONE_HISTORIES]
+    running.apply(*WANTED.values())
+    monkeypatch.setattr(time, "sleep", lambda _: pytest.fail("the command waits"))
+    return running
+
+
+def test_the_owner_sees_the_role_and_neither_problems_nor_unmanaged_records(passive: Running) -> None:
+    (zone,) = read_json("zones", "-A")["items"]
+
+    assert zone["activePassive"] == {"role": "Passive", "active": "blue", "equal": 1, "differing": 1, "missing": 1}
+    assert (zone["records"], zone["problems"], zone["unmanaged"]) == ({"live": 1, "passive": 3}, 0, None)
+    assert "role Passive (active: blue), 1 equal" in called("zones", "-A").out
+    assert next(findings.records(passive, "team-a")).result == "ok"
+    assert "unmanaged" not in called("records", "-A").err + called("export", ZONE, "-obind").err
+    for words in (
+        ("records", "-A", "--unmanaged"),
+        ("import", f"--zone={ZONE}"),
+        ("export", ZONE, "-obind", "--unmanaged"),
+        ("undo", "equal.example.com"),
+        ("undo", f"--zone={ZONE}", "--since=1h"),
+        ("move", "equal-a", "--to=team-b"),
+    ):
+        ended = called(*words, TEAM)
+        assert ("blue publishes" in ended.err, "192.0.2" in ended.out) == (True, False), ended
+
+
+def test_a_tenant_learns_at_once_who_publishes(passive: Running, monkeypatch: pytest.MonkeyPatch) -> None:
+    passive.tenant = "team-a"
+    monkeypatch.setattr(dns_queries, "ask", lambda *_, **__: dns_queries.DnsAnswer("ns", ("192.0.2.2",)))
+
+    for name, comparison in {"equal": "an equal record", "other": "differed", "absent": "no such record"}.items():
+        host = f"{name}.example.com"
+        explained = called("explain", host, "--name-server=127.0.0.1", TEAM)
+        assert "is not published by this cluster" in explained.out
+        assert "info  answer" in explained.out
+        for ended in (explained, called("wait", host, TEAM), called("set", host, "A", "192.0.2.1", "--wait", TEAM)):
+            said = ended.out + ended.err
+            assert (ended.status, "blue publishes" in said, comparison in said) == (1, True, True), said
+    assert called("set", "equal.example.com", "A", "192.0.2.1", TEAM).status == 0
+    assert called("wait", "a.green.example.com", TEAM).status == 0
+    assert "is passive" in called("zones", TEAM).err
+    gone = called("wait", "deleted", "--for=gone", TEAM)
+    assert (gone.status, "records stay" in gone.err) == (0, True)
+
+
+def test_wait_outlasts_a_status_from_before_the_activation(passive: Running, monkeypatch: pytest.MonkeyPatch) -> None:
+    zone = passive.api.read(ZONES, ZONE) | {"status": {"activePassive": {"role": "Active"}}}
+    MemoryCluster(monkeypatch, zone, passive.api.read(RECORD_SETS, ObjectKey("team-a", "equal-a")))
+
+    assert read_json("wait", "equal-a", "--timeout=0s", TEAM)["result"] == "timeout"
+
+
+@pytest.mark.parametrize("tenant", ["", "team-a"])
+def test_a_plan_promises_only_own_names(passive: Running, tenant: str, tmp_path: Path) -> None:
+    passive.tenant, new, old = tenant, tmp_path / "new.yaml", tmp_path / "old.yaml"
+    new.write_text(yaml.safe_dump_all(record_set("team-a", name, "A", "192.0.2.9") for name in ("newer", "b.green")))
+    old.write_text(json.dumps(WANTED["equal"]))
+
+    ended = called("plan", "-f", new, "--old", old, "-ojson", TEAM)
+
+    marked = {change["object"]["name"]: change.get("passive") for change in json.loads(ended.out)["changes"]}
+    assert (ended.status, marked) == (0, {"newer-a": True, "equal-a": True, "b.green-a": None})
+    assert "stays at least" not in ended.out
+
+
+def test_a_plan_warns_of_removing_the_field(passive: Running, tmp_path: Path) -> None:
+    zone = passive.api.read(ZONES, ZONE) | {"metadata": ZONE._asdict()}
+    del zone["spec"]["activePassive"], zone["status"]
+    (tmp_path / "zone.json").write_text(json.dumps(zone))
+
+    assert "creates missing names" in called("plan", "-f", tmp_path / "zone.json", TEAM).out
+
+
+@pytest.mark.parametrize("records", [[], [stranger("_dnsapi-active-prod", "TXT", '"nonsense"')]])
+def test_a_zone_that_nobody_publishes_is_a_problem(start: Start, records: list) -> None:
+    running = start(*records, activePassive=GROUP)
+
+    (problem,) = read_json("records", "-A", "--problems", TEAM)["problems"]
+
+    assert (problem["reason"], next(findings.records(running, "team-a")).result) == ("NoActiveCluster", "wait")
+
+
+def test_an_import_leaves_out_the_record_of_the_roles(tmp_path: Path) -> None:
+    (file := tmp_path / "db.zone").write_text(
+        '$ORIGIN example.com.\n_DNSAPI-active-prod 60 IN TXT "v=1"\nwww 60 IN A 192.0.2.1\n'
+    )
+
+    ended = called("import", file, f"--zone={ZONE}", "--strict")
+
+    assert (ended.status, "v=1" in ended.out, "names the active cluster" in ended.err) == (0, False, True)
