@@ -537,6 +537,7 @@ restore|0|files|
 restore|--in-cluster||Begin with the ledgers that Velero or etcd has brought back.
 restore|--adopt-matching||Adopt records that equal a RecordSet, whoever wrote them.
 restore|--confirm|text|Take over what a list showed with this code.
+restore|--replace-other-types||Also remove the listed A, AAAA and CNAME of wanted names.
 restore|--dry-run||Only list what would be done.
 restore|--yes||Finish the restore of a backup without asking. It takes nothing over.
 restore|--timeout|text|How long to wait for the controllers, such as 90s.

@@ -1131,6 +1131,8 @@ Options:
   --adopt-matching             Adopt records that equal a RecordSet, whoever
                                wrote them.
   --confirm CODE               Take over what a list showed with this code.
+  --replace-other-types        Also remove the listed A, AAAA and CNAME of
+                               wanted names.
   --dry-run                    Only list what would be done.
   --yes                        Finish the restore of a backup without asking.
                                It takes nothing over.

@@ -471,6 +471,25 @@ spec:
                 - records
                 - omitted
                 type: object
+              passive:
+                description: The Zone's spec.activePassive, only while this cluster is passive.
+                properties:
+                  group:
+                    description: A name for these clusters. The TXT record _dnsapi-active-GROUP says which of them
+                      is active.
+                    maxLength: 48
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                  ownNames:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: An RE2 expression for whole record names, relative to the zone. A passive cluster
+                      publishes these too.
+                required:
+                - group
+                type: object
             required:
             - zoneRef
             - domainName
