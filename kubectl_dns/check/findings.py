@@ -214,7 +214,6 @@ def _record_sets(view: View, troubles: ProblemList) -> Finding:
     requests = sum(one.record is None and one.subject.kind != "Zone" for one in troubles.items)
     where += f" and {output.count(requests, 'request')} without a record" if requests else ""
     message = f"of {len(found)} RecordSets{where}: {'; '.join(filter(None, (', '.join(wrong), person)))}"
-    if not needing and states.keys() <= {State.LIVE, State.PASSIVE}:
-        return Finding("records", ExplanationResult.OK, message)
+    result = ExplanationResult.WAIT if needing or states.keys() - {State.LIVE, State.PASSIVE} else ExplanationResult.OK
     hint = spell_dns("records", problems=True, all_namespaces=whole, namespace="" if whole else namespace)
-    return Finding("records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", hint if needing else "")
+    return Finding("records", result, message, "how-to/kubectl-dns.md", hint if needing else "")

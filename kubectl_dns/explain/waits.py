@@ -9,6 +9,7 @@ from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTAT
 
 _CONFIRM = ZONE_OWNER, "Delete the held records with `{confirm}`, or run `{keep}`."
 _MAKE_ROOM = ZONE_OWNER, "Delete records, or have the quota raised. The status of Zone {zone} names its largest users."
+_PASSIVE = AUTHOR, "Make changes in the active cluster too. To switch clusters, the Zone's owner runs: {activate}"
 CONFIRM_PART = " For this namespace alone, run `{confirm_part}`."
 
 WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
@@ -24,6 +25,7 @@ WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
     WaitCause.POLICY: (ZONE_OWNER, "Allow this RecordSet in spec.allowedRecordSets of Zone {zone}."),
     WaitCause.ACCEPTANCE: (AUTHOR, "Read the condition Accepted, and correct the edit."),
     **dict.fromkeys((WaitCause.ZONE, WaitCause.ROLE), (ZONE_OWNER, "Read the status of Zone {zone}.")),
+    **dict.fromkeys((WaitCause.PASSIVE_EQUAL, WaitCause.PASSIVE_DIFFERING, WaitCause.PASSIVE_MISSING), _PASSIVE),
     WaitCause.UNLISTED_ZONE: (OPERATOR, "Check that the zone of Zone {zone} still exists at the provider."),
     WaitCause.ROOM: _MAKE_ROOM,
     WaitCause.ZONE_FULL: _MAKE_ROOM,
@@ -45,6 +47,6 @@ QUEUE_ADVICE: Mapping[str, str] = {
 
 def fill_advice(template: str, zone: str, namespace: str) -> str:
     """Put the Zone and the commands for it into a template."""
-    commands = {command: spell_dns(command, zone) for command in ("confirm", "keep", "resume")}
+    commands = {command: spell_dns(command, zone) for command in ("activate", "confirm", "keep", "resume")}
     confirm_part = spell_dns("confirm", zone, only=namespace)
     return template.format(zone=zone, restore=spell_dns("restore"), confirm_part=confirm_part, **commands)

@@ -202,7 +202,6 @@ def _notices(zone: Document) -> list[str]:
     if not following and (last := status.get("following")):
         until = f" until {last['until']}" if "until" in last else ""
         found.append(f"{last['state']}{until}, and edits are no longer copied")
-    found += filter(None, [roles.sum_up_role(zone)])
     if hold := status.get("heldDeletions"):
         deletions, key = output.count(hold["count"], "deletion"), "/".join(claims.key_of(zone))
         found.append(f"{deletions} held: {spell_dns('confirm', key)}, or {spell_dns('keep', key)}")
@@ -215,4 +214,4 @@ def _notices(zone: Document) -> list[str]:
     if (signing := zone_facts.signing(zone)) and signing.state not in {SigningState.READY, SigningState.UNSIGNED}:
         found.append(f"DNSSEC {signing.state}")
     reasons = (one["reason"] for one in status.get("warnings") or ())
-    return [*found, *(reason for reason in reasons if reason not in _TOLD)]
+    return [*filter(None, [roles.sum_up_role(zone)]), *found, *(reason for reason in reasons if reason not in _TOLD)]
