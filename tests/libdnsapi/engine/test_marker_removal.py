@@ -16,7 +16,8 @@ from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.conformance._markers import OURS, REQUEST, THEIRS, texts
 from libdnsapi.testing.interceptor import nothing
-from libdnsapi.testing.items import DOMAIN, a, leaving, slice_document
+from libdnsapi.testing.items import DOMAIN, a, leaving, slice_document, txt
+from tests.libdnsapi.engine.zoneunit.clusters import BLUE, Site
 from tests.libdnsapi.testing.test_memory_provider import STRONG, setup_of
 from tests.libdnsapi.testing.test_weak_providers import memory_of
 
@@ -58,6 +59,20 @@ def kept(world: TestedZone) -> dict[str, str]:
 async def removing(world: TestedZone, request: str = REQUEST) -> None:
     await world.annotate(remove_markers=request)
     await world.run()
+
+
+async def test_only_the_active_cluster_takes_over_from_external_dns_and_removes_markers() -> None:
+    site = Site()
+    _, green = await site.add_both()
+    await site.put(a("old", BLUE))
+    await site.put(txt("a-old", OURS))
+    await green.publish(a("old", BLUE, adoption=TAKES_OVER | {"preview": True}))
+    assert green.causes() == {"old": "WouldAdopt"}
+    await green.annotate(remove_markers=REQUEST)
+    await green.publish(a("old", BLUE, adoption=TAKES_OVER, generation=2))
+    assert (green.causes(), green.calls.writes) == ({"old": "PassiveEqual"}, 0)
+    await green.activate()
+    assert (green.marked(), await site.values("a-old", "TXT")) == ({"old"}, [])
 
 
 @pytest.mark.parametrize(

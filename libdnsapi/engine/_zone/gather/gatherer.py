@@ -91,6 +91,9 @@ class Gatherer:
             unserved=self._unserved(identity),
             child_domains=tuple(sorted(children)),
             children=children,
+            passive_parents=self.relatives.find_passive_parents(unit.spec.zone.domain_name)
+            if unit.metadata.deleting
+            else {},
             parents=self.relatives.reports_on(unit.spec.zone.domain_name),
             holder=holder,
             rival=self._rival(unit, state, identity, private=isinstance(parameters, ZonePolicy) and parameters.private),

@@ -2,12 +2,14 @@
 
 from collections.abc import Iterable, Iterator
 
+from libdnsapi.api._roles import Role
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine._zone.gather.stores import BY_ANCESTOR, BY_DOMAIN
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
+from libdnsapi.engine._zone.model.ledger import unit_state
 from libdnsapi.runtime.store import Change, Store
 
 
@@ -31,6 +33,16 @@ class Relatives:
         keys = (key for above in ancestors(domain) for key in self._units.by_index(BY_DOMAIN, above))
         parents = self._summaries(key for key in keys if _has_dnssec(self._units.raw(key)))
         return tuple(one.children[domain] for one in parents if domain in one.children)
+
+    def find_passive_parents(self, domain: str) -> dict[ObjectKey, ChildReport]:
+        """Return what the passive Zones above a domain report about its delegation. It parses their ZoneUnits."""
+        found: dict[ObjectKey, ChildReport] = {}
+        for above in ancestors(domain):
+            for unit in filter(None, map(self._units.fitting, sorted(self._units.by_index(BY_DOMAIN, above)))):
+                role, status = unit_state(unit).role, unit.status.zone
+                if role is not None and role.role is Role.PASSIVE and status is not None:
+                    found |= {unit.key: report for report in status.child_zones or () if report.domain_name == domain}
+        return found
 
     def forget(self, key: ObjectKey) -> None:
         """Forget a deleted ZoneUnit."""

@@ -65,6 +65,8 @@ class ZoneSnapshot:
     """These Zones, by domain."""
     parents: tuple[ChildReport, ...] = field(default=(), kw_only=True)
     """What the Zones above report about this domain's DS."""
+    passive_parents: Mapping[ObjectKey, ChildReport] = field(default_factory=dict, kw_only=True)
+    """For a deleted unit: the delegations in Zones that another cluster publishes, so core cannot withdraw them."""
     holder: ObjectKey | None = None
     """Another, older unit that manages the zone that this unit wants."""
     rival: ObjectKey | None = None

@@ -21,7 +21,7 @@ from libdnsapi.engine._zone.model.actions import (
 )
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
-from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import ZONE_CHANGE, named
 from libdnsapi.engine._zone.model.work import (
     ZoneWork,
@@ -218,6 +218,14 @@ def _delete_zone(
         if must_unsign(snapshot, observation):
             message = "Deletion waits until signing has stopped; see status.dnssec."
             return _waiting(snapshot, observation, acceptance, work, message)
+        for parent, delegation in snapshot.passive_parents.items():
+            if delegation.reaches(zone.name_servers):
+                work.wake_at = earliest(work.wake_at, snapshot.now + snapshot.settings.later_first)
+                message = (
+                    f"Deletion waits, because Zone {parent} still delegates to this zone and is passive here. "
+                    "Delete the delegation in the active cluster, or let the ZoneClass retain the zone."
+                )
+                return _waiting(snapshot, observation, acceptance, work, message)
         if found := observation.active_record.found:
             if can_write_record(snapshot, observation):
                 work.actions.append(ChangeActiveRecord(found, ()))
