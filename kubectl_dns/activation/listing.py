@@ -1,87 +1,67 @@
-"""Reads the list that a person confirms."""
+"""Builds the list that a person confirms."""
 
-from collections.abc import Container
-from dataclasses import dataclass, replace
-from hashlib import sha256
+from collections.abc import Iterator
+from dataclasses import dataclass
 
-from kubectl_dns.activation import warnings
-from kubectl_dns.activation.comparison import compare_zones
-from kubectl_dns.activation.switches import Switch, describe_switch, plan_switch
-from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.explain.view import read_view
-from kubectl_dns.objects import ledgers
-from kubectl_dns.objects.claims import ZoneKey
-from kubectl_dns.restores import survey, takeovers
-from kubectl_dns.terminal import output
-from kubectl_dns.terminal.commands import spell_dns
-from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.activation.warnings import warn_of_records
+from kubectl_dns.explain.view import View
+from kubectl_dns.objects import claims, ledgers
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.restores import other_types, questions, survey, takeovers
+from libdnsapi.api._lifecycle import ItemState, state_of
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.states import State
+from libdnsapi.dns.patterns import matches_fully
 
 
-@dataclass(frozen=True, slots=True)
-class Listing:
-    """The switches of all Zones, their lines, and the sentences about what is missing from them."""
+@dataclass(slots=True)
+class Switch:
+    """The activation of one Zone. It has no `token` if this cluster is active. `awaited` must be live in the end."""
 
-    switches: list[Switch]
+    key: ZoneKey
+    token: str
+    awaited: set[ZoneKey]
+    offers: list[takeovers.Takeover]
     lines: list[str]
-    unchecked: list[str]
-    left_out: list[str]
-
-    @property
-    def code(self) -> str:
-        """What a person types to confirm it. It covers every line, and each Zone's ledger and turn."""
-        parts = [*self.lines, *(switch.role.get("token", "") for switch in self.switches)]
-        return sha256(repr(parts).encode()).hexdigest()[: takeovers.CODE_DIGITS]
-
-    @property
-    def needs_consent(self) -> bool:
-        """False if all Zones are active, and nothing can be taken over."""
-        return any(switch.offers or "token" in switch.role for switch in self.switches)
-
-    @property
-    def doubtful(self) -> list[takeovers.Takeover]:
-        """The takeovers that also need their own code."""
-        return [offer for switch in self.switches for offer in switch.offers if offer.is_doubtful]
-
-    def choose(self, codes: Container[str]) -> list[Switch]:
-        """Return the switches without the doubtful takeovers whose codes are missing."""
-        chosen = []
-        for switch in self.switches:
-            offers = [offer for offer in switch.offers if not offer.is_doubtful or offer.code in codes]
-            chosen.append(replace(switch, offers=offers))
-        return chosen
-
-    def show(self) -> None:
-        """Print the list."""
-        for line in self.lines:
-            output.line(line)
-        for sentence in (*self.unchecked, *self.left_out):
-            output.say(sentence)
-        if self.doubtful:
-            output.say("With --confirm, a row that needs its own confirmation takes one more, with the row's code.")
+    is_partial: bool
+    last_report: str = ""
 
 
-def read_listing(cluster: Cluster, namespace: str, only: ZoneKey | None, patience: float) -> Listing:
-    """Compare one Zone, or those of a namespace ("" for all), and return their list."""
-    zones = [cluster.get("zones", only[1], only[0])] if only else cluster.list("zones", namespace)
-    if not (zones := [zone for zone in zones if "activePassive" in zone["spec"]]):
-        subject = f"Zone {'/'.join(only)} lacks" if only else f"no Zone in {namespace or 'this cluster'} has"
-        raise CommandError(f"{subject} spec.activePassive", "Only a Zone's owner can set it, and activate a cluster.")
-    output.say(f"Comparing {output.count(len(zones), 'Zone')} with the provider...")
-    obstacles = compare_zones(cluster, zones, patience)
-    ready = sorted(key for key, obstacle in obstacles.items() if not obstacle)
-    late = survey.settled(cluster, namespace, patience, lambda seen: seen.uncompared.isdisjoint(ready)).uncompared
-    view, switches, lines = read_view(cluster, namespace, None), list[Switch](), list[str]()
-    found = {ledger.key: ledger for ledger in ledgers.read(cluster, namespace)}
-    for key in ready:
-        if key in found and ledgers.is_in_review(found[key].unit):
-            obstacles[key] = f"its restore is not finished. First run: {spell_dns('restore', namespace=key[0])}"
-        elif key not in found or "activePassive" not in takeovers.zone_status(found[key]):
-            obstacles[key] = f"its controller reports no role. Run: {spell_dns('check')}"
+def plan_switch(whole: ledgers.Ledger, view: View, source_warnings: list[str], *, replaces: bool) -> Switch:
+    """Return what an activation would do. Previews, ACME tokens and `ownNames` have no part in it."""
+    key, role = whole.key, takeovers.zone_status(whole)["activePassive"]
+    own_names = view.zones[key]["spec"].get("activePassive", {}).get("ownNames", "")
+    apart = {record.owner for claim, record in view.pairs if claims.has_tokens(claim) or claims.is_preview(claim)}
+    ledger = whole.select(lambda item, _: not (ledgers.owner(item) in apart or matches_fully(own_names, item["name"])))
+    replacing, staying = other_types.sort_other_types(view.cluster, view.zones, [ledger], replaces=replaces)
+    offers = takeovers.in_ledgers([ledger], view.around.listed, replacing)
+    notes, offered = [f"stays  {line}" for line in staying.get(key, ())], {offer.owner for offer in offers}
+    for item, entry in ledger.pairs():
+        notes += () if ledgers.owner(item) in offered else _describe_change(ledger, item, entry)
+    notes += [*warn_of_records(view, key, offers), *source_warnings]
+    active = role.get("active", "not known") if "token" in role else "this one"
+    head = f"Zone {'/'.join(key)}: the active cluster is {active}. {len(offers)} to take over"
+    lines = [head, *_describe_offers(offers), *(f"  {note}" for note in sorted(notes))]
+    awaited = {ledgers.owner(item) for item, _ in ledger.pairs() if state_of(item) is ItemState.ACTIVE}
+    return Switch(key, role.get("token", ""), awaited, offers, lines, bool(staying))
+
+
+def _describe_offers(offers: list[takeovers.Takeover]) -> Iterator[str]:
+    """Equal records come first, in one line each, so that what needs attention stays on the screen."""
+    notable = list[str]()
+    for offer in offers:
+        if offer.wanted or offer.removals or offer.is_doubtful:
+            notable += questions.described(offer)
         else:
-            switches.append(plan_switch(found[key], view))
-            lines += describe_switch(switches[-1])
-            lines += ["  warning: Some RecordSets are still pending, and may be missing here."] if key in late else []
-    keys = [switch.key for switch in switches]
-    lines += sorted(warnings.warn_of_sources(view, keys))
-    left_out = [f"Zone {'/'.join(key)} is left out: {obstacle}" for key, obstacle in obstacles.items() if obstacle]
-    return Listing(switches, lines, list(warnings.name_unchecked(view, keys)), left_out)
+            yield f"{next(questions.described(offer))}  {offer.found}"
+    yield from notable
+
+
+def _describe_change(ledger: ledgers.Ledger, item: Document, entry: Document) -> Iterator[str]:
+    said, record = survey.summary_of(item, entry), claims.record(ledger.as_claim(item), ledger.domains)
+    row = f"{record.name}  {record.title}  {record.shown}  {'/'.join(record.owner)}"
+    if said.waits_for == WaitCause.ROLE:
+        yield f"{'delete' if ledgers.is_deleted(item) else 'write'}  {row}"
+    elif takeovers.is_wanted(item) and said.state is not State.LIVE:
+        is_new, word = said.waits_for == WaitCause.PASSIVE_MISSING, "pending" if said.state.passes else "obstacle"
+        yield f"create  {row}" if is_new else f"{word}  {row}  {said.message}"

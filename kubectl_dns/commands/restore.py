@@ -10,7 +10,7 @@ import click
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import ledgers
+from kubectl_dns.objects import ledgers, roles
 from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.restores import finishing, next_steps, questions, review, takeovers
 from kubectl_dns.restores.questions import Dialogue
@@ -77,8 +77,13 @@ def command(  # noqa: PLR0913 — one argument an option
             found = dialogue.look(codes)
             questions.show(takeovers.named_by(codes, found.listed)[0])
             questions.warn_of_old_owner(found)
-            return max(questions.show_staying(found), dialogue.confirm(codes, found.listed))
-        return _review(dialogue, codes, adopts=adopt_matching, dry_run=dry_run, yes=yes)
+            code = max(questions.show_staying(found), dialogue.confirm(codes, found.listed))
+        else:
+            code = _review(dialogue, codes, adopts=adopt_matching, dry_run=dry_run, yes=yes)
+        if any("token" in roles.read_role(zone) for zone in cluster.list("zones", connection.namespace)):
+            activate = spell_dns("activate", namespace=connection.namespace)
+            output.say(f"Some Zones are not active here. To publish them after the restore, run: {activate}")
+        return code
 
 
 def _review(dialogue: Dialogue, codes: Collection[str], *, adopts: bool, dry_run: bool, yes: bool) -> ExitCode:

@@ -517,7 +517,8 @@ move|--request-timeout|text|How long to wait for one request, such as 30s.
 move|-h||Show this message and exit.
 move|--help||Show this message and exit.
 activate|0|zone|
-activate|--confirm|text|Do what a list showed with this code.
+activate|--confirm|text|Do what a list, or a row, showed with it.
+activate|--replace-other-types||Also remove the listed A, AAAA and CNAME.
 activate|--dry-run||Only compare, and list what would be done.
 activate|--timeout|text|How long to wait for each step, such as 90s.
 activate|-n|namespace|Only the Zones of this namespace. Default: all.

@@ -1074,17 +1074,15 @@ Options:
     "activate": """\
 Usage: kubectl dns activate [OPTIONS] [[NAMESPACE/]ZONE]
 
-  Make this cluster publish a Zone, or all Zones with spec.activePassive. The
-  other clusters become passive.
-
-  It compares each Zone with its provider, lists what would change, and asks.
-  The other clusters need not run.
+  Make this cluster publish a Zone, or all with spec.activePassive. It first
+  lists what would change, and asks.
 
   Exit status: 0 active and live; 1 something was left out, or the answer was
   no; 4 timed out.
 
 Options:
-  --confirm CODE               Do what a list showed with this code.
+  --confirm CODE               Do what a list, or a row, showed with it.
+  --replace-other-types        Also remove the listed A, AAAA and CNAME.
   --dry-run                    Only compare, and list what would be done.
   --timeout TEXT               How long to wait for each step, such as 90s.
                                [default: 5m]

@@ -1,7 +1,7 @@
 """Reads the ledgers of Zones, as plain JSON."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC
 
@@ -58,6 +58,13 @@ class Ledger:
         for one in self.objects:
             entries = {owner(entry): entry for entry in (one.get("status") or {}).get("recordSets") or ()}
             yield from ((item, entries.get(owner(item), {})) for item in items(one))
+
+    def select(self, test: Callable[[Document, Document], bool]) -> "Ledger":
+        """Return a copy for reading, with only the items and entries that pass a test."""
+        pairs = [pair for pair in self.pairs() if test(*pair)]
+        spec = self.unit["spec"] | {"recordSets": [item for item, _ in pairs]}
+        status = (self.unit.get("status") or {}) | {"recordSets": [entry for _, entry in pairs if entry]}
+        return Ledger(self.unit | {"spec": spec, "status": status}, ())
 
     def as_claim(self, item: Document) -> Document:
         """Return an item in the form of a RecordSet, to be shown like one."""

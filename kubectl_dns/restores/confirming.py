@@ -62,7 +62,7 @@ def _confirm(cluster: Cluster, namespace: str, chosen: Sequence[Takeover], patie
 def _results(chosen: Sequence[Takeover], found: dict[ZoneKey, Ledger]) -> dict[Takeover, Result]:
     pairs = {(key, ledgers.owner(pair[0])): pair for key, ledger in found.items() for pair in ledger.pairs()}
     return {
-        one: _of_record_set(one, pairs.get((one.zone, one.owner))) if one.owner else _of_zone(one, found.get(one.zone))
+        one: judge_takeover(one, pairs.get((one.zone, one.owner))) if one.owner else _of_zone(one, found.get(one.zone))
         for one in chosen
     }
 
@@ -75,7 +75,8 @@ def _of_zone(one: Takeover, ledger: Ledger | None) -> Result:
     return (State.PENDING, "") if "adoptable" in status else (said.state, said.message)
 
 
-def _of_record_set(one: Takeover, pair: tuple[Document, Document] | None) -> Result:
+def judge_takeover(one: Takeover, pair: tuple[Document, Document] | None) -> Result:
+    """Return what became of a confirmed takeover, from its item and entry."""
     if pair is None or not takeovers.is_wanted(pair[0]):
         return State.CONFLICT, "its RecordSet is gone."
     item, entry = pair

@@ -140,7 +140,7 @@ class Dialogue:
         output.say(WARNING)
         if ordinary and not click.confirm(f"Take over {len(ordinary)} as listed{others}?", err=True):
             single, ordinary = (list(listed) if click.confirm("Choose one by one?", err=True) else []), []
-        return [*ordinary, *filter(_is_agreed, single)]
+        return [*ordinary, *filter(is_agreed, single)]
 
     def _take_over(self, chosen: Sequence[Takeover]) -> ExitCode:
         """Confirm those that are still as shown. The prompt may have been open for hours, and rivals may have come."""
@@ -161,7 +161,8 @@ class Dialogue:
         return found.listed, show_obstacles(found)
 
 
-def _is_agreed(one: Takeover) -> bool:
+def is_agreed(one: Takeover) -> bool:
+    """Show one takeover, and ask about it."""
     for text in described(one):
         output.say(text)
     return click.confirm("Take this one over?", err=True)

@@ -18,6 +18,7 @@ from libdnsapi.api.reasons import Reason
 
 _COMPARED = {
     Reason.PROGRAMMED,
+    Reason.PASSIVE,
     Reason.PROVIDER_CHANGE_DEFERRED,
     Reason.PROVIDER_CONFLICT,
     Reason.PROVIDER_INVALID_REQUEST,
@@ -162,7 +163,7 @@ def _is_observed(one: Document) -> bool:
 
 def _change(item: Document, entry: Document, *, adopts: bool) -> tuple[str, str] | None:
     said = ledgers.programmed(entry)
-    if fields_of(item).kept or said.get("status") == ConditionStatus.TRUE:
+    if fields_of(item).kept or said.get("status") == ConditionStatus.TRUE or said.get("reason") == Reason.PASSIVE:
         return None
     offer = entry["adoptable"] if entry.get("adoptable", {}).get("found") else None
     if offer and ("wanted" in offer or not adopts) and not claims.is_preview({"spec": item}):

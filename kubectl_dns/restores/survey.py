@@ -64,8 +64,9 @@ def _look(cluster: Cluster, namespace: str, *, replaces: bool) -> Survey:
     zones = {claims.key_of(one): one for one in listed if "deletionTimestamp" not in one["metadata"]}
     found = [one for one in ledgers.read(cluster, namespace) if one.key in zones]
     record_sets, sees_all = claims.widest(cluster, "recordsets", namespace)
-    replacing, staying = sort_other_types(cluster, zones, found, replaces=replaces)
-    offers = [one for one in takeovers.in_ledgers(found, record_sets, replacing) if not one.is_preview]
+    published = [ledger.select(lambda *pair: summary_of(*pair).state is not State.PASSIVE) for ledger in found]
+    replacing, staying = sort_other_types(cluster, zones, published, replaces=replaces)
+    offers = [one for one in takeovers.in_ledgers(published, record_sets, replacing) if not one.is_preview]
     states = {key: summarise(zone, CONDITIONS["Zone"]) for key, zone in zones.items()}
     offered = {one.zone for one in offers if one.owner is None}
     live = {key for key, said in states.items() if said.state is State.LIVE or _is_under_way(said)}

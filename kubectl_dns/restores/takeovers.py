@@ -41,7 +41,7 @@ class Takeover:
     @property
     def code(self) -> str:
         """What a person types to confirm it. The tokens cover all that is shown, except the rivals."""
-        return _code(*self.tokens, *map("/".join, self.rivals))
+        return make_code(*self.tokens, *map("/".join, self.rivals))
 
     @property
     def is_doubtful(self) -> bool:
@@ -51,7 +51,7 @@ class Takeover:
 
 def code_of_list(listed: Iterable[Takeover]) -> str:
     """Return the code that confirms all takeovers of this list that are not doubtful."""
-    return _code("list", *sorted(one.code for one in listed if not one.is_doubtful))
+    return make_code("list", *sorted(one.code for one in listed if not one.is_doubtful))
 
 
 def named_by(codes: Collection[str], listed: Sequence[Takeover]) -> tuple[list[Takeover], list[str]]:
@@ -126,5 +126,6 @@ def _record_set(
     )
 
 
-def _code(*parts: str) -> str:
+def make_code(*parts: str) -> str:
+    """Return the code that stands for these texts."""
     return sha256(" ".join(parts).encode()).hexdigest()[:CODE_DIGITS]

@@ -5,7 +5,9 @@ from typing import Any
 
 import pytest
 
+from kubectl_dns.activation import warnings
 from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.explain.view import read_view
 from kubectl_dns.objects import inventory, ledgers
 from kubectl_dns.restores import confirming
 from kubectl_dns.terminal.errors import RequestError
@@ -16,8 +18,10 @@ from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.memory_cluster import SHARED_CLASS, MemoryCluster, claim, zone
-from tests.kubectl_dns.restores.test_restore import unit
+from tests.kubectl_dns.restores.test_restore import OLD, WWW, unit
 from tests.kubectl_dns.restores.test_takeovers import OFFER, RIVAL, UNIT, ZONE
+from tests.kubectl_dns.sources.beside import TEAM, Beside
+from tests.kubectl_dns.sources.test_problem_list import TARGET, ingress
 
 PASSIVE = {"role": "Passive", "active": "blue", "token": "turn-1"}
 ACTIVE = {"role": "Active", "active": "green"}
@@ -95,7 +99,7 @@ def test_a_dry_run_lists_everything_and_confirms_nothing(monkeypatch: pytest.Mon
     equal = [entry(f"h{number}", "PassiveEqual", wanted="") for number in range(30)]
     cluster = Served(monkeypatch, *group(entry("api"), entry("new", "PassiveMissing"), blocked, *equal), RIVAL)
     ended = called("activate", "--dry-run")
-    for text in ("cluster is blue", "differs  api.", "create  new.", "obstacle  blocked.", "refuses team-b/rival"):
+    for text in ("cluster is blue", "differs  api.", "create  new.", "obstacle  blocked.", "rival is not accepted"):
         assert text in ended.out
     assert "Not checked: whether unowned records" in ended.err
     assert (ended.status, cluster.confirmed, len(ended.out.splitlines())) == (0, [], 37)
@@ -216,7 +220,7 @@ def test_a_tenant_is_refused(refused: str, monkeypatch: pytest.MonkeyPatch) -> N
 
     Tenant(monkeypatch, *group(entry("www")))
     ended = called("activate", "--dry-run")
-    assert (ended.status, "only a Zone's owner can activate" in ended.err) == (2, True)
+    assert (ended.status, "Only a Zone's owner can activate" in ended.err) == (2, True)
 
 
 def test_only_an_unowned_record_with_a_replaced_value_gets_a_warning(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -233,3 +237,33 @@ def test_only_an_unowned_record_with_a_replaced_value_gets_a_warning(monkeypatch
     ended = called("activate", "--dry-run")
     assert [line.split()[1] for line in ended.out.splitlines() if "warning" in line] == ["old.example.com"]
     assert "Not checked: whether unowned" not in ended.err
+
+
+async def test_an_object_without_an_address_gets_a_warning_even_if_it_resolves(monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = Beside(monkeypatch)
+    await cluster.apply(ingress("*.example.com", TARGET), ingress("a.example.com"), ingress("b.example.org"))
+    await cluster.world.stop()
+    ((key, text),) = warnings.warn_of_sources(read_view(cluster, "", None))
+    assert (key, "Ingress apps/a" in text) == (("dns", "public"), True)
+    cluster.tenant = TEAM
+    assert "Ingress" in next(warnings.name_unchecked(read_view(cluster, TEAM, None), []))
+
+
+@pytest.mark.parametrize(("flags", "status", "more"), [([], 1, []), (["--replace-other-types"], 0, ["six"])])
+def test_another_type_goes_only_with_the_flag(
+    flags: list, status: int, more: list, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    others = [{"token": "six", "type": "AAAA", "found": "AAAA (2001:db8::1)"}]
+    cluster = Served(monkeypatch, *group(entry("www", otherTypes=others) | {"recordSetNamespace": "dns"}))
+    ended = activate(*flags)
+    assert "2001:db8::1" in ended.out
+    assert (ended.status, cluster.confirmed) == (status, [{"turn-1", "www", *more}])
+
+
+def test_a_passive_restore_offers_nothing_finishes_and_names_the_next_step(monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = Served(monkeypatch, *group(entry("www")), WWW)
+    cluster.objects[UNIT]["metadata"]["annotations"] = {names.RESTORE_ANNOTATION: "review"}
+    cluster.objects[UNIT]["spec"]["recordSets"][0].update(OLD)
+    ended = called("restore", "--yes", "--timeout=0")
+    assert (ended.status, cluster.writes, "www" in ended.out) == (0, ["PUT dns/public"], False)
+    assert ended.err.endswith("kubectl dns activate\n")
