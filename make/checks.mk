@@ -25,11 +25,11 @@ test: $(VENV) ## static checks, the fast unit tests, released data, some stories
 
 test-more: needs ## every kind of test that `test` leaves out; `.ci/run` runs the two
 	@$(PARTS) --waiting $(addsuffix .more,e2e apiserver upgrade shared-stack acceptance faults certificates \
-	  dns-servers followers-short kubernetes-versions) \
+	  dns-servers followers-short replacement kubernetes-versions) \
 	  --computing simulation.more unit-slow charts-others.more alerts.more oldest-python
 
 test-repetitions: needs ## the further seeds, versions and providers that `.ci/run` leaves out
-	@$(PARTS) --waiting $(addsuffix .repetitions,upgrade acceptance dns-servers kubernetes-versions) \
+	@$(PARTS) --waiting $(addsuffix .repetitions,upgrade acceptance replacement dns-servers kubernetes-versions) \
 	  --computing $(addsuffix .repetitions,simulation unit)
 
 test-all: needs ## test, test-more and test-repetitions; needs Linux, Go and the history of the checkout

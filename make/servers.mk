@@ -2,7 +2,7 @@
 
 .PHONY: served apiserver dns-servers charts charts-others alerts e2e gitops certificates kubernetes-versions faults
 .PHONY: acceptance faults-and-upgrade upgrade upgrade-first upgrade-later soak browser dnssec dnssec-short
-.PHONY: followers followers-short judge shared-stack
+.PHONY: followers followers-short judge shared-stack replacement
 
 # These need promtool.
 ALERT_TESTS := tests/charts/test_alerts.py tests/charts/incidents \
@@ -88,6 +88,10 @@ followers-short: $(VENV)
 judge: $(VENV) ## Unbound judges what kubectl dns says of a generated zone; NAMES=2000 SEED=2 for another one
 	$(call say,a resolver judges the commands)
 	@$(FOLLOWERS) e2e/followers/test_judge.py
+
+replacement: $(VENV) ## two clusters replace each other at five providers, also with suspended and killed controllers
+	$(call say,active and passive clusters)
+	@unset CERT_MANAGER; mkdir -p .local && $(GUARDED) $(PYTEST) $(E2E_ARGS) e2e/replacement
 
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others

@@ -1,6 +1,6 @@
 ##@ The stack on this machine
 
-.PHONY: demo demo-certificate demo-failover demo-ui up down status
+.PHONY: demo demo-certificate demo-failover demo-switch demo-ui up down status
 
 demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart example; KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
 	$(call say,demo: manifests in and records out)
@@ -13,6 +13,10 @@ demo-certificate: $(VENV) ## a team gets a wildcard certificate from a local CA,
 demo-failover: $(VENV) ## two DNS servers serve one domain; one stops, and a resolver still gets every answer
 	$(call say,demo: one of two DNS servers stops)
 	@$(PY) -m e2e.followers.demo
+
+demo-switch: stack-programs ## all names move to a second cluster and back, and a resolver misses no answer; KEEP=1 leaves both running
+	$(call say,demo: one cluster replaces another)
+	@$(PY) -m e2e.replacement.demo $(if $(KEEP),--keep)
 
 demo-ui: $(VENV) ## the console, on a stack with two teams, a conflict and a waiting deletion; Ctrl-C stops both
 	$(call say,demo: the console)
@@ -27,6 +31,8 @@ down: $(VENV) ## end what up or demo started, and nothing else
 	@$(PY) -m e2e.stack down
 	@if [ -e .local/demo-certificate/env ]; then $(PY) -m e2e.stack down --directory .local/demo-certificate; fi
 	@if [ -e .local/demo-failover/env ]; then $(PY) -m e2e.stack down --directory .local/demo-failover; fi
+	@if [ -e .local/demo-switch/green/env ]; then $(PY) -m e2e.stack down --directory .local/demo-switch/green; fi
+	@if [ -e .local/demo-switch/blue/env ]; then $(PY) -m e2e.stack down --directory .local/demo-switch/blue; fi
 	@if [ -e .local/demo-ui/env ]; then $(PY) -m e2e.stack down --directory .local/demo-ui; fi
 
 status: $(VENV) ## what of the local stack runs

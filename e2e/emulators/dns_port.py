@@ -1,4 +1,4 @@
-"""A DNS port for the emulators of Cloudflare and Google. It is Route 53's, with a copy of the zones for each query."""
+"""A DNS port for the emulators of the other clouds. It is Route 53's, with a copy of the zones for each query."""
 
 import re
 from collections.abc import AsyncIterator, Callable, Iterable

@@ -5,8 +5,10 @@ import asyncio
 import sys
 
 from e2e.emulators import program
+from e2e.emulators.azure.answers import served
 from e2e.emulators.azure.app import serving
 from e2e.emulators.azure.world import World
+from e2e.emulators.dns_port import answering
 
 
 def options() -> argparse.Namespace:
@@ -23,10 +25,12 @@ async def run(parsed: argparse.Namespace) -> None:
     for private, names in ((False, parsed.zone), (True, parsed.private_zone)):
         for name in names:
             world.add_zone(name, private=private)
-    async with serving(world, parsed.port) as addresses:
+    async with serving(world, parsed.port) as addresses, answering(lambda: served(world)) as port:
         if parsed.port_file is not None:
             parsed.port_file.with_suffix(".pem").write_text(addresses.authority)
-        program.announce({"http": addresses.http, "login": addresses.login}, parsed.port_file)
+        program.announce(
+            {"http": addresses.http, "login": addresses.login, "dns": f"{program.HOST}:{port}"}, parsed.port_file
+        )
         await asyncio.Event().wait()
 
 
