@@ -80,7 +80,9 @@ async def read_names(
     """
     reading, whole = NameReading(set(names)), max(1, known_names // PAGE)
     while reading.unread and go_on():
-        if reading.calls >= whole and len(reading.unread) > whole:
+        # Pages that begin at plain names hardly overlap. Unlike a list, a user's change can interrupt them.
+        is_paging = priority is Priority.DRIFT and wire.is_plain(reading.next_name())
+        if reading.calls >= whole and len(reading.unread) > whole and not is_paging:
             return {**dict.fromkeys(names, ()), **await _read_all(route53, zone_id, priority)}
         await _read_one(route53, zone_id, reading, priority)
     return reading.found

@@ -131,6 +131,11 @@ WARNINGS: dict[str, Advice] = {
         "All members of the group have weight 0, or it has only a Secondary. So these members get all traffic.",
         "Give a member a weight, or add a Primary. If one exists, read its status.",
     ),
+    WarningReason.REPEATED_DRIFT: Advice(
+        "The record was repaired twice from the same content within an hour. The warning ends about an hour after the "
+        "last such repair, or when the provider's controller restarts.",
+        "Stop the other writer. For two clusters, pause the spare one's Zone, and set `spec.activePassive` in both.",
+    ),
     WarningReason.TTL_ADJUSTED: Advice(
         "The provider has stored another TTL than the RecordSet asks for.",
         "Set `ttl` to the value in the message, or change the provider's limits.",

@@ -46,6 +46,7 @@ class WaitCause(StrEnum):
     SMALLER_BATCH = "SmallerBatch"
     ROOM = "Room"
     ROLE = "Role"
+    WILDCARD = "Wildcard"
     PASSIVE_EQUAL = "PassiveEqual"
     PASSIVE_DIFFERING = "PassiveDiffering"
     PASSIVE_MISSING = "PassiveMissing"
@@ -194,6 +195,12 @@ WAITS: Mapping[WaitCause, WaitText] = {
     WaitCause.ROLE: WaitText(
         _DEFERRED,
         "The change waits until it is clear which cluster is active; see the Zone's status.",
+        needs_person=True,
+    ),
+    WaitCause.WILDCARD: WaitText(
+        _DEFERRED,
+        "The token would stop the wildcard {}. It waits while this cluster is passive, and up to five minutes longer. "
+        "Give the host its own record, use a wildcard certificate, or copy the active cluster's Secret.",
         needs_person=True,
     ),
     WaitCause.PASSIVE_EQUAL: WaitText(

@@ -277,3 +277,4 @@ class WarningReason(StrEnum):
     ANSWERS_DIFFER = "AnswersDiffer"
     ONLY_STANDBYS = "OnlyStandbys"
     TTL_ADJUSTED = "TTLAdjusted"
+    REPEATED_DRIFT = "RepeatedDrift"

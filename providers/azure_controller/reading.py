@@ -59,7 +59,8 @@ class ZoneReader:
         private, budgets = self.api.scope.private, self.api.budgets
         pages = max(size, len(self.known.keys or ())) // self.known.page_size + 1
         one_by_one = budgets.seconds(self.zone_id, Operation.READ, len(names) * len(self._types), private=private)
-        if one_by_one < budgets.seconds(self.zone_id, Operation.LIST, pages, private=private):
+        is_allowed = self.priority is not Priority.DRIFT or len(names) * len(self._types) <= pages
+        if is_allowed and one_by_one < budgets.seconds(self.zone_id, Operation.LIST, pages, private=private):
             return {name: await self._name(name) for name in sorted(names) if goes_on()}
         if not goes_on():
             return {}

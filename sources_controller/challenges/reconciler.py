@@ -58,6 +58,10 @@ class ChallengeReconciler:
                 raise
             if loss:
                 self._warn(challenges, WarningReason.ENDS_WILDCARD, loss)
+        # Only the provider's controller knows the wildcards that have no RecordSet here.
+        warnings = (warning for found in existing for warning in found.status.warnings or ())
+        for warning in (warning for warning in warnings if warning.reason == WarningReason.ENDS_WILDCARD):
+            self._warn(challenges, warning.reason, warning.message)
         return Result(wait)
 
     def _is_presented(self, former_copy: RecordSet) -> bool:

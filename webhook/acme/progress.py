@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from libdnsapi._acme.delegation import refusal_code
 from libdnsapi._acme.placement import MAX_TOKENS, ChallengeRecord, PlacedRecord, Unsolvable
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, CLASS_OWNER, OPERATOR
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
 from libdnsapi.api.dns.bodies import RecordType
@@ -117,7 +118,8 @@ def _status_obstacle(place: PlacedRecord, found: RecordSet, rivals: Sequence[Riv
             continue
         said = f"RecordSet {found.key} says {condition.reason}: {condition.message}"
         if condition.reason in _IN_PROGRESS:
-            return Underway(f"{not_live} {said}")
+            is_held = found.status.waits_for is not None and found.status.waits_for.cause == WaitCause.WILDCARD
+            return (Unsolvable if is_held else Underway)(f"{not_live} {said}")
         if condition.reason == Reason.RECORD_SET_CONFLICT and rivals:
             return Unsolvable(f"{not_live} {condition.reason}: {_rival_advice(rivals[0])}")
         who = next((_WHO.get(actor) for reason, actor in ACTORS.items() if reason == condition.reason), None)

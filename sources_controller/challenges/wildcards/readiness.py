@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
 from libdnsapi.dns.names import fqdn
 from sources_controller.challenges.wildcards.copies import Copy, CoveredToken, is_decided, refusal_of, relying_on
 
@@ -20,6 +21,8 @@ def should_wait(token: CoveredToken, copies: Copies, refused: Refusals) -> bool:
 
 def loss(token: CoveredToken, copies: Copies, refused: Refusals) -> str:
     """Return the warning for a token that is published now, or "" if all names keep their answers."""
+    if (refusal := refusal_of(token.wildcard[0])) and refusal.reason == Reason.PASSIVE:
+        return ""  # The provider's controller holds the token back.
     domain, source = token.zone.spec.domain_name, token.wildcard[0].spec.name
     for copy in (copy for level in reversed([*token.levels()]) for copy in level):
         if remedy := _remedy(token, copy, copies.get(copy.key), refused):

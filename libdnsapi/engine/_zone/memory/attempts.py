@@ -44,6 +44,10 @@ class Attempts:
     """When the last batch was sent."""
     room: Room | None = None
     """None unless the provider has said that the zone is full."""
+    drifted: dict[ObjectKey, str] = field(default_factory=dict)
+    repairs: dict[tuple[ObjectKey, str], datetime] = field(default_factory=dict)
+    """When each item was last repaired from the content with this digest."""
+    repaired_twice: dict[ObjectKey, datetime] = field(default_factory=dict)
 
     def of(self, key: ObjectKey) -> Attempt:
         """Return the result of the last attempts to write an item."""
@@ -84,6 +88,16 @@ class Attempts:
                 if observed is not None and dialect.digest(observed) == old.digest:
                     self.put(old.key, replace(self.of(old.key), edited_from=old.digest))
 
+    def note_drift(self, item: Item, records: Records, dialect: Dialect) -> None:
+        """Remember what a repair will replace. Several plans may report one drift, so only the write counts."""
+        found = same_set(item, records.get(item.name, ()))
+        self.drifted[item.key] = dialect.digest(found) if found else ""
+
+    def forget_repairs(self, before: datetime) -> None:
+        """Forget old repairs, which ends their warnings."""
+        self.repairs = {repair: at for repair, at in self.repairs.items() if at > before}
+        self.repaired_twice = {key: at for key, at in self.repaired_twice.items() if at > before}
+
     def batch_sent(self, now: datetime) -> None:
         """Note that the calls for a batch begin."""
         self.sent_at = now
@@ -101,6 +115,10 @@ class Attempts:
             if repeat := self.by_item.pop(affected.key, _NOTHING).repeat:
                 self.put(affected.key, Attempt(repeat=repeat))
             self.note_accepted(affected.key, affected.digest, now, settings, again=affected.again)
+            if (found := self.drifted.pop(affected.key, None)) is not None:
+                if (affected.key, found) in self.repairs:
+                    self.repaired_twice[affected.key] = now
+                self.repairs[affected.key, found] = now
 
     def note_full_zone(self, now: datetime, *, was_trial: bool) -> None:
         """Note that the zone had no room for a batch."""

@@ -31,6 +31,7 @@ class Comparison:
     """The last reconcile request (annotation reconcile-request) that was answered."""
     compared_at: datetime | None = None
     """When the last complete list was read."""
+    watches_version: bool = False
     _accepted: int = 0
     """How many of our calls the provider has accepted. The next two fields are earlier values of this count."""
     _accepted_at_version: int = 0
@@ -67,7 +68,9 @@ class Comparison:
         settings, policy = snapshot.settings, snapshot.parameters
         stretch = 1 + settings.drift_jitter * random()
         self.refresh_at = self.list_at = self.list_at or snapshot.now + settings.drift_interval * stretch
-        if snapshot.dialect.traits.versions and (not isinstance(policy, ZonePolicy) or policy.shared):
+        is_shared = not isinstance(policy, ZonePolicy) or policy.shared
+        self.watches_version = snapshot.dialect.traits.versions and is_shared
+        if self.watches_version:
             self.refresh_at = min(self.list_at, snapshot.now + settings.version_interval * stretch)
 
     def list_ended(self, listing: RecordListing, now: datetime | None) -> None:

@@ -10,6 +10,7 @@ from libdnsapi.engine._zone.memory.dirty_names import Attention
 from libdnsapi.engine._zone.memory.listing import RecordListing
 from libdnsapi.engine._zone.memory.losses import Losses
 from libdnsapi.engine._zone.memory.networks import NetworkMemory
+from libdnsapi.engine._zone.memory.rechecks import Rechecks
 from libdnsapi.engine._zone.memory.rereads import Rereads
 from libdnsapi.engine._zone.memory.two_lists import TwoLists
 from libdnsapi.engine._zone.model.actions import Plan
@@ -64,6 +65,8 @@ class ZoneContent:
     """The names that were doubtful at the last decision about records."""
     apex: ApexMemory = field(default_factory=ApexMemory, kw_only=True)
     active_record: ActiveRecordMemory = field(default_factory=ActiveRecordMemory, kw_only=True)
+    rechecks: Rechecks = field(default_factory=Rechecks, kw_only=True)
+    above_tokens: set[str] = field(default_factory=set, kw_only=True)
     unowned: Unowned | None = field(default=None, kw_only=True)
     """What no item owned at the last decision about records."""
     is_followed: bool = field(default=False, kw_only=True)
@@ -91,6 +94,11 @@ class ZoneContent:
         """Schedule a read of the delegations that child Zones have newly asked about."""
         self.names_in_doubt(domain for domain, _ in questions - self.questions)
         self.questions = questions
+
+    def note_names_above_tokens(self, names: set[str]) -> None:
+        """Schedule a read of these names when one is new. A wildcard may be younger than the last comparison."""
+        self.names_in_doubt(() if names <= self.above_tokens else names)
+        self.above_tokens = names
 
     def note_followed(self, *, is_followed: bool) -> None:
         """Forget the unowned record sets when the zone gets a follower, which needs them from a new list."""
@@ -164,6 +172,7 @@ class ZoneContent:
         self.marker_index, self.hosts = MarkerIndex(listing.found), HostIndex(listing.found)
         self.attention.forget()
         self.changed.clear()
+        self.rechecks.schedule(None)
         self.doubtful = listing.left_in_doubt(self.doubtful)
 
     def change_ended(self, names: frozenset[str], *, confirmed: bool) -> None:
@@ -183,6 +192,7 @@ class ZoneContent:
         if plan.open_names is not None:
             self.markers, self.unowned = plan.status.markers, plan.status.unowned
             self.known_doubts, self.neighbours = frozenset(self.doubtful), set()
+        self.rechecks.note_edits(snapshot)
         self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
 
     def zone_created(self) -> None:

@@ -25,6 +25,7 @@ from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
 from libdnsapi.engine._zone.model.roles import StoredRole
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine._zone.plan.sending.choice import DRIFTED
 from libdnsapi.engine.adapter import Dialect, ProviderZone
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
@@ -114,6 +115,8 @@ class ZoneMemory:
         """Note that all changes so far have a plan, and which names need another decision or another read."""
         self.ledger_cache.planned()
         self.content.planned(snapshot, plan)
+        for key in (notice.key for notice in plan.notices if notice.reason == DRIFTED):
+            self.attempts.note_drift(snapshot.items[key], self.content.records or {}, snapshot.dialect)
         if not self.content.doubtful or self.next_read(snapshot.now) != snapshot.now:
             self.content.reading_rests()
 
@@ -264,6 +267,7 @@ class ZoneMemory:
             compared_at=self.comparison.compared_at,
             questions=self.content.questions,
             active_record=self.content.active_record.sight(now),
+            repaired_twice=self.attempts.repaired_twice,
             room=self.attempts.room,
             just_read=self.content.just_read,
         )
@@ -280,6 +284,7 @@ class ZoneMemory:
         times = [
             self.comparison.refresh_at,
             self.content.active_record.read_at,
+            self.content.rechecks.read_at,
             self.polling.ask_at,
             self.content.rereads.due_at,
             *self.polling.decided_at.values(),

@@ -14,22 +14,22 @@ class UncoveredHosts:
 
     def __init__(self, records: Records) -> None:
         """Index the names of a whole zone."""
-        self._below = Counter(above for name in records for above in ancestors(name))
-        self.hosts = {host for host in self._below if find_covering_wildcard(host, records)}
+        self.below = Counter(above for name in records for above in ancestors(name))
+        self.hosts = {host for host in self.below if find_covering_wildcard(host, records)}
 
     def note_changes(self, names: Iterable[str], records: Records) -> None:
         """Take the names that have just got their first record, or lost their last."""
         affected, affects_all = set[str](), False
         for name in names:
-            affects_all |= name.startswith("*.") or name in self._below
+            affects_all |= name.startswith("*.") or name in self.below
             for above in ancestors(name):
                 affected.add(above)
-                self._below[above] += 1 if name in records else -1
-                if not self._below[above]:
-                    del self._below[above]
-        affected.update(self._below if affects_all else ())
+                self.below[above] += 1 if name in records else -1
+                if not self.below[above]:
+                    del self.below[above]
+        affected.update(self.below if affects_all else ())
         self.hosts -= affected
-        self.hosts.update(host for host in affected if host in self._below and find_covering_wildcard(host, records))
+        self.hosts.update(host for host in affected if host in self.below and find_covering_wildcard(host, records))
 
 
 class HostIndex:
@@ -40,7 +40,7 @@ class HostIndex:
         self.names: dict[str, set[str]] = {}
         """These names by their host."""
         self.uncovered: UncoveredHosts | None = None
-        """Kept only for a leader or follower."""
+        """Kept only for a leader or follower, and with `spec.activePassive`."""
         for name, record_sets in (records or {}).items():
             self._put(name, _types(record_sets))
 

@@ -168,5 +168,6 @@ class Observation:
     neighbours: frozenset[str] = field(default=frozenset(), kw_only=True)
     """The names whose warnings may have changed with the records of other names."""
     apex: ApexSight = field(default=ApexSight(), kw_only=True)
+    repaired_twice: Mapping[ObjectKey, datetime] = field(default_factory=dict, kw_only=True)
     room: Room | None = field(default=None, kw_only=True)
     active_record: ActiveRecordSight = field(default=ActiveRecordSight(), kw_only=True)

@@ -12,6 +12,7 @@ from libdnsapi.engine._zone.observe.stale_reads import (
     unowned_names,
     waiting_adoptions,
 )
+from libdnsapi.engine._zone.plan.sending.passive_tokens import list_names_above_tokens
 
 
 def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
@@ -48,6 +49,7 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     memory.attempts.retry((key for key in ended if snapshot.items[key].returned), snapshot.items)
     # Also while the provider cannot be read: old data must not refuse a new item.
     if memory.content.records is not None:
+        content.note_names_above_tokens(list_names_above_tokens(snapshot))
         memory.content.names_in_doubt(doubtful_claims(snapshot, memory.content.records))
         memory.content.names_in_doubt({snapshot.items[key].name for key in ended})
 

@@ -9,10 +9,12 @@ budget is short. Only a zone that is behind with verifying makes a few calls fir
 """
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
+from datetime import timedelta
 
 from libdnsapi.engine._pacing_limits import BACKLOG, CHANGES_PER_READ
 from libdnsapi.engine._zone.memory.listing import RecordListing
+from libdnsapi.engine._zone.memory.rechecks import RECHECK_INTERVAL, RECHECK_PAUSE
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.ledger import at_names, share
 from libdnsapi.engine._zone.model.observation import Observation
@@ -82,8 +84,36 @@ class Observer:
             await _see_active_record(snapshot, memory, service)
             await see_networks(snapshot, memory, service)
             await see_apex(snapshot, memory, service)
-            if snapshot.unit.spec.zone.is_compared:
+            await self._recheck(snapshot, memory, service)
+            if snapshot.unit.spec.zone.is_compared or snapshot.group:
                 memory.content.track_uncovered_hosts()
+
+    async def _recheck(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+        """Read the names that wait for somebody else, if nothing else needs a call. Only comparisons report errors."""
+        content, rechecks, now, caller = memory.content, memory.content.rechecks, snapshot.now, current_caller()
+        if memory.comparison.watches_version or content.deferred or (rechecks.read_at or now) > now:
+            return
+        names, known, found = rechecks.choose_names(snapshot), content.records or {}, Records()
+        if not names or rechecks.read_at is None:
+            rechecks.schedule(now + RECHECK_INTERVAL if names else None)
+            return
+        look = Look(lambda: self._is_outdated(snapshot, memory), calls=0)
+        if caller.urgent or caller.has_failed or content.doubtful or not look.goes_on():
+            rechecks.schedule(now + RECHECK_PAUSE, rechecks.unread)
+            return
+        with _unless_deferred(memory), suppress(ServiceError), caller.step(Priority.DRIFT):
+            if content.lists is None:
+                found.update(await service.look_up(memory.zone_id, names, len(known), look.goes_on, Priority.DRIFT))
+            else:
+                listed = await content.lists.whole(service, memory.zone_id, Priority.DRIFT, known)
+                found.update((name, listed.get(name, ())) for name in names)
+        if not content.deferred:
+            unread = names.difference(found or names)
+            rechecks.schedule(now + (RECHECK_PAUSE if unread else RECHECK_INTERVAL), unread)
+        if changed := {name: sets for name, sets in found.items() if sets != known.get(name, ())}:
+            _store_read(snapshot, memory, changed)
+            content.active_record.doubt()
+            await _see_active_record(snapshot, memory, service)
 
     async def _read_content(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         look = Look(lambda: self._is_outdated(snapshot, memory))
@@ -133,6 +163,7 @@ class Observer:
         if memory.comparison.listing is not None and memory.comparison.listing.complete:
             share(snapshot.items.values(), memory.comparison.listing.found)
             memory.take_list(memory.comparison.listing, snapshot.now)
+            memory.attempts.forget_repairs(before=snapshot.now - timedelta(hours=1))
             memory.content.active_record.doubt()  # or the new cluster's records would be reported as drift
             memory.comparison.schedule(snapshot, self._random)
 
@@ -281,14 +312,18 @@ async def _see_doubtful(
             if look.goes_on()
             else {}
         )
+    _store_read(snapshot, memory, found)
+    if memory.comparison.version and memory.comparison.outdated:
+        memory.comparison.version_read(await service.version(memory.zone_id, priority=priority))
+
+
+def _store_read(snapshot: ZoneSnapshot, memory: ZoneMemory, found: Records) -> None:
     there = at_names(found, snapshot.objects, snapshot.items)
     share((item for items in there.values() for item in items), found)
     markers = outdated_markers(snapshot, memory.content.records or {}, found)
     memory.content.names_read(found)
     memory.comparison.overtaken(found)
     memory.content.names_in_doubt(markers)
-    if memory.comparison.version and memory.comparison.outdated:
-        memory.comparison.version_read(await service.version(memory.zone_id, priority=priority))
 
 
 async def _look_up(

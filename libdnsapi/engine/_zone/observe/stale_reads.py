@@ -16,6 +16,7 @@ from libdnsapi.engine._zone.model.restless import matching, summaries
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import paused
 from libdnsapi.engine._zone.plan.evidence.markers import needed_markers, possible_markers
+from libdnsapi.engine._zone.plan.sending.passive_tokens import list_names_above_tokens
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.records import Records
 
@@ -75,7 +76,8 @@ def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) ->
     late, read = (
         {(item.key, item.generation) for item in _doubtful_items(each, records)} for each in (newest, observed)
     )
-    return late <= read and ended_delays(newest).items() <= ended_delays(observed).items()
+    has_wildcards = list_names_above_tokens(newest) <= list_names_above_tokens(observed)
+    return late <= read and has_wildcards and ended_delays(newest).items() <= ended_delays(observed).items()
 
 
 def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:

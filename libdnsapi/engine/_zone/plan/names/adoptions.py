@@ -75,16 +75,17 @@ def _is_same(item: Item, desired: RecordSet, observed: RecordSet, context: ZoneC
 def _shared_conflict(state: RecordState, observed: RecordSet, context: ZoneContext, *, same: bool) -> str:
     """Return why a record set in a shared zone may be another cluster's, or "".
 
-    An item that had the record set before never overwrites it: that would undo its successor's takeover.
+    An item that had the record set before overwrites it only if confirmed: that undoes its successor's takeover.
     """
     if context.adoption.allowed and not context.is_shared:
         return ""
     there = f"{context.dialect.words.subject} has {state.shown(observed)}"
     permission = f'the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}: "true", in one cluster at a time'
     if context.is_shared and is_marked(state) and not (same and state.item.adopts):
+        advice = "" if context.adoption.allowed else f" To adopt it or take it back, {permission}."
         return (
             f"{there}, which this RecordSet did not write. The zone is shared, so it may be another cluster's, and is "
-            f"not overwritten or deleted. If it is a manual edit, undo it. To adopt it as it is, {permission}."
+            f"not overwritten or deleted. If it is a manual edit, undo it.{advice}"
         )
     if not context.adoption.allowed or (context.is_shared and not state.item.adopts):
         return f"{there}. The zone is shared, so it may be another cluster's. To adopt it, {permission}."

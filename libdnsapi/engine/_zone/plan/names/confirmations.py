@@ -28,9 +28,13 @@ def offered(refusal: Refuse, state: RecordState, context: ZoneContext, *, same: 
         return refusal
     owners = _other_owners(state, observed, context)
     facts = (*item.key, state.zone_id, item.name, *item.set_key, item.digest, dialect.digest(observed), owners)
+    scope = context.adoption.ledger_uid
+    if context.is_shared and is_marked(state) and item.restored is None:
+        # Each loss has its own token, or two clusters with left-over confirmations would take turns forever.
+        scope += f" lost {int((item.facts.pending_since or context.now).timestamp())}"
     found, wanted = difference(observed, desired, dialect, SIDE)
     adoptable = Adoptable(
-        token=adoption_token(context.adoption.ledger_uid, *facts),
+        token=adoption_token(scope, *facts),
         found=found,
         wanted=None if same else wanted,
         marker_owners=tuple(owner[:OWNER_LENGTH] for owner in owners[:MOST_OWNERS]) or None,
@@ -53,9 +57,8 @@ def unless_confirmed(
 
 
 def _can_be_confirmed(state: RecordState, observed: RecordSet, context: ZoneContext) -> bool:
-    """Return False for ACME tokens, and for a record set that another cluster may have taken over from the item."""
-    was_lost = is_marked(state) and state.item.restored is None
-    is_open = not context.is_shared or (context.adoption.allowed and not was_lost)
+    """Return False for ACME tokens, and in a shared zone that allows no adoption."""
+    is_open = not context.is_shared or context.adoption.allowed
     return is_open and not state.item.acme_tokens and not is_empty(observed)
 
 

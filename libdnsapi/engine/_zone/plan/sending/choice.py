@@ -33,6 +33,7 @@ from libdnsapi.engine._zone.plan.sending.pacing import (
     leave_out_bulks,
     small_changes,
 )
+from libdnsapi.engine._zone.plan.sending.passive_tokens import hold_tokens
 from libdnsapi.engine._zone.plan.sending.replaced import store_replaced, with_old_contents
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import before_call
 from libdnsapi.engine._zone.plan.sending.wildcard_copies import (
@@ -65,6 +66,8 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
         )
         return
     groups = without_unwanted_copies(guarded(snapshot, plan, work, records, exempt=exempt), snapshot, records, work)
+    held = hold_tokens(groups, snapshot, observation, work)
+    groups = [group for group in groups if group.name not in held]
     if observation.writing is not None:
         for item in items_of(groups, snapshot):
             work.items[item.key] = outcome(item, outcomes.failed(item, observation.writing.error))

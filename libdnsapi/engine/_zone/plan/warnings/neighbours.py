@@ -23,6 +23,11 @@ from libdnsapi.engine._zone.plan.warnings.wildcards import wildcard_warnings
 from libdnsapi.engine.adapter import Advising, RecordSet
 
 Records = Mapping[str, tuple[RecordSet, ...]]
+_REPAIRED_TWICE = StatusWarning(
+    reason=WarningReason.REPEATED_DRIFT,
+    message="The same change at the provider was undone twice within an hour, so answers alternate. Stop the other "
+    "writer. If it is a second cluster, pause its Zone, and then set spec.activePassive in both Zones.",
+)
 
 
 def note_neighbours(
@@ -40,6 +45,7 @@ def note_neighbours(
         warnings += tuple(StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text) for text in texts)
         result = results.get(item.key)
         warnings += _left_alias(item, result, snapshot, records)
+        warnings += (_REPAIRED_TWICE,) if item.key in observation.repaired_twice and not item.passive else ()
         warnings += _only_standbys(item, snapshot, records)
         warnings += target_warnings(item, None if deleted is None else deleted.get(item.name, {}).get(item.key, ()))
         warnings += ttl_warnings(item, (result or item.facts).mark, snapshot.dialect)

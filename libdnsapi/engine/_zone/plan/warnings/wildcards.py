@@ -44,7 +44,7 @@ def _describe_ended_wildcard(item: Item, snapshot: ZoneSnapshot, observation: Ob
         return ""
     return (
         f"{host} has no address: the wildcard {wildcard} does not answer for it, because {item.name} exists. "
-        f"Create an A, AAAA or CNAME record for {host}, or delete this RecordSet."
+        f"Create an A, AAAA or CNAME record for {host}{'' if item.has_tokens else ', or delete this RecordSet'}."
     )
 
 

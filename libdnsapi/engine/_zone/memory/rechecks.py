@@ -1,0 +1,51 @@
+"""Chooses the names to read between two comparisons, because an item waits for somebody else to change them."""
+
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.restless import matching
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.plan.sending.passive_tokens import list_names_above_tokens
+
+RECHECK_INTERVAL, RECHECK_PAUSE = timedelta(minutes=1), timedelta(seconds=5)
+_CONFLICTS = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH, Reason.EXTERNAL_RESOURCE_NOT_MARKED}
+
+
+@dataclass(slots=True)
+class Rechecks:
+    """All names of a zone are read together, so that they share calls."""
+
+    read_at: datetime | None = None
+    unread: frozenset[str] = frozenset()
+    _edited: dict[ObjectKey, datetime] = field(default_factory=dict)
+
+    def note_edits(self, snapshot: ZoneSnapshot) -> None:
+        """Remember new and edited passive items. The active cluster may apply the same commit a little later."""
+        oldest = snapshot.now - snapshot.settings.drift_interval
+        self._edited = {key: at for key, at in self._edited.items() if at > oldest}
+        self._edited.update((item.key, snapshot.now) for item in matching(snapshot.restless, _is_new_and_passive))
+
+    def choose_names(self, snapshot: ZoneSnapshot) -> frozenset[str]:
+        """Return the names to read. An interrupted read is finished first."""
+        names = {item.name for item in matching(snapshot.restless, _is_in_conflict)} | list_names_above_tokens(snapshot)
+        for item in filter(None, map(snapshot.restless.get, self._edited)):
+            if item.facts.programmed is None or item.facts.programmed.cause != WaitCause.PASSIVE_EQUAL:
+                names.add(item.name)
+        return self.unread & names or frozenset(names)
+
+    def schedule(self, at: datetime | None, unread: frozenset[str] = frozenset()) -> None:
+        """Set the time of the next read, and the names that the last one did not reach."""
+        self.read_at, self.unread = at, unread
+
+
+def _is_in_conflict(item: Item) -> bool:
+    said = item.facts.programmed  # `Rereads` has a faster schedule for tokens
+    return said is not None and said.reason in _CONFLICTS and not (item.preview or item.has_tokens)
+
+
+def _is_new_and_passive(item: Item) -> bool:
+    return item.passive and item.facts.observed_generation != item.generation
