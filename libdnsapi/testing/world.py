@@ -288,6 +288,10 @@ class ZoneWorld(ZoneResults):
         """Reconcile and let time pass until the controller has nothing to do soon."""
         for _ in range(rounds):
             wait = await self.step()
+            memory, soon = self.reconciler._memories.get(UNIT), self.clock.now() + settled  # noqa: SLF001 — our own
+            if memory and (rechecks := memory.content.rechecks).read_at and rechecks.read_at <= soon:
+                rechecks.schedule(soon + settled)  # the reads of a conflict never end, so they are not awaited
+                wait = await self.step()
             if wait is None or wait > settled:
                 return
             self.clock.jump(wait)

@@ -178,6 +178,14 @@ async def test_names_are_read_by_the_calls_that_end_sooner(size: int, calls: dic
     assert azure.world.calls == calls
 
 
+async def test_conflicts_are_listed_if_that_takes_fewer_calls() -> None:
+    azure = without_sockets()
+    await azure.read()
+    azure.world.calls.clear()
+    await azure.service.look_up(azure.zone_id, [f"www.{DOMAIN}"], 7000, lambda: True, Priority.DRIFT)
+    assert azure.world.calls == {"ListRecordSets": 1}
+
+
 async def test_a_name_in_a_missing_zone_is_not_empty() -> None:
     azure = without_sockets()
     azure.world.zones.clear()

@@ -55,3 +55,15 @@ async def test_a_page_costs_no_work_for_the_names_beyond_it(monkeypatch: pytest.
 
     assert [name for name in names if found[name]] == names[::2]
     assert counted.sort_key.call_count < 2 * len(names)
+
+
+async def test_scattered_conflicts_take_no_more_calls_than_a_list() -> None:
+    route53, names = FakeRoute53(), [f"n{number:04}.example.com" for number in range(1450)]
+    zone = route53.add_zone("example.com", "ZONE")
+    route53.put(zone.id, *(RecordSet(RecordKey(name, "A"), 60, ("192.0.2.1",)) for name in names))
+    counted = Mock(wraps=route53)
+
+    found = await read_names(counted, zone.id, set(names[::10]), 1450, lambda: True, Priority.DRIFT)
+
+    assert all(found[name] for name in names[::10])
+    assert counted.list_record_sets.call_count == 5

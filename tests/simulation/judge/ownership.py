@@ -33,6 +33,7 @@ class Ownership:
         self.records: Records = {}
         self.markers = Markers()
         self._reads: list[tuple[float, Records]] = [(-inf, {})]
+        self._used_offers: dict[Claim, int] = {}
         self._read_at: list[tuple[float, Container[str] | None]] = []
         """When we read which names. None stands for the whole zone."""
         self.history: dict[Key, list[tuple[float, Content]]] = defaultdict(list)
@@ -155,16 +156,18 @@ class Ownership:
                 self._offer_equal(claim)
 
     def overwrite(self, write: Write, key: Key) -> None:
-        """Grant a stranger's record set to a claim that may overwrite it and does so now. That happens only once."""
+        """Grant a stranger's record set to a claim that may overwrite it and does so now. Each offer counts once."""
         seen = at(self.shown_at(write.sent_at), key)
         kept = content(set(seen) - (set(write.before.values()) - set(write.after.values())))
         for claim in self._objects.at(key.name):
-            if claim.key != key or claim.was_programmed:
+            may_take_back = self.zone.shared_at < inf and len(claim.offers) > self._used_offers.get(claim, 0)
+            if claim.key != key or (claim.was_programmed and not may_take_back):
                 continue
-            is_free = claim in self.owners[key] or not self.ours_at(key)
+            is_free = not claim.was_programmed and (claim in self.owners[key] or not self.ours_at(key))
             writes = key in write.creates or any(kept == each.content for each in claim.versions.values())
             is_confirmed = self._objects.confirms_takeover(claim, content(seen), content(at(write.after, key)))
             if writes and (is_confirmed or (is_free and claim.overwrites and self._may_adopt(claim, write.sent_at))):
+                self._used_offers[claim] = len(claim.offers)
                 self._grant(claim, seen)
 
     def claim_changed(self, claim: Claim) -> None:

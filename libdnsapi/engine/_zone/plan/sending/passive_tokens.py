@@ -14,9 +14,6 @@ from libdnsapi.engine._zone.model.restless import matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork
 
-AFTER_SWITCH = timedelta(minutes=5)
-"""Tokens also wait for this long after a switch, so that the new cluster can take the wildcard over and copy it."""
-
 
 def list_names_above_tokens(snapshot: ZoneSnapshot) -> set[str]:
     """Return the names that decide whether new tokens end a wildcard, if another cluster writes to the zone."""
@@ -32,7 +29,8 @@ def hold_tokens(groups: list[ChangeGroup], snapshot: ZoneSnapshot, seen: Observa
     role, held = snapshot.role, set[str]()
     if role is None or wildcards_cover_empty_names(snapshot.unit.spec.provider.name):
         return held
-    until = None if snapshot.is_passive else role.since + AFTER_SWITCH
+    # After a switch, the new cluster needs time to take the wildcard over and to copy it.
+    until = None if snapshot.is_passive else role.since + timedelta(minutes=5)
     if until is not None and (role.turn <= 1 or until <= snapshot.now):
         return held
     created = {group.name for group in groups if not group.before and len(group.affected) == 1}
