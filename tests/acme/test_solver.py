@@ -69,6 +69,11 @@ async def test_a_problem_of_the_record_set_is_passed_on_at_once(world: AcmeWorld
     assert ("class" if reason == "ProviderAccessDenied" else "Zone's owner") in message
 
 
+async def test_a_token_that_waits_in_a_passive_cluster_is_explained_at_once(world: AcmeWorld) -> None:
+    await world.report("False", "ProviderChangeDeferred", waitsFor={"cause": "Wildcard", "needsPerson": True})
+    assert (await asked(world)).result().message.endswith("says ProviderChangeDeferred: because")
+
+
 async def test_a_record_that_resolvers_cannot_reach_is_not_presented(world: AcmeWorld) -> None:
     await world.report(warnings=[{"reason": "HiddenByDelegation", "message": "because"}])
     message = (await asked(world)).result().message

@@ -1,5 +1,6 @@
 """Chooses the names to read between two comparisons, because an item waits for somebody else to change them."""
 
+from collections.abc import Container
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
@@ -29,13 +30,13 @@ class Rechecks:
         self._edited = {key: at for key, at in self._edited.items() if at > oldest}
         self._edited.update((item.key, snapshot.now) for item in matching(snapshot.restless, _is_new_and_passive))
 
-    def choose_names(self, snapshot: ZoneSnapshot) -> frozenset[str]:
-        """Return the names to read. An interrupted read is finished first."""
-        names = {item.name for item in matching(snapshot.restless, _is_in_conflict)} | list_names_above_tokens(snapshot)
+    def choose_names(self, snapshot: ZoneSnapshot, repeated: Container[ObjectKey]) -> frozenset[str]:
+        """Return the names to read. An interrupted read is finished first. `repeated` writes have their own reads."""
+        names = {item.name for item in matching(snapshot.restless, _is_in_conflict) if item.key not in repeated}
         for item in filter(None, map(snapshot.restless.get, self._edited)):
             if item.facts.programmed is None or item.facts.programmed.cause != WaitCause.PASSIVE_EQUAL:
                 names.add(item.name)
-        return self.unread & names or frozenset(names)
+        return self.unread & names or frozenset(names | list_names_above_tokens(snapshot))
 
     def schedule(self, at: datetime | None, unread: frozenset[str] = frozenset()) -> None:
         """Set the time of the next read, and the names that the last one did not reach."""

@@ -93,11 +93,11 @@ class Observer:
         content, rechecks, now, caller = memory.content, memory.content.rechecks, snapshot.now, current_caller()
         if memory.comparison.watches_version or content.deferred or (rechecks.read_at or now) > now:
             return
-        names, known, found = rechecks.choose_names(snapshot), content.records or {}, Records()
+        names, known = rechecks.choose_names(snapshot, memory.attempts.repeats(now)), content.records or {}
         if not names or rechecks.read_at is None:
             rechecks.schedule(now + RECHECK_INTERVAL if names else None)
             return
-        look = Look(lambda: self._is_outdated(snapshot, memory), calls=0)
+        look, found = Look(lambda: self._is_outdated(snapshot, memory), calls=0), Records()
         if caller.urgent or caller.has_failed or content.doubtful or not look.goes_on():
             rechecks.schedule(now + RECHECK_PAUSE, rechecks.unread)
             return
