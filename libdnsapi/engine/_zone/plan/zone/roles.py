@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from libdnsapi.api._roles import ACTIVE_RECORD_PREFIX, Role
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.names import RESTORED_ANNOTATION
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RESTORED_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.actions import ChangeActiveRecord, Notice, Plan, ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue
@@ -158,6 +158,10 @@ def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> Con
         details = "".join(f": {refusal.message}" for refusal in error.refusals[:1])
         message = f"The TXT record {name}, which names the active cluster, cannot be written: {failure_message(error)}"
         return zone_unprogrammed(snapshot, consequence(error).reason, message + details)
+    is_asked = snapshot.role is not None and snapshot.role.activation_token in snapshot.confirmed_adoptions
+    if is_asked and is_shared(snapshot, observation.zone) and not snapshot.allows_adoption:
+        message = f'The zone is shared, so an activation needs the annotation {ALLOW_ADOPTION_ANNOTATION}: "true".'
+        return zone_unprogrammed(snapshot, Reason.PROVIDER_CONFLICT, message)
     if snapshot.role is None or not snapshot.role.is_unclear:
         return None
     if sight.is_awaited:
