@@ -41,7 +41,7 @@ class Relatives:
             for unit in filter(None, map(self._units.fitting, sorted(self._units.by_index(BY_DOMAIN, above)))):
                 role, status = unit_state(unit).role, unit.status.zone
                 if role is not None and role.role is Role.PASSIVE and status is not None:
-                    found |= {unit.key: report for report in status.child_zones or () if report.domain_name == domain}
+                    found.update((unit.key, child) for child in status.child_zones or () if child.domain_name == domain)
         return found
 
     def forget(self, key: ObjectKey) -> None:

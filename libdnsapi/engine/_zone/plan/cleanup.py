@@ -215,17 +215,8 @@ def _delete_zone(
         return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
     change = work.state.pending_zone_change
     if change is None or change.operation != DELETE:
-        if must_unsign(snapshot, observation):
-            message = "Deletion waits until signing has stopped; see status.dnssec."
+        if message := _wait_for_resolvers(snapshot, observation, work, zone):
             return _waiting(snapshot, observation, acceptance, work, message)
-        for parent, delegation in snapshot.passive_parents.items():
-            if delegation.reaches(zone.name_servers):
-                work.wake_at = earliest(work.wake_at, snapshot.now + snapshot.settings.later_first)
-                message = (
-                    f"Deletion waits, because Zone {parent} still delegates to this zone and is passive here. "
-                    "Delete the delegation in the active cluster, or let the ZoneClass retain the zone."
-                )
-                return _waiting(snapshot, observation, acceptance, work, message)
         if found := observation.active_record.found:
             if can_write_record(snapshot, observation):
                 work.actions.append(ChangeActiveRecord(found, ()))
@@ -235,6 +226,18 @@ def _delete_zone(
     if work.actions and _was_refused(snapshot):
         return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work)
     return _waiting(snapshot, observation, acceptance, work, f"{_named(snapshot, zone.id)} is being deleted.")
+
+
+def _wait_for_resolvers(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, zone: ProviderZone) -> str:
+    """Return why resolvers still need the zone, or ""."""
+    for parent, delegation in snapshot.passive_parents.items():
+        if delegation.reaches(zone.name_servers):
+            work.wake_at = earliest(work.wake_at, snapshot.now + snapshot.settings.later_first)
+            return (
+                f"Deletion waits, because Zone {parent} still delegates to this zone and is passive here. "
+                "Delete the delegation in the active cluster, or let the ZoneClass retain the zone."
+            )
+    return "Deletion waits until signing has stopped; see status.dnssec." if must_unsign(snapshot, observation) else ""
 
 
 def _was_refused(snapshot: ZoneSnapshot) -> bool:

@@ -2,10 +2,11 @@
 
 import pytest
 
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.engine.errors import Failure
 from libdnsapi.testing.interceptor import nothing
-from libdnsapi.testing.items import a, leaving
-from tests.libdnsapi.engine.zoneunit.clusters import BLUE, EDITED, GREEN, MAIL, PROVIDERS, RECORD, Site, fail
+from libdnsapi.testing.items import UNIT, a, leaving
+from tests.libdnsapi.engine.zoneunit.clusters import BLUE, EDITED, GREEN, MAIL, PROVIDERS, RECORD, Cluster, Site, fail
 
 CHANGES = leaving(MAIL), a("www", EDITED, generation=2), a("new")
 
@@ -45,6 +46,15 @@ async def test_an_unanswered_write_does_not_block_the_way_back(provider: str, mo
     await green.activate()
     await blue.activate()
     assert (blue.status.role, await site.values("www")) == ("Active", [EDITED])
+
+
+async def test_a_copy_of_etcd_is_active_beside_its_original() -> None:
+    site = Site()
+    blue, copy = await site.add("blue", a("www")), Cluster("copy", site)
+    copy.put(ZONE_UNITS, blue.kubernetes.read(ZONE_UNITS, UNIT))
+    await copy.publish(a("www", EDITED, generation=2))
+    await blue.work()
+    assert (blue.status.role, copy.status.role, copy.calls.writes) == ("Active", "Active", 1)
 
 
 async def test_a_deleted_record_changes_no_role_and_is_written_again() -> None:
