@@ -22,6 +22,7 @@ from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.authors.sight import BridgeSightAuthor, SightAuthor
 from tests.simulation.authors.signing import SigningAuthor
+from tests.simulation.authors.switches import SwitchesAuthor
 from tests.simulation.challenges.author import RENEWING, ChallengesAuthor, RenewalsAuthor, WildcardAuthor
 from tests.simulation.dnssec.author import DnssecAuthor
 from tests.simulation.dnssec.provider import SIGNERS
@@ -104,6 +105,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "protected-restores": (("route53", "rfc2136", "cloudflare", "google", "azure"), protection.ProtectedRestoresAuthor),
     "protected-shared": ("route53", protection.ProtectedSharingAuthor),
     "protected-old": (("route53", "rfc2136", "cloudflare"), protection.OldZoneAuthor),
+    "switches": (SwitchesAuthor.PROVIDERS, SwitchesAuthor),
     "challenges": (tuple(PROVIDERS), ChallengesAuthor),
     "challenges-wildcard": (tuple(PROVIDERS), WildcardAuthor),
     "challenges-alone": (RENEWING, RenewalsAuthor),

@@ -8,6 +8,7 @@ from random import Random
 
 from tests.simulation.actors.contents import MORE_NAMES
 from tests.simulation.enumerations import (
+    activations,
     contests,
     deadlines,
     disposables,
@@ -37,6 +38,7 @@ AT_ONE_NAME = {
     "pipelines": pipelines,
     "shifts": shifts,
     "takeovers": takeovers,
+    "activations": activations,
 }
 SUBJECTS = {**AT_ONE_NAME, "holds": holds, "signing": signing, "copies": followers, "disposables": disposables}
 SUBJECTS |= {"quotas": quotas}
@@ -47,7 +49,7 @@ FAULTS = (
     step("provider.lose_answer"),
 )
 """A crash before a call is left out, because it equals one after the call before it."""
-SECOND_SIDE = {"signing": "child_", "copies": "follower."}
+SECOND_SIDE = {"signing": "child_", "copies": "follower.", "activations": "green."}
 """How the actors of the second provider and its controller begin."""
 
 

@@ -68,7 +68,7 @@ def has_obstacle(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         return True  # such as two Secondaries, whether or not the other one is published
     clashes = any(misfits(wanted, each) for each in others)
     return clashes and (
-        not _all_fit(siblings, others, ours) or Excuse.MEMBERS_CONFLICT_IN_PAUSE.covers(objects.pauses[-1][1])
+        not _all_fit(siblings, others, ours) or Excuse.MEMBERS_CONFLICT_IN_PAUSE.covers(objects.is_stopped)
     )
 
 

@@ -18,6 +18,7 @@ from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.quotas import QuotaJudge
+from tests.simulation.judge.role_statuses import RoleStatusJudge
 from tests.simulation.judge.roles import RoleJudge
 from tests.simulation.judge.shifts import half_shifts
 from tests.simulation.judge.sizes import SizeJudge
@@ -61,6 +62,7 @@ class Judge:
         self.zone = ZoneJudge(zone, self.objects, self.broken, deletes=deletes_zones)
         self.ownership = Ownership(self.objects, self.zone, provider)
         self.roles = RoleJudge(self.objects, self.ownership, self.broken)
+        self._role_statuses = RoleStatusJudge(self.roles)
         self.zone.check_role = self.roles.check_call
         self.networks = NetworkJudge(zone, self.objects, self.zone, self.broken)
         self.delegation = delegation.DelegationJudge(child, self.objects, self.broken, deletes=deletes_zones)
@@ -88,7 +90,8 @@ class Judge:
 
     def check(self) -> None:
         """Raise BrokenPromiseError for the first finding."""
-        since = statuses.last_comparison(self.objects)
+        self._found(self._role_statuses.find_old_roles())
+        since = max(statuses.last_comparison(self.objects), self._role_statuses.second_comparison)
         for claim in self.objects.claims.values():
             self._found(statuses.false_claims(claim, self.ownership, since))
         self._found(protection.overdue(self.objects, self.ownership))
@@ -100,6 +103,7 @@ class Judge:
         if not self.networks.has_problem:
             self._found(statuses.unfinished_zone(self.objects, self.ownership))
         self._found(self._quotas.find_needless_waits())
+        self._found(self._role_statuses.find_unfinished())
         self.networks.check_end()
         self.delegation.check_end()
         self.history.check_end()
@@ -179,6 +183,7 @@ class Judge:
         if self.delegation.takes(kind, document, gone=event == "DELETED"):
             return
         self._found(protection.overdue(self.objects, self.ownership))
+        self._role_statuses.object_changed(kind, document, gone=event == "DELETED")
         self._waiting.object_changed(kind, document, gone=event == "DELETED")
         self._found(self._disposables.object_changed(kind, document))
         self._found(self._quotas.object_changed(kind, document, gone=event == "DELETED"))

@@ -104,7 +104,7 @@ def restart_delays(new: Claim, objects: Objects, ownership: Ownership) -> None:
 
 def note_obstacles(objects: Objects, ownership: Ownership) -> None:
     """Call this before the objects change, so that each claim knows until when it had a reason to wait."""
-    is_stopped = objects.pauses[-1][1] or not objects.zone
+    is_stopped = objects.is_stopped or not objects.zone
     is_holding = "heldDeletions" in objects.zone.get("status", {})
     for old in objects.released:
         if is_holding and not old.is_surely_disposable:

@@ -28,6 +28,7 @@ class RoleJudge:
         self.ledger = ""
         self.stored: Document = {}
         self.activated_at = -inf
+        self.activated_with: set[str] = set()
         self.single_reads: list[float] = []
         """When only the record was read."""
         self._token = ""
@@ -46,6 +47,10 @@ class RoleJudge:
         text = "\n".join(record.value for record in at(records, self.key))
         parts = re.fullmatch(r"v=1 ledger=(\S+) turn=\d+( name=\S+)?", text)
         return parts[1] if parts else text and DAMAGED
+
+    def is_named_since(self, time: float) -> bool:
+        is_unchanged = self.ownership.touched_at.get(self.key, inf) <= time
+        return is_unchanged and self.find_active(self.ownership.records) == self.ledger
 
     def zone_changed(self, zone: Document) -> None:
         field, tokens = zone["spec"].get("activePassive"), {*_annotation(zone, "confirm-adoptions").split(",")} - {""}
@@ -66,7 +71,7 @@ class RoleJudge:
             self._token = token
         match old.get("role"), self.stored.get("role"):
             case "Passive", "Active":
-                self.activated_at = self.objects.now
+                self.activated_at, self.activated_with = self.objects.now, self.confirmed
             case "Active", "Passive":
                 self.objects.spent_tokens |= self.confirmed
         self.objects.has_unclear_role = bool(self.stored.get("isUnclear"))
