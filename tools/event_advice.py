@@ -159,6 +159,10 @@ ROUTE53: dict[str, Advice] = {
         "The hosted zone had the tags of another Zone. This Zone has adopted it.",
         "Check that no other cluster still manages the hosted zone.",
     ),
+    "RoleChanged": Advice(
+        "This cluster became active or passive for the Zone.",
+        "If nobody meant to switch, run `kubectl dns activate` in the cluster that should publish.",
+    ),
     "Route53DeletionsHeld": Advice(
         "Deletions wait for confirmation: they are unusually many, or follow a restore.",
         "To delete the records, run `kubectl dns confirm`. To keep them, run `kubectl dns keep`.",

@@ -98,7 +98,7 @@ class ZoneReader:
         return found, len(sizes)
 
     async def _name(self, name: str) -> tuple[ListedSet, ...]:
-        calls = (self._one(RecordKey(name, type_)) for type_ in self._types)
+        calls = (self.read_one(RecordKey(name, type_)) for type_ in self._types)
         # The budget frees no worker for calls in tasks of their own.
         async with worker_released() if self.priority > Priority.USER else nullcontext():
             results = await asyncio.gather(*calls, return_exceptions=True)  # so that no call outlives a failure
@@ -111,7 +111,8 @@ class ZoneReader:
             self.known.keys.update(each.key for each in found)
         return tuple(found)
 
-    async def _one(self, key: RecordKey) -> ListedSet | None:
+    async def read_one(self, key: RecordKey) -> ListedSet | None:
+        """Return a record set, or None if the zone lacks it. A missing zone raises NO_SUCH_ZONE."""
         path = self.api.path(self.zone_id, key)
         request = ApiRequest("GetRecordSet", "GET", path, zone=self.zone_id, priority=self.priority)
         listed = await self.api.find(request, ApiRecordSet, ABSENT)

@@ -71,6 +71,11 @@ class AzureService(RestService):
         """Return all record sets at these names."""
         return await ZoneReader(self.azure, zone_id, self.known[zone_id], priority).names(names, known, goes_on)
 
+    async def read_txt(self, zone_id: str, name: str, priority: Priority) -> tuple[RecordSet, ...]:
+        """Return a name's TXT record set with one call."""
+        found = await ZoneReader(self.azure, zone_id, self.known[zone_id], priority).read_one(RecordKey(name, "TXT"))
+        return (found,) if found else ()
+
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         """Change these names, one record set after the other."""
         writer = ZoneWriter(self.azure, zone_id, self.known[zone_id])

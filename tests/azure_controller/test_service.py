@@ -186,6 +186,18 @@ async def test_conflicts_are_listed_if_that_takes_fewer_calls() -> None:
     assert azure.world.calls == {"ListRecordSets": 1}
 
 
+@pytest.mark.parametrize("private", [False, True])
+async def test_read_txt_tells_a_missing_record_from_a_missing_zone_with_one_call(*, private: bool) -> None:
+    azure = without_sockets(private=private)
+    assert await azure.service.read_txt(azure.zone_id, f"_x.{DOMAIN}", Priority.USER) == ()
+    assert azure.world.calls == {"GetRecordSet": 1}
+
+    azure.world.zones.clear()
+    with pytest.raises(ServiceError) as raised:
+        await azure.service.read_txt(azure.zone_id, f"_x.{DOMAIN}", Priority.USER)
+    assert raised.value.failure is Failure.NO_SUCH_ZONE
+
+
 async def test_a_name_in_a_missing_zone_is_not_empty() -> None:
     azure = without_sockets()
     azure.world.zones.clear()

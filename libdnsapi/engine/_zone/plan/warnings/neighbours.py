@@ -7,9 +7,10 @@ provider decides about all names, so it finds a foreign record that has come or 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
+from libdnsapi.api._comparisons import COMPARED_REASONS
 from libdnsapi.api.dns.notices import StatusWarning
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
+from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
@@ -78,7 +79,7 @@ def _left_alias(
     if not item.adopts or item.type != "A":
         return ()
     mark, fact = (result.mark, result.programmed) if result is not None else (item.facts.mark, None)
-    is_taken = mark is not None or (fact is not None and fact.reason in PREVIEW_REASONS)
+    is_taken = mark is not None or (fact is not None and fact.reason in COMPARED_REASONS)
     for found in records.get(item.name, ()) if is_taken else ():
         is_alias = (
             found.key.set_key == ("AAAA", item.set_identifier) and not found.foreign and snapshot.dialect.targets(found)
