@@ -37,7 +37,7 @@ class WriteCause(StrEnum):
     DELETED = "Deleted"
     """The RecordSet, its Zone or the child Zone of a delegation was deleted. There is no `new`."""
     ADOPTED = "Adopted"
-    """A RecordSet took over a record that differed. `old` was somebody else's, and no RecordSet had it."""
+    """A RecordSet took over a record that differed, or removed one of another type. `old` was somebody else's."""
     RESTORED = "Restored"
     """Somebody changed the record at the provider. `old` is their content; it is absent if they deleted the record."""
     MARKER_REMOVED = "MarkerRemoved"

@@ -112,7 +112,7 @@ class ZoneMetrics:
 
     def _note_batch(self, zone: str, snapshot: ZoneSnapshot, action: SubmitChanges) -> None:
         self.batch_elements.observe(sum(_elements(snapshot.dialect, group.record_sets) for group in action.batch))
-        affected = (each.key for group in action.batch for each in group.affected if each.digest)
+        affected = (each.key for group in action.batch for each in group.affected if each.digest and not each.removes)
         self.drift.labels(zone).inc(sum(claims_programmed(snapshot.items[key]) for key in affected))
 
     def forget(self, key: ObjectKey) -> None:

@@ -40,6 +40,8 @@ class Affected:
     """If the change puts an old record set back: the items and digests that failed to replace it."""
     unguarded: bool = field(default=False, kw_only=True, compare=False)
     """True if the deletion guard ignores the item."""
+    removes: tuple[RecordSetKey, ...] = field(default=(), kw_only=True)
+    """Somebody else's record sets of other types that go for this item. The Zone's owner has confirmed each."""
 
     @property
     def set_key(self) -> RecordSetKey:
@@ -84,6 +86,11 @@ class ChangeGroup:
         return any(each.undoes is not None for each in self.affected)
 
     @property
+    def other_types(self) -> dict[RecordSetKey, Affected]:
+        """The confirmed removals of somebody else's record sets, each with its item."""
+        return {key: each for each in self.affected for key in each.removes}
+
+    @property
     def removal(self) -> bool:
         """True if the group only deletes."""
         return not self.after
@@ -108,7 +115,8 @@ class ChangeGroup:
         """The record sets in which our records are deleted, without new ones of the same or an excluding type."""
         created = {record_set.key for record_set in self.after if not record_set.handles}
         free = (record_set for record_set in self.before if not self.bound or record_set.key.type in self.unbound)
-        return tuple(record_set for record_set in free if record_set.key not in created)
+        ours = (record_set for record_set in free if record_set.key.set_key not in self.other_types)
+        return tuple(record_set for record_set in ours if record_set.key not in created)
 
     @property
     def types(self) -> tuple[str, ...]:
@@ -123,6 +131,8 @@ class ChangeGroup:
     @property
     def parts(self) -> tuple["ChangeGroup", ...]:
         """The changes that are independent of each other: those of one record set, or of one shift."""
+        if self.other_types:
+            return (self,)
         parts: dict[RecordSetKey, list[RecordSetKey]] = {}
         for key in self.set_keys:
             parts.setdefault(RecordSetKey(key.type) if key.type in self.shifts else key, []).append(key)

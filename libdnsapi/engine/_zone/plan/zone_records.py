@@ -27,6 +27,7 @@ from libdnsapi.engine._zone.plan.evidence.stored_changes import drop_settled
 from libdnsapi.engine._zone.plan.evidence.writes import read_evidence
 from libdnsapi.engine._zone.plan.markers.removal import names_in_removal, work_on_markers
 from libdnsapi.engine._zone.plan.names.events import note_adoptions, note_deletions
+from libdnsapi.engine._zone.plan.names.other_types import offer_other_types
 from libdnsapi.engine._zone.plan.names.passive import decide_passive
 from libdnsapi.engine._zone.plan.names.previews import decide_previews, is_decided, without_previews
 from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
@@ -66,12 +67,13 @@ def work_on_records(
     work.state = with_restore(snapshot, work)
     work.in_bulk, due = unreported(snapshot, observation)
     names = _open_names(snapshot, observation, leaving, due | wake_names(snapshot, observation, work, serving=serving))
-    found, previews = without_previews(at_names(names, snapshot.objects, snapshot.items))
+    by_name = at_names(names, snapshot.objects, snapshot.items)
+    found, previews = without_previews(by_name)
     items = [item for at_name in found.values() for item in at_name]
     changes = confirm_by_reads(snapshot, observation, items)
     snapshot = replace(snapshot, state=snapshot.state.with_changes(changes))
     work.state = work.state.with_changes(changes)
-    context = zone_context(snapshot, observation, work, items, serving=serving, leaving=leaving)
+    context = replace(zone_context(snapshot, observation, work, items, serving=serving, leaving=leaving), items=by_name)
     with_writes = [context.state_of(snapshot.items[key]) for key in context.evidence]
     plan = decide_records(found, context)
     if markers := unread_markers(_adopting(items, plan, context), observation, snapshot.dialect):
@@ -91,6 +93,7 @@ def work_on_records(
     work.read_again = replace(_read_again(with_writes, plan, markers, snapshot.now), occupied=occupied)
     work_on_markers(snapshot, observation, context, plan, work)
     send(snapshot, observation, plan, work, exempt=exempt)
+    offer_other_types(items, work.items, context)
     store_proofs(with_writes, work)
     sent = {each.key for each in with_writes if each.evidence.contents}
     sent.update(each.key for group in plan.groups for each in group.affected)
@@ -104,6 +107,7 @@ def _compare_only(items: list[Item], snapshot: ZoneSnapshot, context: ZoneContex
     results = decide_previews((item for item in items if not item.passive), context)
     if snapshot.role is not None:
         results |= decide_passive((item for item in items if item.passive), context, snapshot.role.active)
+    offer_other_types(items, results, context)
     return results
 
 

@@ -1,6 +1,6 @@
 """The common input of all decisions about the names of a zone. Pure."""
 
-from collections.abc import Container, Mapping
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
@@ -76,6 +76,8 @@ class ZoneContext:
     """Pending items that get no status yet (see `sending.pacing`)."""
     chains: Mapping[str, Chain] = field(default_factory=dict, kw_only=True)
     """The delegations to child Zones that concern DNSSEC, by domain."""
+    items: Mapping[str, Sequence[Item]] = field(default_factory=dict, kw_only=True)
+    """All items of the names that are planned, also previews."""
 
     def attempt(self, key: ObjectKey) -> Attempt:
         """Return what became of the last tries to write an item, or to remove a marker."""

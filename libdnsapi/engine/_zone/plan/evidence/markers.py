@@ -65,6 +65,16 @@ def possible_markers(item: Item, record_set: RecordSet, index: MarkerIndex, dial
     return {*index.places(item.name), *(name for each in known for name in places_of_marker(record_set, each, dialect))}
 
 
+def find_other_owners(
+    item: Item, record_set: RecordSet, index: MarkerIndex, records: Records, dialect: Dialect
+) -> list[str]:
+    """Return the owners that a record set's markers name, except the one that the item takes over from."""
+    places = possible_markers(item, record_set, index, dialect)
+    markers = (marker_at(RecordKey(name, "TXT", record_set.key.set_identifier), records) for name in places)
+    owners = {owner for marker in markers for owner in marker.owners}
+    return sorted(owners - {item.marker.txt_owner_id} if item.marker else owners)
+
+
 def markers_of(
     record_set: RecordSet, settings: MarkerSettings, records: Records, dialect: Dialect
 ) -> tuple[Marker, ...]:

@@ -95,7 +95,7 @@ class RecordState:
         old = self.replaced.content(self.item.desired) if self.replaced else None
         if old is None or in_place_of(self.item, self.seen) or blocked_by(old, self.seen, self.dialect):
             return None
-        return old
+        return None if any(each.key == old.key for each in self.seen) else old
 
     @property
     def may_be_lost(self) -> bool:

@@ -73,7 +73,7 @@ def _create(
     failed = tuple((each.key, each.wanted) for each in wanting if _has_failed(each, old))
     digest = "" if old.theirs else state.dialect.digest(content)
     draft.create(state.item, content)
-    draft.affected[state.key] = replace(draft.affected[state.key], digest=digest, undoes=failed)
+    draft.affected[state.key] = replace(draft.affected[state.key], type=old.type, digest=digest, undoes=failed)
 
 
 def _has_failed(new: RecordState, old: ReplacedRecord) -> bool:

@@ -20,6 +20,7 @@ from libdnsapi.engine._zone.plan.names.delays import waiting_outcome
 from libdnsapi.engine._zone.plan.names.delegations import wait_for_delegation
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine._zone.plan.names.groups import refuse_blocked, refuse_joining
+from libdnsapi.engine._zone.plan.names.other_types import bind_removals, find_confirmed, has_open_offer
 from libdnsapi.engine._zone.plan.names.pending import busy, decide_busy, hold_completion
 from libdnsapi.engine._zone.plan.names.put_backs import put_back
 from libdnsapi.engine._zone.plan.names.refusals import invalid_adoption
@@ -50,9 +51,9 @@ def decide_records(items: Mapping[str, Sequence[Item]], context: ZoneContext) ->
     plan = RecordPlan()
     for name, at_name in items.items():
         states = list(map(context.state_of, at_name))
-        if is_settled(states, context):
+        if is_settled(states, context) and not any(has_open_offer(each, context) for each in states):
             continue
-        draft = decide_name(states, NameDraft(name, context.records.get(name, ())), context)
+        draft = _decide_with_removals(name, states, context)
         if not _waits_for_its_change(states, draft, context):
             plan.open_names.add(name)
         plan.outcomes.update(draft.outcomes)
@@ -65,6 +66,17 @@ def decide_records(items: Mapping[str, Sequence[Item]], context: ZoneContext) ->
             plan.groups.append(group)
         plan.retry_at = earliest(draft.retry_at, plan.retry_at)
     return plan
+
+
+def _decide_with_removals(name: str, states: Sequence[RecordState], context: ZoneContext) -> NameDraft:
+    """Decide as if the confirmed other types were deleted. If their item then gets no record, they stay."""
+    seen = context.records.get(name, ())
+    for state in states:
+        if going := find_confirmed(state, context):
+            draft = decide_name(states, NameDraft(name, seen, deletes={each.key: each for each in going}), context)
+            if bind_removals(state, going, states, draft):
+                return draft
+    return decide_name(states, NameDraft(name, seen), context)
 
 
 def _waits_for_its_change(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> bool:

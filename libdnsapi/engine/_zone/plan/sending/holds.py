@@ -148,7 +148,7 @@ def _find_removals(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> lis
 
 def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
     """Return the part of a group that deletes the records of deleted RecordSets without a replacement, or None."""
-    if group.removal:
+    if group.removal and not group.other_types:
         return group
     keys = {record_set.key.set_key for record_set in group.gone}
     if any(item.is_unconfirmed and item.set_key not in keys for item in items_of([group], snapshot)):

@@ -142,7 +142,7 @@ def _offence(part: ChangeGroup, refusals: Sequence[Refusal], dialect: Dialect) -
     reasons = "; ".join(refusal.message for refusal in refusals) or "it gave no reason"
     new = {record_set.key.set_key for record_set in part.after}
     culprits = frozenset(new.intersection(map(_named, refusals)))
-    if cause is Cause.MALFORMED and len(new) > 1 and not culprits:
+    if cause is Cause.MALFORMED and (len(new) > 1 or part.other_types) and not culprits:
         cause = Cause.OTHER  # only an edit ends that refusal, and one of these record sets needs none
     return Offence(part, cause, _reason(refusals), f"{refused(dialect)}: {reasons}"[:MESSAGE_LIMIT], culprits)
 

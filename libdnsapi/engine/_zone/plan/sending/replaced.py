@@ -36,7 +36,8 @@ def store_replaced(state: UnitState, batch: Iterable[ChangeGroup]) -> UnitState:
         for old in state.replaced_records:
             if _deletes(group, old):
                 records.pop(old.key, None)
-        records.update((old.key, old) for old in group.replaced)
+        # Of both address families, IPv4 comes back.
+        records.update((old.key, old) for old in sorted(group.replaced, key=lambda old: old.type == "A"))
     return state.model_copy(update={"replaced_records": tuple(records.values())})
 
 
@@ -58,7 +59,7 @@ def _is_of(item: Item | None, old: ReplacedRecord) -> bool:
     """
     if item is None or item.passive or item.restored or item.facts.deletion_completed:
         return False
-    return (item.name, item.type) == (old.name, old.type)
+    return item.name == old.name and (item.type == old.type or old.theirs)
 
 
 def drop_replaced(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) -> None:
@@ -89,7 +90,7 @@ def _replaced(group: ChangeGroup, dialect: Dialect) -> Iterator[ReplacedRecord]:
                 type=key.type,
                 ttl=old.ttl,
                 values=old.values if old.extra is None else (),
-                theirs=bool(holder.overwrites),
+                theirs=bool(holder.overwrites) or key.set_key in holder.removes,
             )
 
 

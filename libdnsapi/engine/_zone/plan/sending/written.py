@@ -39,7 +39,7 @@ def set_changes(group: ChangeGroup) -> Iterator[SetChange]:
     old = {each.key: each for each in group.before}
     new = {each.key: each for each in group.after}
     items = [each for each in group.affected if not is_marker(each.key)]
-    writers = {each.set_key: each for each in items if each.digest or group.puts_back}
+    writers = {each.set_key: each for each in items if each.digest or group.puts_back} | group.other_types
     leavers = {each.set_key: each for each in items if not (each.digest or group.puts_back)}
     for key in {**old, **new}:
         change = SetChange(key, old.get(key), new.get(key), writers.get(key.set_key), leavers.get(key.set_key))
@@ -54,7 +54,7 @@ def cause_of(change: SetChange, snapshot: ZoneSnapshot, drifted: Container[Objec
         return WriteCause.MARKER_REMOVED if change.leaver is None else WriteCause.DELETED
     if change.writer.undoes is not None:
         return WriteCause.CREATED
-    if change.writer.overwrites:
+    if change.writer.overwrites or change.key.set_key in change.writer.removes:
         return WriteCause.ADOPTED
     item = snapshot.items[change.writer.key]
     if item.key in drifted or _says_drifted(item):
@@ -76,7 +76,7 @@ def event_sentences(group: ChangeGroup, items: Mapping[ObjectKey, Item], dialect
     Nor does it see a record that outlived its RecordSet, which an earlier namespace of its name may have written.
     """
     sentences = {}
-    for change in set_changes(group):
+    for change in (each for each in set_changes(group) if each.key.set_key not in group.other_types):
         holder = change.leaver or change.writer
         held = items.get(holder.key) if holder is not None else None
         owner = held.key.namespace if held is not None and held.allowed and not held.returned else None
