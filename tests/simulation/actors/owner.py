@@ -186,13 +186,15 @@ class Owner:
     def clear_keep(self) -> None:
         self._world.annotate(ZONES, self._key, "keep-records", None)
 
-    def list_takeovers(self) -> list[str]:
+    def list_takeovers(self, *, other_types: bool = False) -> list[str]:
         """Look at what can be taken over, as `kubectl dns restore` does before it asks."""
         world, self._takeovers = self._world, []
         for kind in (ZONE_UNITS, ZONE_UNIT_SLICES):
             for key in world.keys(kind):
                 entries = world.api.read(kind, key).get("status", {}).get("recordSets", ())
-                self._takeovers += (entry["adoptable"]["token"] for entry in entries if "adoptable" in entry)
+                for offer in (entry["adoptable"] for entry in entries if "adoptable" in entry):
+                    others = offer.get("otherTypes", ()) if other_types else ()
+                    self._takeovers += (each["token"] for each in (offer, *others) if each["found"])
         return self._takeovers
 
     def confirm_takeovers(self) -> None:

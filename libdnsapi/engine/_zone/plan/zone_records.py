@@ -95,12 +95,15 @@ def work_on_records(
     send(snapshot, observation, plan, work, exempt=exempt)
     offer_other_types(items, work.items, context)
     store_proofs(with_writes, work)
-    sent = {each.key for each in with_writes if each.evidence.contents}
-    sent.update(each.key for group in plan.groups for each in group.affected)
-    note_own_markers(snapshot, items, sent, observation.records, work)
+    note_own_markers(snapshot, items, _find_writers(with_writes, plan), observation.records, work)
     note_neighbours(snapshot, observation, (*items, *previews), work.items)
     work.open_names = _keep_open(plan, with_writes, set(find_resting_names(found, work)) - {x.name for x in previews})
     work.unowned = find_unowned(snapshot, observation, work, names, items)
+
+
+def _find_writers(with_writes: Iterable[RecordState], plan: RecordPlan) -> set[ObjectKey]:
+    sent = {each.key for each in with_writes if each.evidence.contents}
+    return sent.union(each.key for group in plan.groups for each in group.affected)
 
 
 def _compare_only(items: list[Item], snapshot: ZoneSnapshot, context: ZoneContext) -> dict[ObjectKey, RecordOutcome]:
