@@ -125,7 +125,9 @@ def test_another_family_that_appears_later_causes_no_write() -> None:
 FAULTS = product(("azure", "route53", "cloudflare"), NAMES, ("crash", "lost answer", "lost call", "lag"))
 
 
-@pytest.mark.parametrize(("provider", "name", "fault"), vary({("azure", "shop", "crash"), ("route53", "app", "lost answer")}, FAULTS))
+@pytest.mark.parametrize(
+    ("provider", "name", "fault"), vary({("azure", "shop", "crash"), ("route53", "app", "lost answer")}, FAULTS)
+)
 def test_a_removal_goes_on_after_a_fault(provider: str, name: str, fault: str) -> None:
     with contested(*NAMES[name], provider) as s:
         match fault:

@@ -51,6 +51,10 @@ def unowned_names(snapshot: ZoneSnapshot, records: Records, index: MarkerIndex) 
         observed = None if item.passive else same_set(item, records.get(item.name, ()))
         if observed is not None and (item.facts.mark is None or item.restored or item.facts.adoptable):
             names.update([item.name], possible_markers(item, observed, index, snapshot.dialect))
+    for item in snapshot.items.values():
+        if item.facts.adoptable and item.facts.adoptable.other_types and not item.passive:
+            for other in records.get(item.name, ()):
+                names.update([item.name], possible_markers(item, other, index, snapshot.dialect))
     return names
 
 

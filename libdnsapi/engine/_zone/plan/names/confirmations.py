@@ -11,10 +11,10 @@ from libdnsapi.engine._zone.model.decisions import Keep, Put, Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import difference, in_full
 from libdnsapi.engine._zone.model.record_sets import is_empty
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
-from libdnsapi.engine._zone.plan.evidence.markers import marker_at, possible_markers
+from libdnsapi.engine._zone.plan.evidence.markers import find_other_owners, possible_markers
 from libdnsapi.engine._zone.plan.evidence.ownership import is_marked
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
-from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.engine.adapter import RecordSet
 
 SIDE = 400
 """The length of each side's values. Every entry of a ledger object may have both."""
@@ -26,15 +26,11 @@ def offered(refusal: Refuse, state: RecordState, context: ZoneContext, *, same: 
     item, desired, observed, dialect = state.item, state.item.desired, state.observed, state.dialect
     if desired is None or observed is None or not _can_be_confirmed(state, observed, context):
         return refusal
-    owners = _other_owners(state, observed, context)
+    owners = find_other_owners(item, observed, context.adoption.markers, context.records, dialect)
     facts = (*item.key, state.zone_id, item.name, *item.set_key, item.digest, dialect.digest(observed), owners)
-    scope = context.adoption.ledger_uid
-    if context.is_shared and is_marked(state) and item.restored is None:
-        # Each loss has its own token, or two clusters with left-over confirmations would take turns forever.
-        scope += f" lost {int((item.facts.pending_since or context.now).timestamp())}"
     found, wanted = difference(observed, desired, dialect, SIDE)
     adoptable = Adoptable(
-        token=adoption_token(scope, *facts),
+        token=adoption_token(describe_scope(state, context), *facts),
         found=found,
         wanted=None if same else wanted,
         marker_owners=tuple(owner[:OWNER_LENGTH] for owner in owners[:MOST_OWNERS]) or None,
@@ -62,9 +58,10 @@ def _can_be_confirmed(state: RecordState, observed: RecordSet, context: ZoneCont
     return is_open and not state.item.acme_tokens and not is_empty(observed)
 
 
-def _other_owners(state: RecordState, observed: RecordSet, context: ZoneContext) -> list[str]:
-    item = state.item
-    places = possible_markers(item, observed, context.adoption.markers, state.dialect)
-    markers = (marker_at(RecordKey(name, "TXT", item.set_identifier), context.records) for name in places)
-    owners = {owner for marker in markers for owner in marker.owners}
-    return sorted(owners - {item.marker.txt_owner_id} if item.marker else owners)
+def describe_scope(state: RecordState, context: ZoneContext) -> str:
+    """Return what limits the tokens for an item that lacks its record: the ledger, its turn, and the last loss."""
+    scope = context.adoption.ledger_uid
+    if context.is_shared and is_marked(state) and state.item.restored is None:
+        # Each loss has its own token, or two clusters with left-over confirmations would take turns forever.
+        scope += f" lost {int((state.item.facts.pending_since or context.now).timestamp())}"
+    return scope

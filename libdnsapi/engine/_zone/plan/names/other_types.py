@@ -19,6 +19,7 @@ from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.markers import find_other_owners, possible_markers
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names.adoptions import nothing_to_adopt
+from libdnsapi.engine._zone.plan.names.confirmations import describe_scope
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine._zone.plan.names.refusals import in_the_way, rejected, repeated
 from libdnsapi.engine.adapter import RecordSet
@@ -41,7 +42,7 @@ def find_other_types(state: RecordState, context: ZoneContext) -> dict[RecordSet
     staying = (each for each in others if each not in going and each.key.set_key not in leaving)
     if _is_blocked(state, staying) or in_the_way(state, ()) or (not state.observed and nothing_to_adopt(state)):
         return {}
-    return {each: _describe(each, item, context) for each in sorted(going, key=lambda each: each.key.set_key)}
+    return {each: _describe(each, state, context) for each in sorted(going, key=lambda each: each.key.set_key)}
 
 
 def _can_go(other: RecordSet, state: RecordState) -> bool:
@@ -57,13 +58,14 @@ def _is_blocked(state: RecordState, others: Iterable[RecordSet]) -> bool:
     return state.item.desired is None or blocked_by(state.item.desired, others, state.dialect) is not None
 
 
-def _describe(other: RecordSet, item: Item, context: ZoneContext) -> OtherType:
-    dialect, member = context.dialect, other.key.set_identifier
+def _describe(other: RecordSet, state: RecordState, context: ZoneContext) -> OtherType:
+    scope = describe_scope(state, context) if _is_blocked(state, [other]) else context.adoption.ledger_uid
+    item, dialect, member = state.item, context.dialect, other.key.set_identifier
     owners = find_other_owners(item, other, context.adoption.markers, context.records, dialect)
     ours = (*item.key, context.zone_id, item.name, *item.set_key, item.digest)
     theirs = (str(other.key.type), member, dialect.digest(other), owners)
     return OtherType(
-        token=adoption_token(context.adoption.ledger_uid, *ours, *theirs),
+        token=adoption_token(scope, *ours, *theirs),
         type=other.key.type,
         found=in_full(other, dialect) + (f", set identifier {member}" if member else ""),
         marker_owners=tuple(owner[:OWNER_LENGTH] for owner in owners[:MOST_OWNERS]) or None,
