@@ -9,9 +9,11 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from tests.kubectl_dns.calls import Ended, called
+from tests.simulation.actors.contents import key
 from tests.simulation.helpers import WWW, answers, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_command_stories import SimulatedCluster
+from tests.simulation.undo_stories import People
 from tests.simulation.world.providers import PROVIDERS
 
 TYPES = ("A", "AAAA", "CNAME", "TXT")
@@ -178,3 +180,45 @@ def test_the_command_removes_no_type_that_the_zone_does_not_grant() -> None:
         listed = restore(s, "--dry-run", FLAG)
         assert (listed.status, "--confirm" in listed.err) == (1, False)
         assert "does not grant team-a the type CNAME" in listed.out
+
+
+@pytest.mark.parametrize("provider", vary({("cloudflare",)}, product(PROVIDERS)))
+def test_an_equal_record_is_taken_over_while_the_other_family_goes(provider: str) -> None:
+    with contested("A AAAA", "A", provider) as s:
+        s.stranger.imitate(WWW)
+        s.owner.ask_for_comparison()
+        s.time.wait(30)
+        assert all(word in restore(s, "--dry-run").err for word in ("Retain", "spec.activePassive"))
+        confirm(s)
+        assert (list_types(s), status(s).startswith("Programmed")) == ("A", True)
+
+
+def test_an_activation_changes_the_types_of_a_name_in_one_write() -> None:
+    s = Simulation("rfc2136", clusters=2)
+    with closing(s.time):
+        for side, cluster in enumerate(s.clusters):
+            cluster.roles.join()
+            for name, types in NAMES.items():
+                for type_ in types[side].split():
+                    cluster.tenants.create("team-a", name, type_, series=side + 1)
+            s.time.wait(60)
+        began, tokens = (
+            s.time.zone.now,
+            [s.green.roles.status["token"], *s.green.owner.list_takeovers(other_types=True)],
+        )
+        s.green.world.annotate(ZONES, s.green.world.key, "confirm-adoptions", ",".join(tokens))
+        s.time.wait(90)
+        history = s.green.world.judge.ownership.history
+        for name, (_, wanted) in NAMES.items():
+            times = {time for type_ in TYPES for time, _ in history[key(name, type_)] if time >= began}
+            assert (list_types(s, name), len(times)) == (wanted, 1)
+
+
+def test_undo_brings_removed_types_back() -> None:
+    with contested("A AAAA", "CNAME") as s:
+        people = People(s, 0)
+        moment, before = people.now, people.published
+        s.time.wait(5)
+        confirm(s)
+        people.follow(people.undo(f"--zone example.com --since {moment}"))
+        assert people.published == before

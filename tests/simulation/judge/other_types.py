@@ -1,4 +1,4 @@
-"""A stranger's record of another type goes only as the Zone's owner has confirmed it, and only for an answer of ours."""
+"""A stranger's record of another type goes only as the Zone's owner has confirmed it, and for an answer of ours."""
 
 from math import inf
 
