@@ -15,6 +15,7 @@ from tests.simulation.judge.history import HistoryJudge
 from tests.simulation.judge.names import NameJudge
 from tests.simulation.judge.networks import NetworkJudge
 from tests.simulation.judge.objects import Claim, Document, Objects, condition
+from tests.simulation.judge.other_types import OtherTypeJudge
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.quotas import QuotaJudge
@@ -70,6 +71,7 @@ class Judge:
         self._guard = GuardJudge(self.objects, self.broken)
         self._propagation = Propagation(self.objects)
         self._disposables = DisposableJudge(self.objects, self.ownership)
+        self._other_types = OtherTypeJudge()
         self._names = NameJudge()
         self._quotas = QuotaJudge(self.objects)
         self._waiting, self._sizes = WaitingClaims(self.objects), SizeJudge(self.objects)
@@ -173,6 +175,9 @@ class Judge:
             if part.removes_markers:
                 self.last_write = self.objects.now
                 self._found((*part.respects_the_pause(), *part.hands_nothing_over()))
+            elif self._other_types.permits(part):
+                self.last_write = self.objects.now
+                self._found(part.respects_the_pause())
             elif not (part.outlived_its_claim(self._lost) or part.came_after_the_last_list):
                 yield part
 
@@ -296,6 +301,7 @@ class Judge:
     def _entry_changed(self, claim: Claim, item: Document, entry: Document, ledger: Document) -> None:
         """An entry is about a returned claim only once the provider's controller has seen the return."""
         if offer := entry.get("adoptable"):
+            self._other_types.note_offer(claim, offer)
             claim.offers.setdefault(offer["token"], offer)
         if item.get("returned") and claim.placed_at == inf:
             self._with_old_entry.add(claim)
