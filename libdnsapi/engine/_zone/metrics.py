@@ -7,6 +7,7 @@ from functools import partial
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 
 from libdnsapi.api._dnssec import SigningState
+from libdnsapi.api._roles import Role
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
@@ -22,7 +23,18 @@ from libdnsapi.engine._zone.model.work import is_paused_by_owner, previewed
 from libdnsapi.engine.adapter import Dialect, RecordSet
 
 ELEMENTS = (1, 3, 10, 30, 100, 300, 1000)
-STATES = ("programmed", "pending", "deferred", "failed", "unknown", "leaving", "waiting", "withheld", "preview")
+STATES = (
+    "programmed",
+    "pending",
+    "deferred",
+    "failed",
+    "unknown",
+    "leaving",
+    "waiting",
+    "withheld",
+    "preview",
+    "passive",
+)
 _WAITING = {Reason.PROVIDER_CHANGE_PENDING.value: "pending", Reason.PROVIDER_CHANGE_DEFERRED.value: "deferred"}
 
 
@@ -55,6 +67,11 @@ class ZoneMetrics:
             f"{prefix}_zone_dnssec_broken",
             "1 if a watched zone's signing fails, or its parent's DS fits none of its keys.",
         )
+        self._role = zone_gauge(
+            f"{prefix}_zone_role",
+            "With spec.activePassive: 1 for this cluster's role (Active, Passive or Unknown), and 0 for the others.",
+            labelnames=("zone", "role"),
+        )
         self._shown: dict[str, Mapping[Problem, int]] = {}
         self.drift = Counter(
             f"{prefix}_drift",
@@ -85,6 +102,7 @@ class ZoneMetrics:
         self.paused.labels(zone).set(is_paused_by_owner(snapshot) and not previewed(snapshot))
         self.programmed.labels(zone).set(plan.status.aggregate.status == ConditionStatus.TRUE)
         self._note_signing(zone, snapshot, plan)
+        self._note_role(zone, snapshot.role.effective if snapshot.role else None)
         self.drift.labels(zone)  # start at 0: otherwise Prometheus does not see the first drift as an increase
         for action in plan.actions:
             if isinstance(action, SubmitChanges):
@@ -101,6 +119,13 @@ class ZoneMetrics:
             self._problems.labels(zone, *problem).set(count)
         if found:
             self._shown[zone] = found
+
+    def _note_role(self, zone: str, current: Role | None) -> None:
+        for role in Role:
+            if current is None:
+                _remove(self._role, zone, role)
+            else:
+                self._role.labels(zone, role).set(role is current)
 
     def _note_signing(self, zone: str, snapshot: ZoneSnapshot, plan: Plan) -> None:
         if (signing := plan.status.zone.signing) is None:
@@ -119,6 +144,7 @@ class ZoneMetrics:
         """Remove the series of a deleted zone."""
         zone = str(key)
         self._show(zone, {})
+        self._note_role(zone, None)
         _remove(self._dnssec, zone)
         for state in STATES:
             _remove(self.record_sets, zone, state)
@@ -143,6 +169,8 @@ def _unserved_states(items: Iterable[Item]) -> Tally[str]:
 def _unserved_state(item: Item) -> str:
     if item.leaving or item.waiting:
         return "leaving" if item.leaving else "waiting"
+    if item.passive:
+        return "passive" if item.allowed else "withheld"
     return "preview" if item.preview else "withheld"
 
 

@@ -93,3 +93,26 @@ async def test_waiting_records_have_their_own_state_and_the_zone_stays_programme
         await world.run()
     assert registry.get_sample_value("route53_zone_record_sets", {**ZONE, "state": "waiting"}) == 1
     assert registry.get_sample_value("route53_zone_programmed", ZONE) == 1
+
+
+async def test_a_passive_zone_is_healthy_and_an_unknown_role_is_a_problem() -> None:
+    registry = CollectorRegistry()
+    world = World(metrics=(metrics := ZoneMetrics(registry, "route53")))
+
+    def read(name: str, **labels: str) -> float | None:
+        return registry.get_sample_value(f"route53_zone_{name}", {**ZONE, **labels})
+
+    await world.set_items(a("www"))
+    await world.run()
+    assert read("role", role="Active") is None
+    await world.edit(ZONE_UNITS, UNIT, {"spec": {"zone": {"activePassive": {"group": "prod"}}}})
+    for text, role, problem in (('"nonsense"', "Unknown", 1), ('"v=1 ledger=other turn=2"', "Passive", None)):
+        world.route53.put(world.zone_id, RecordSet(RecordKey("_dnsapi-active-prod.example.com", "TXT"), 60, (text,)))
+        for _ in range(6):  # the record is read each minute, so the controller never rests
+            world.clock.jump(await world.step() or world.settings.retry_first)
+        assert (read("role", role=role), read("role", role="Active")) == (1, 0)
+        assert read("problems", reason="ProviderConflict", team="") == problem
+    assert [read("record_sets", state=state) for state in ("passive", "preview", "programmed")] == [1, 0, 0]
+    assert (read("programmed"), read("paused")) == (1, 0)
+    metrics.forget(UNIT)
+    assert read("role", role="Passive") is None
