@@ -23,18 +23,8 @@ from libdnsapi.engine._zone.model.work import is_paused_by_owner, previewed
 from libdnsapi.engine.adapter import Dialect, RecordSet
 
 ELEMENTS = (1, 3, 10, 30, 100, 300, 1000)
-STATES = (
-    "programmed",
-    "pending",
-    "deferred",
-    "failed",
-    "unknown",
-    "leaving",
-    "waiting",
-    "withheld",
-    "preview",
-    "passive",
-)
+_UNSERVED = ("leaving", "waiting", "withheld", "preview", "passive")
+STATES = ("programmed", "pending", "deferred", "failed", "unknown", *_UNSERVED)
 _WAITING = {Reason.PROVIDER_CHANGE_PENDING.value: "pending", Reason.PROVIDER_CHANGE_DEFERRED.value: "deferred"}
 
 
