@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.judge import BrokenPromiseError, Judge
-from tests.simulation.judge.objects import Content, Document, condition, content_of, key_of
+from tests.simulation.judge.objects import Content, Document, _annotation, condition, content_of, key_of
 from tests.simulation.judge.ownership import changed_keys, content
 from tests.simulation.world.records import Key, Record, Records, at
 from tests.simulation.world.zone import Write
@@ -44,6 +44,7 @@ class RestoreJudge:
         self._deleted: set[Key] = set()
         """Today's RecordSets that were deleted after the restore."""
         self._old_tokens, self._is_confirmed = {"", *old.objects.confirmed}, False
+        self._active_record, self._may_activate = old.roles.key, False
         self._findings: list[tuple[str, str]] = []
 
     def restored_by_tool(self, claim: Document) -> None:
@@ -85,6 +86,8 @@ class RestoreJudge:
             self._ours.update(each.id for each in new if Excuse.DRIFT.covers(each.key in live))
             return
         for key in changed_keys(write):
+            if key == self._active_record and self._may_activate:
+                continue
             before, after = at(write.before, key), at(write.after, key)
             removed, added = set(before) - set(after), set(after) - set(before)
             is_takeover = key in self._may_overwrite and content(after) in self._wanted[key]
@@ -107,6 +110,8 @@ class RestoreJudge:
         if kind == "Zone":
             token = document["metadata"].get("annotations", {}).get("dns.appthrust.io/confirm-deletions", "")
             self._is_confirmed |= token not in self._old_tokens
+            confirmed = _annotation(document, "confirm-adoptions").split(",")
+            self._may_activate = document.get("status", {}).get("activePassive", {}).get("token") in confirmed
         if kind != "RecordSet":
             return
         name, self.last_write = _name(document), self.objects.now

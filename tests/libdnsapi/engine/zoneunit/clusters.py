@@ -3,6 +3,8 @@
 from dataclasses import replace
 from datetime import timedelta
 
+import pytest
+
 from libdnsapi.api.dns._active_passive import ActivePassiveStatus
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem
 from libdnsapi.api.meta import JsonObject
@@ -21,7 +23,7 @@ RECORD = "_dnsapi-active-prod"
 BLUE, GREEN, EDITED = "192.0.2.1", "198.51.100.2", "203.0.113.3"
 MAIL = item("@", "MX", claim="mail", ttl=60, mx={"records": [{"preference": 10, "exchange": "mail.example.net"}]})
 TRAITS = {"ids": Traits(guard=Guard.PRESENCE), "serials": Traits(guard=Guard.CONTENT, versions=True)}
-PROVIDERS = ("route53", *TRAITS)
+PROVIDERS = ("route53", *(pytest.param(name, marks=pytest.mark.repetition) for name in TRAITS))
 
 
 class Calls(Interceptor):
