@@ -217,8 +217,8 @@ def test_an_activation_changes_the_types_of_a_name_in_one_write() -> None:
 def test_undo_brings_removed_types_back() -> None:
     with contested("A AAAA", "CNAME") as s:
         people = People(s, 0)
-        moment, before = people.now, people.published
+        before = people.published
         s.time.wait(5)
         confirm(s)
-        people.follow(people.undo(f"--zone example.com --since {moment}"))
+        people.follow(people.undo("www.example.com"))
         assert people.published == before

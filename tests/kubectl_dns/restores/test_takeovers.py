@@ -104,3 +104,24 @@ def test_an_answer_does_not_cover_a_rival_that_came_while_the_question_was_open(
 )
 def test_a_marker_is_found_whatever_its_prefix_or_suffix(marker: str, name: str | None) -> None:
     assert marked_names(marker, {"x.test", "www.x.test", "my-app.x.test", "app.x.test"}) == ([name] if name else [])
+
+
+@pytest.mark.parametrize(("later", "status"), [(None, 0), ("six", 4), ("edited", 1)], ids=["gone", "waits", "changed"])
+def test_a_live_record_is_no_success_until_its_other_family_is_gone(
+    later: str | None, status: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    other = {"token": "six", "type": "AAAA", "found": "AAAA (2001:db8::1)"}
+    cluster = served(monkeypatch, offering(otherTypes=[other]))
+    monkeypatch.setattr("kubectl_dns.restores.other_types._check_grant", lambda *_: "")
+
+    def settle() -> None:
+        (entry,) = cluster.objects[UNIT]["status"]["recordSets"]
+        if cluster.objects[ZONE]["metadata"].get("annotations", {}).get(CONFIRM_ADOPTIONS_ANNOTATION) == "t,six":
+            entry["conditions"] = LIVE
+            entry["adoptable"] = {"token": "-", "found": "", "otherTypes": [other | {"token": later}] if later else []}
+
+    cluster.settle = settle
+    command = "restore", "--timeout=0", "--replace-other-types"
+    assert (called(*command, "--confirm", *codes()[0]).status, cluster.writes) == (1, [])
+    (code,) = re.findall(r"--confirm (\w{12})", called(*command, "--dry-run").err)
+    assert called(*command, "--confirm", code).status == status

@@ -103,7 +103,7 @@ def find_confirmed(state: RecordState, context: ZoneContext) -> list[RecordSet]:
     if not (context.adoption.confirmed and context.serving and state.item.allowed):
         return []
     # Without transactions, the other address family goes only once ours answers.
-    is_early = state.observed is None and not state.dialect.traits.atomic
+    is_early = not (state.dialect.traits.atomic or state.is_as_desired)
     confirmed = []
     for other, offer in find_other_types(state, context).items():
         is_read = context.doubtful.isdisjoint(
