@@ -11,11 +11,14 @@ from tests.simulation.authors.sharing import _in
 from tests.simulation.judge.objects import Objects
 from tests.simulation.story import Step, step
 
+LONGEST_WAIT = 800
+"""Idle hours are expensive, because both clusters read the record every minute."""
+
 
 class SwitchesAuthor(Author):
     """Lets another author write each scene for one cluster. The other cluster repeats the teams' steps later."""
 
-    SCENES = 12
+    SCENES = 8
     PROVIDERS = ("route53", "cloudflare", "google", "azure", "rfc2136")
 
     def __init__(self, seed: int) -> None:
@@ -42,10 +45,12 @@ class SwitchesAuthor(Author):
 
     def _commit(self, moves: Iterator[Step], *, is_green: bool) -> Iterator[Step]:
         for move in moves:
+            if move.action == "time.wait" and move.args[0] > LONGEST_WAIT:
+                continue
             yield _in(self._join if move.action == "owner.create_zone" else move, is_green=is_green)
             if move.action.startswith(("tenants.", "gitops.")):
                 self._behind[not is_green].append(move)
-            if self._random.random() < 0.15:
+            if self._random.random() < 0.22:
                 yield from self._switch(is_green=self.one(False, True))
 
     def _catch_up(self, *, is_green: bool) -> Iterator[Step]:

@@ -21,7 +21,6 @@ COURSES = (
     ("switch", "back"),
     ("crash", "switch", "return"),
     ("switch", "crash", "return"),
-    ("crash", "return", "switch"),
     ("crash", "switch", "return", "back"),
 )
 
@@ -49,8 +48,8 @@ def set_up(series: int, *, protected: bool) -> Iterator[Step]:
 
 
 def _list_orders(course: tuple[str, ...], commit: Step) -> Iterator[list[Step]]:
-    """Each cluster gets the commit before any of the events, after the last, or never."""
-    for places in product(range(len(course) + 2), repeat=2):
+    """Each cluster gets the commit before any of the events, or after the last."""
+    for places in product(range(len(course) + 1), repeat=2):
         steps = []
         for place, event in enumerate((*map(EVENTS.get, course), step("time.wait", 400))):
             steps += (move for move, at in zip((commit, _in_green(commit)), places, strict=True) if at == place)

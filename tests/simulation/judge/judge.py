@@ -275,6 +275,7 @@ class Judge:
                 self.ownership.unanswered[claim.key].update(each.content for each in claim.versions.values())
 
     def _ledger_changed(self, ledger: Document) -> None:
+        self.roles.ledger_changed(ledger)
         entries = {_claim_key(entry): entry for entry in ledger.get("status", {}).get("recordSets", ())}
         for item in ledger["spec"].get("recordSets", ()):
             claim, entry = self.objects.claims.get(_claim_key(item)), entries.get(_claim_key(item), {})

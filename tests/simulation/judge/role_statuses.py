@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from math import inf
 
 from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, condition
-from tests.simulation.judge.roles import DAMAGED, PROMISE, RoleJudge, is_per_cluster
+from tests.simulation.judge.roles import DAMAGED, PROMISE, RoleJudge
 from tests.simulation.judge.writes import Finding
 from tests.simulation.world.records import Key, at
 
@@ -88,7 +88,7 @@ class RoleStatusJudge:
         return [entry for entries in self._entries.values() for entry in entries]
 
     def _find_marks(self) -> Iterator[Finding]:
-        field = self._roles.fields[-1][1]
+        field, is_per_cluster = self._roles.fields[-1][1], self._roles.is_per_cluster
         for entry in self._list_entries():
             mark = entry.get("provider", {}).get("state", {})
             if "recordName" in mark and not is_per_cluster(Key(mark["recordName"][:-1], mark["recordType"]), field):
@@ -109,12 +109,14 @@ class RoleStatusJudge:
                 yield TRUE, f"the Zone counts {self._status.get(word)} records as {word}"
 
     def _compare(self, claim: Claim) -> list[str]:
-        """Whether another member is in a member's way is left open."""
+        """Missing means that an activation creates the record. Whether a member fits its group is left open."""
         ownership = self._ownership
         if at(ownership.records, claim.key):
             return ["Differing" if ownership.differs(claim) else "Equal"]
         near = [record.key for record in ownership.records.values() if record.key.name == claim.key.name]
-        if any(ownership.excludes(key, claim.key) for key in near):
+        adoption = claim.document["spec"].get("adoption")
+        needs_record = adoption and adoption.get("whenMissing") != "Create"
+        if needs_record or any(ownership.excludes(key, claim.key) for key in near):
             return ["Differing"]
         return ["Missing", "Differing"] if near and claim.key.member else ["Missing"]
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Container, Iterator
 from hashlib import sha256
 from math import inf
 
-from tests.simulation.judge.objects import Claim, Document, Objects, _annotation
+from tests.simulation.judge.objects import Claim, Document, Objects, _annotation, key_of
 from tests.simulation.judge.ownership import Ownership, changed_keys
 from tests.simulation.world.records import DOMAIN, Key, Records, at, full_name
 from tests.simulation.world.zone import Write
@@ -32,6 +32,7 @@ class RoleJudge:
         self.single_reads: list[float] = []
         """When only the record was read."""
         self._token = ""
+        self._challenges: set[Key] = set()
         self._confirmed: list[tuple[float, set[str]]] = [(-inf, set())]
 
     @property
@@ -47,6 +48,10 @@ class RoleJudge:
         text = "\n".join(record.value for record in at(records, self.key))
         parts = re.fullmatch(r"v=1 ledger=(\S+) turn=\d+( name=\S+)?", text)
         return parts[1] if parts else text and DAMAGED
+
+    def is_per_cluster(self, key: Key, field: Document) -> bool:
+        name = "@" if key.name == DOMAIN else key.name.removesuffix(f".{DOMAIN}")
+        return key in self._challenges or bool(re.fullmatch(field.get("ownNames", ""), name))
 
     def is_named_since(self, time: float) -> bool:
         is_unchanged = self.ownership.touched_at.get(self.key, inf) <= time
@@ -76,12 +81,17 @@ class RoleJudge:
                 self.objects.spent_tokens |= self.confirmed
         self.objects.has_unclear_role = bool(self.stored.get("isUnclear"))
         self.ownership.zone.is_left_to_others = self.is_passive or self.objects.has_unclear_role
-        for claim in self.objects.claims.values() if self.stored != old else ():
+
+    def ledger_changed(self, ledger: Document) -> None:
+        """Only a Challenge makes a token. A team's own record of that name is an ordinary one."""
+        keys = (key_of(item) for item in ledger["spec"].get("recordSets", ()) if item.get("acmeTokens"))
+        self._challenges.update(key for key in keys if key.type == "TXT" and key.name.startswith("_acme-challenge."))
+        for claim in self.objects.claims.values() if self.key.name else ():
             self.apply_role(claim)
 
     def apply_role(self, claim: Claim) -> None:
         """A passive claim is a newcomer again: it has neither rights nor duties."""
-        claim.is_passive = self.is_passive and not is_per_cluster(claim.key, self.stored)
+        claim.is_passive = self.is_passive and not self.is_per_cluster(claim.key, self.stored)
         if claim.is_passive:
             claim.was_programmed = claim.inherits = False
             self.ownership.give_up(claim.key)
@@ -100,7 +110,7 @@ class RoleJudge:
                 self._broken(PROMISE, problem)
         elif write.ours and self.key.name:
             for key in changed_keys(write):
-                if not any(is_per_cluster(key, field or {}) for field in self._list_fields(write.sent_at)):
+                if not any(self.is_per_cluster(key, field or {}) for field in self._list_fields(write.sent_at)):
                     self.check_call(f"{key} was written", write.sent_at)
                     self._check_answer(key, write)
 
@@ -142,12 +152,6 @@ class RoleJudge:
         is_answered = any(new.group == key.group or self.ownership.excludes(new, key) for new in keys)
         if self.others and not is_answered and all(_wants(side, key, write) for side in (self.objects, *self.others)):
             self._broken("No gap", f"{key} was deleted, although both clusters want it")
-
-
-def is_per_cluster(key: Key, field: Document) -> bool:
-    name = "@" if key.name == DOMAIN else key.name.removesuffix(f".{DOMAIN}")
-    is_token = key.type == "TXT" and key.name.startswith("_acme-challenge.")
-    return is_token or bool(re.fullmatch(field.get("ownNames", ""), name))
 
 
 def _wants(objects: Objects, key: Key, write: Write) -> bool:

@@ -53,6 +53,8 @@ class StoredRole(WireModel):
     """The highest turn that was read."""
     active: str = ""
     """The active cluster, for people."""
+    changes: int = 0
+    """How often `active` has changed. So an old token stays void when a deleted record comes back."""
     since: datetime
     """When the role or the turn last changed."""
     distrusted: tuple[str, ...] = ()
@@ -66,7 +68,7 @@ class StoredRole(WireModel):
     @property
     def activation_token(self) -> str:
         """Confirms an activation. It changes with each one, whoever makes it."""
-        return adoption_token(self.ledger, self.group, self.turn, self.active, self.since.isoformat())
+        return adoption_token(self.ledger, self.group, self.turn, self.changes, self.since.isoformat())
 
     @property
     def takeover_turn(self) -> int:

@@ -57,6 +57,7 @@ def _decide(
     """Return the role to store, and what the record should be."""
     old = _follow_spec(snapshot, found)
     role = _read_role(snapshot, old, found)
+    role = role.model_copy(update={"changes": old.changes + (role.active != old.active)})
     if (role.role, role.turn) != (old.role, old.turn):
         role = role.model_copy(update={"since": snapshot.now})
     if (spec := snapshot.unit.spec.zone.active_passive) is None or spec.group != role.group:

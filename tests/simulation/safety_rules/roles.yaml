@@ -1,0 +1,50 @@
+- rule: "Roles: the record is read before each batch"
+  function: engine.apply.submission:Submission._send
+  old: batch and not await confirm_role(
+  new: False and not await confirm_role(
+  provider: activations
+- rule: "Roles: a changed record stops the write"
+  function: engine.apply.active_record:confirm_role
+  old: found != known.found
+  new: "False"
+  provider: route53
+  story: test_an_old_cluster_that_has_not_noticed_the_switch_deletes_nothing
+- rule: "Roles: the record is read before a call for the zone"
+  function: engine.apply.applier:Applier._may_perform
+  old: CreateProviderZone | SubmitChanges
+  new: CreateProviderZone | SubmitChanges | ChangeTags
+  provider: route53
+  story: test_the_tags_are_written_only_right_after_a_read_of_the_record
+- rule: "Roles: the record is read once a minute"
+  function: engine.memory.active_record:ActiveRecordMemory.note_read
+  old: else READ_INTERVAL
+  new: else 10 * READ_INTERVAL
+  provider: activations
+- rule: "Roles: a passive item loses its mark"
+  function: engine.plan.names.passive:_as_newcomer
+  old: ItemFacts()
+  new: ItemFacts(mark=item.facts.mark)
+  provider: activations
+- rule: "Roles: an activation's token works once"
+  function: engine.model.roles:StoredRole.activation_token.fget
+  old: ", self.turn, self.changes, self.since.isoformat()"
+  new: ""
+  provider: switches
+- rule: "Roles: a record that comes back revives no token"
+  function: engine.model.roles:StoredRole.activation_token.fget
+  old: self.changes
+  new: self.active
+  provider: route53
+  story: test_a_confirmation_stays_void_when_a_deleted_record_comes_back
+- rule: "Roles: a takeover's token works in one turn"
+  function: engine.model.roles:StoredRole.takeover_turn.fget
+  old: self.turn + (self.effective is not Role.ACTIVE)
+  new: "0"
+  provider: route53
+  story: test_an_earlier_list_takes_nothing_over_in_a_later_turn
+- rule: "Roles: the zone is compared a minute after a switch"
+  function: engine.observe.invalidation:_follow_role
+  old: memory.comparison.make_due()
+  new: pass
+  provider: route53
+  story: test_a_late_call_of_the_old_cluster_is_repaired_a_minute_after_the_switch
