@@ -41,7 +41,7 @@ class Propagation:
             return
         self._reported[claim] = done
         part = self._newest.get(claim.key)
-        if done and part and self._is_pending(part):
+        if done and part and not claim.is_passive and self._is_pending(part):
             is_about_it = not part.added if is_deleted else content(part.added) in claim.contents
             is_just_sent = part.write.sent_at >= self._objects.now - PREPARATION
             if is_about_it or not Excuse.REPORT_AFTER_NEXT_CALL.covers(is_just_sent):

@@ -128,5 +128,5 @@ class RoleStatusJudge:
         )
         if not offer or claim is None or claim.is_preview:
             return False
-        tokens = claim.offers.keys() & self._roles.confirmed & self._roles.activated_with
+        tokens = claim.offers.keys() & self._roles.confirmed & (self._roles.activated_with - self._objects.spent_tokens)
         return any(claim.offers[token] == offer | {"token": token} for token in tokens)

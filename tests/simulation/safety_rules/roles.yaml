@@ -10,9 +10,9 @@
   provider: route53
   story: test_an_old_cluster_that_has_not_noticed_the_switch_deletes_nothing
 - rule: "Roles: the record is read before a call for the zone"
-  function: engine.apply.applier:Applier._may_perform
-  old: CreateProviderZone | SubmitChanges
-  new: CreateProviderZone | SubmitChanges | ChangeTags
+  function: engine.apply.applier:Applier._may_write
+  old: await confirm_role(
+  new: True or await confirm_role(
   provider: route53
   story: test_the_tags_are_written_only_right_after_a_read_of_the_record
 - rule: "Roles: the record is read once a minute"

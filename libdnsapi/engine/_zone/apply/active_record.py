@@ -1,5 +1,7 @@
 """Reads the record that names the active ledger before each write, and changes that record."""
 
+from collections.abc import Awaitable, Callable
+
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import ChangeActiveRecord
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
@@ -7,6 +9,9 @@ from libdnsapi.engine.adapter import NameChange, Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.clock import Clock
+
+RoleCheck = Callable[[], Awaitable[bool]]
+"""Returns False if another cluster may have become active. No other call may come between it and a write."""
 
 
 async def confirm_role(memory: ZoneMemory, service: Service, clock: Clock, settings: ZoneUnitSettings) -> bool:

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Iterable
 from contextlib import nullcontext
 from dataclasses import replace
+from functools import partial
 
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._zone.apply.active_record import change_active_record, confirm_role
@@ -190,7 +191,7 @@ class Applier:
         for action in sorted(plan.actions, key=lambda action: isinstance(action, ChangeNetwork | ChangeApex)):
             if isinstance(action, Release):
                 await self._release(snapshot)
-            elif service is not None and await self._may_perform(action, snapshot, memory, service):
+            elif service is not None:
                 state, more = await self._perform(action, snapshot, state, memory, service)
                 notices.extend(more)
         return state, notices
@@ -215,12 +216,7 @@ class Applier:
             if ledger_object.deleting and ledger_object.held and empty and ledger_object.key != snapshot.unit.key:
                 await self._writer.release_slice(ledger_object.key)
 
-    async def _may_perform(
-        self, action: ProviderCall, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service
-    ) -> bool:
-        """Return False if another cluster may have become active. A submission asks before each of its calls."""
-        if isinstance(action, CreateProviderZone | SubmitChanges):
-            return True
+    async def _may_write(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> bool:
         try:
             return await confirm_role(memory, service, self._clock, snapshot.settings)
         except ServiceError as error:
@@ -228,25 +224,28 @@ class Applier:
             memory.backoffs.reading.note(error, self._clock.now(), snapshot.settings)
             return False
 
-    async def _perform(  # noqa: PLR0911 — one for each kind of call
+    async def _perform(  # noqa: C901, PLR0911 — one case for each kind of call
         self, action: ProviderCall, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
     ) -> tuple[UnitState, list[Notice]]:
+        may_write = partial(self._may_write, snapshot, memory, service)
         match action:
             case CreateProviderZone():
                 return await create_zone(action, snapshot, state, memory, service, self._random)
             case ChangeTags():
-                return await change_tags(action, snapshot, state, memory, service)
+                return await change_tags(action, snapshot, state, memory, service, may_write)
             case ChangeNetwork():
-                return await change_network(action, snapshot, state, memory, service), []
+                return await change_network(action, snapshot, state, memory, service, may_write), []
             case ChangeApex():
-                return await change_apex(action, replace(snapshot, now=self._clock.now()), state, memory, service)
+                current = replace(snapshot, now=self._clock.now())
+                return await change_apex(action, current, state, memory, service, may_write)
             case ChangeActiveRecord():
-                await change_active_record(action, snapshot, memory, service)
+                if await may_write():
+                    await change_active_record(action, snapshot, memory, service)
                 return state, []
             case SubmitChanges():
                 return await self._submit(action, snapshot, state, memory, service)
             case DeleteProviderZone():
-                return await delete_zone(action, snapshot, state, memory, service)
+                return await delete_zone(action, snapshot, state, memory, service, may_write)
 
     async def _release(self, snapshot: ZoneSnapshot) -> None:
         """Store the history, then remove our finalizers. Once the ledger is gone, lost entries cannot be noticed."""

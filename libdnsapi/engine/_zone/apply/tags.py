@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from libdnsapi.api.names import RESERVED_TAG_KEYS
+from libdnsapi.engine._zone.apply.active_record import RoleCheck
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import ChangeTags, Notice
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
@@ -17,14 +18,20 @@ _KEYS_SHOWN = 5
 
 
 async def change_tags(
-    action: ChangeTags, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+    action: ChangeTags,
+    snapshot: ZoneSnapshot,
+    state: UnitState,
+    memory: ZoneMemory,
+    service: Service,
+    may_write: RoleCheck,
 ) -> tuple[UnitState, list[Notice]]:
     """Change the zone's tags. Return the state afterwards, and the Events to emit."""
     try:
         if memory.backoffs.tagging.failures:  # the failed call may have made the zone a shared one
             memory.content.tags_read(await service.tags(action.zone_id))
         if not (memory.backoffs.tagging.failures and memory.content.is_shared):
-            await _write(action, memory, service)
+            if not await _write(action, memory, service, may_write):
+                return state, []
             state = state.model_copy(update={"tag_keys": action.tag_keys})
     except ServiceError as error:
         return state, _failed(error, snapshot, memory)
@@ -32,17 +39,22 @@ async def change_tags(
     return state, []
 
 
-async def _write(action: ChangeTags, memory: ZoneMemory, service: Service) -> None:
-    """Write all tags together, or else in parts."""
+async def _write(action: ChangeTags, memory: ZoneMemory, service: Service, may_write: RoleCheck) -> bool:
+    """Write all tags together, or else in parts. Return False if the role is in doubt."""
     parts = _parts(action)
-    if len(parts) > 1 and await _send(action, memory, service) is None:
-        return
-    errors = [(part, error) for part in parts if (error := await _send(part, memory, service))]
-    refused = {key: error for part, error in errors for key in (*part.remove, *part.add)}
+    if len(parts) > 1 and await may_write() and await _send(action, memory, service) is None:
+        return True
+    refused: dict[str, ServiceError] = {}
+    for part in parts:
+        if not await may_write():
+            return False
+        if error := await _send(part, memory, service):
+            refused |= dict.fromkeys((*part.remove, *part.add), error)
     if refused:
         first, keys = next(iter(refused.values())), ", ".join(f'"{key}"' for key in [*refused][:_KEYS_SHOWN])
         more = f" and {len(refused) - _KEYS_SHOWN} more" if len(refused) > _KEYS_SHOWN else ""
         raise replace(first, message=f"{first.message} (refused tags: {keys}{more})")
+    return True
 
 
 def _parts(action: ChangeTags) -> list[ChangeTags]:

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from libdnsapi.api.dns._child_report import server_names
+from libdnsapi.engine._zone.apply.active_record import RoleCheck
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import (
     ChangeApex,
@@ -32,13 +33,18 @@ async def is_shared_now(zone_id: str, snapshot: ZoneSnapshot, memory: ZoneMemory
 
 
 async def change_network(
-    change: ChangeNetwork, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+    change: ChangeNetwork,
+    snapshot: ZoneSnapshot,
+    state: UnitState,
+    memory: ZoneMemory,
+    service: Service,
+    may_write: RoleCheck,
 ) -> UnitState:
     """Change one network of a private zone. Return the unit's new state; a failure is stored in `memory`."""
     network = change.network
     removes = change.action in (NetworkAction.DISASSOCIATE, NetworkAction.REVOKE)
     try:
-        if removes and await is_shared_now(change.zone_id, snapshot, memory, service):
+        if (removes and await is_shared_now(change.zone_id, snapshot, memory, service)) or not await may_write():
             return state
         await service.change_network(change.zone_id, change.action, network)
     except ServiceError as error:
@@ -64,14 +70,19 @@ def _note_association(memory: ZoneMemory, network: Network, *, exists: bool) -> 
 
 
 async def change_apex(
-    change: ChangeApex, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+    change: ChangeApex,
+    snapshot: ZoneSnapshot,
+    state: UnitState,
+    memory: ZoneMemory,
+    service: Service,
+    may_write: RoleCheck,
 ) -> tuple[UnitState, list[Notice]]:
     """Change the apex NS. After a refusal, its new servers are not ours: somebody may now add them by hand."""
     earlier = tuple(server for server in state.added_servers if server in snapshot.state.added_servers)
     unsent, name = state.model_copy(update={"added_servers": earlier}), change.before.key.name
     beside = tuple(each for each in (memory.content.records or {}).get(name, ()) if each.key != change.before.key)
     try:
-        if await is_shared_now(change.zone_id, snapshot, memory, service):
+        if await is_shared_now(change.zone_id, snapshot, memory, service) or not await may_write():
             return unsent, []
         change_id = await service.submit(change.zone_id, [NameChange(name, (change.before,), (change.after,), beside)])
     except ServiceError as error:
@@ -120,11 +131,16 @@ def _without_reservation(state: UnitState, error: ServiceError) -> UnitState:
 
 
 async def delete_zone(
-    action: DeleteProviderZone, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+    action: DeleteProviderZone,
+    snapshot: ZoneSnapshot,
+    state: UnitState,
+    memory: ZoneMemory,
+    service: Service,
+    may_write: RoleCheck,
 ) -> tuple[UnitState, list[Notice]]:
     """Delete the zone, unless it is shared. Return the state afterwards, and the Events to emit."""
     try:
-        if await is_shared_now(action.zone_id, snapshot, memory, service):
+        if await is_shared_now(action.zone_id, snapshot, memory, service) or not await may_write():
             return state, []
         change_id = await service.delete_zone(action.zone_id)
     except ServiceError as error:

@@ -134,7 +134,7 @@ def _towards_end(snapshot: ZoneSnapshot, observation: Observation, acceptance: A
             message = f"Deletion waits until it is known whether a {snapshot.dialect.words.zone} was created."
             return _waiting(snapshot, observation, acceptance, work, message)
         case Managed(zone=zone):
-            first = plan_role(snapshot, observation, acceptance, work, ends=True)
+            first = plan_role(snapshot, observation, acceptance, work, ends=not _deletes_records(snapshot, observation))
             return first or _clean_zone(snapshot, observation, acceptance, work, zone)
         case Refused() as refused if snapshot.state.zone_id and (not refused.vanished or _awaits_deletions(snapshot)):
             return _beyond_reach(snapshot, observation, acceptance, work, refused)
@@ -182,6 +182,11 @@ def _beyond_reach(
     )
     programmed = zone_unprogrammed(snapshot, refused.verdict.reason, message)
     return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
+
+
+def _deletes_records(snapshot: ZoneSnapshot, observation: Observation) -> bool:
+    deletes = deletes_zones(snapshot, observation.zone)
+    return any(deletes or snapshot.items[key].leaving for key in _ours(snapshot))
 
 
 def _clean_zone(

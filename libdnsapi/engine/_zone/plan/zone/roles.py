@@ -29,7 +29,7 @@ Found = tuple[RecordSet, ...]
 def plan_role(
     snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, *, ends: bool = False
 ) -> Plan | None:
-    """Return the plan of a round that must settle the role first, or None. `ends`: the ledger is cleaned up."""
+    """Return the plan of a round that must settle the role first, or None. `ends`: no other record is written again."""
     if not snapshot.active_record_name:
         work.state = work.state.model_copy(update={"role": None}) if work.state.role else work.state
         return None
