@@ -88,7 +88,7 @@ def run(pair: Pair, count: int, runs: int) -> None:
         settle(active, PROGRAMMED, count)
 
         started = time.monotonic()
-        _, command = passive.preview_activation()
+        command = passive.preview_activation()
         listing = round(time.monotonic() - started, 2)
         switch = measure(partial(passive.shell.run, command), emulator, hosts, addresses[passive])
         ratio = round(switch / failover, 2)

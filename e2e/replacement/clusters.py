@@ -69,12 +69,12 @@ class Cluster:
                 frozen.callback(os.kill, daemon.pid, signal.SIGCONT)
             yield
 
-    def preview_activation(self, *arguments: str) -> tuple[str, str]:
-        """Return what the dry run of `activate` prints, and the command in it that confirms the list."""
+    def preview_activation(self, *arguments: str) -> str:
+        """Return the command that the dry run of `activate` prints."""
         printed = self.shell.run(" ".join(["kubectl dns activate", *arguments, "--context", self.name, "--dry-run"]))
         commands = re.findall(r"kubectl dns activate .*--confirm.*", printed)
         assert commands, printed
-        return printed, commands[-1]
+        return str(commands[-1])
 
 
 class Pair(NamedTuple):

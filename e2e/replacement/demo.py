@@ -42,7 +42,7 @@ def run(site: Site, internet: Internet, *, keep: bool) -> None:
         _show(site, questions, blue)
 
         for heading, cluster in (("3. Switch to green.", green), ("4. Switch back to blue.", blue)):
-            print(f"\n{heading}\n   $ kubectl dns activate --namespace {site.name} --context {cluster.name} --dry-run")
+            print(f"\n{heading} The code is from `kubectl dns activate --dry-run`.")
             print(indent(site.switch(cluster), "   "))
             _show(site, questions, cluster)
 

@@ -7,6 +7,7 @@ from e2e.kube import Document
 from e2e.replacement.accounts import Account
 from e2e.replacement.answers import Question
 from e2e.suite import manifests, sources
+from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION
 
 GROUP = {"group": "prod"}
 PIPELINE: Document = {
@@ -39,6 +40,7 @@ class Domain:
         """Return the protected Zone."""
         zone_class = self.account.platform[-1]
         zone = manifests.zone(self.namespace, self.name, self.name, shared=True)
+        zone["metadata"]["annotations"] = {LIST_UNMANAGED_ANNOTATION: "true"}
         zone = with_spec(zone, provider=zone_class["spec"]["provider"], zoneClassRef=zone_class["metadata"])
         return with_spec(zone, protection={}, activePassive=GROUP)
 

@@ -58,17 +58,17 @@ class Site:
     def publish(self) -> None:
         """Let blue publish everything, and then give its Zones the field."""
         blue = self.pair.blue
-        self._apply(blue, activePassive=None)
+        self._apply(blue, PROGRAMMED, activePassive=None)
         self.await_records(blue, PROGRAMMED)
         blue.kube.apply_all(domain.build_zone() for domain in self.domains)
         self.await_role(blue, blue)
 
     def join(self) -> None:
         """Apply the same manifests in green."""
-        self._apply(self.pair.green)
+        self._apply(self.pair.green, PASSIVE)
         self.await_role(self.pair.green, self.pair.blue)
 
-    def _apply(self, cluster: Cluster, **zone_fields: object) -> None:
+    def _apply(self, cluster: Cluster, wanted: str, **zone_fields: object) -> None:
         kube = cluster.kube
         cluster.add(SOURCES)
         kube.apply_all([manifests.namespace(self.name), manifests.namespace(self.team, manifests.TEAM_LABEL), PIPELINE])
@@ -77,6 +77,7 @@ class Site:
         self._await_zones(cluster, lambda zone: verdict(zone, "Programmed") == PROGRAMMED)
         kube.apply_all(parent.build_mx() for parent in self.parents)
         kube.apply_all(parent.build_delegation(child) for parent, child in self.children)
+        self.await_records(cluster, wanted)  # before the delegation, the sources would publish in the parent too
         self.expose(cluster, "www", ADDRESSES[cluster.name])
 
     def expose(self, cluster: Cluster, host: str, *targets: str) -> None:
@@ -91,12 +92,12 @@ class Site:
         )
 
     def switch(self, cluster: Cluster, *options: str) -> str:
-        """Activate a cluster as a script would. Return the list, the confirming command, and its output."""
-        listed, command = cluster.preview_activation("--namespace", self.name, *options)
+        """Activate a cluster as a script would. Return the confirming command and its output."""
+        command = cluster.preview_activation("--namespace", self.name, *options)
         printed = cluster.shell.run(command)
         self.await_role(cluster, cluster)
         await_answers(dict.fromkeys(self.hosts, ADDRESSES[cluster.name]))
-        return f"{listed}$ {command}\n{printed}"
+        return f"$ {command}\n{printed}"
 
     def compare(self, cluster: Cluster) -> None:
         """Ask for the comparisons that would otherwise come within ten minutes, and wait for them."""

@@ -172,7 +172,7 @@ def test_an_activation_goes_on_after_a_crash(pair: Pair, step: str, call: int, k
     blue, green = pair
     site, emulator = open_site(step, pair, ["route53"]), green.stack.emulator
     (domain,), start = site.domains, emulator.journal()[-1].sequence
-    _, command = green.preview_activation(f"{site.name}/{domain.name}")
+    command = green.preview_activation(f"{site.name}/{domain.name}")
     emulator.arm(Fault(action="ChangeResourceRecordSets", kind=kind, nth=call))
 
     with expect_turns(site, blue, green), ThreadPoolExecutor(1) as beside:
