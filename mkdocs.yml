@@ -60,6 +60,7 @@ nav:
       - Install: how-to/install.md
       - Monitor: how-to/monitor.md
       - Back up and restore: how-to/restore.md
+      - Replace a cluster: how-to/replace-a-cluster.md
       - Argo CD and Flux: how-to/gitops.md
       - Upgrade: how-to/upgrade.md
       - Roll back: how-to/rollback.md
