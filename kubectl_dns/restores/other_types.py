@@ -1,6 +1,6 @@
 """Decides which records of other types a confirmation may remove. The engine does not know a Zone's policy."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import cache, partial
 
 from kubectl_dns.client.cluster import Cluster
@@ -16,13 +16,13 @@ def sort_other_types(
 ) -> tuple[set[ZoneKey], dict[ZoneKey, list[str]]]:
     """Return the RecordSets that may remove their other types, and for each Zone the lines about those that stay."""
     replacing, staying = set[ZoneKey](), dict[ZoneKey, list[str]]()
-    read_labels = cache(partial(_read_labels, cluster))
+    read_namespace = cache(partial(cluster.get, "namespaces", group="v1"))
     for ledger, item, offer in find_offers(found):
         if not (others := offer.get("otherTypes")):
             continue
         owner, why = ledgers.owner(item), "" if replaces else "To remove it, add --replace-other-types."
         if owner[0] != ledger.key[0]:
-            why = _check_grant(zones[ledger.key], item, others, read_labels(owner[0])) or why
+            why = _check_grant(zones[ledger.key], item, others, read_namespace) or why
         if why:
             name, values = claims.record(ledger.as_claim(item), ledger.domains).name, (one["found"] for one in others)
             staying.setdefault(ledger.key, []).append(f"{name}  {', '.join(values)}  {'/'.join(owner)}: {why}")
@@ -31,24 +31,17 @@ def sort_other_types(
     return replacing, staying
 
 
-def _read_labels(cluster: Cluster, namespace: str) -> Mapping[str, str] | RequestError:
-    try:
-        return cluster.get("namespaces", namespace, group="v1")["metadata"].get("labels") or {}
-    except RequestError as error:
-        return error
-
-
-def _check_grant(
-    zone: Document, item: Document, others: Sequence[Document], labels: Mapping[str, str] | RequestError
-) -> str:
+def _check_grant(zone: Document, item: Document, others: Sequence[Document], read: Callable[[str], Document]) -> str:
     """Return why the item's namespace may not remove these records, or ""."""
     from libdnsapi.api.dns.bodies import RecordType  # noqa: PLC0415 — commands start without pydantic
     from libdnsapi.api.dns.zone import ZoneSpec  # noqa: PLC0415 — the same
     from libdnsapi.dns.policy import policy_refusal  # noqa: PLC0415 — the same
 
     namespace, rules = ledgers.owner(item)[0], ZoneSpec.model_validate(zone["spec"]).allowed_record_sets or ()
-    if isinstance(labels, RequestError):
-        return f"The Zone's policy cannot be checked without the labels of the namespace {namespace}: {labels}"
+    try:
+        labels = read(namespace)["metadata"].get("labels") or {}
+    except RequestError as error:
+        return f"The Zone's policy cannot be checked without the labels of the namespace {namespace}: {error}"
     for other in others:
         if policy_refusal(rules, labels, item["name"], RecordType(other["type"]), namespace):
             return f"The Zone's spec.allowedRecordSets does not grant {namespace} the type {other['type']} here."

@@ -12,6 +12,7 @@ from libdnsapi.api.meta import WireModel
 
 MOST_OWNERS, OWNER_LENGTH = 4, 64
 TOKEN_DIGITS = 20
+_Owner = Annotated[str, Field(max_length=OWNER_LENGTH)]
 
 
 class OtherType(WireModel):
@@ -23,9 +24,7 @@ class OtherType(WireModel):
     """Its record type."""
     found: str = Field(max_length=1024)
     """What the provider has, for people."""
-    marker_owners: tuple[Annotated[str, Field(max_length=OWNER_LENGTH)], ...] | None = Field(
-        default=None, max_length=MOST_OWNERS
-    )
+    marker_owners: tuple[_Owner, ...] | None = Field(default=None, max_length=MOST_OWNERS)
     """The owner ids in ExternalDNS's markers for it."""
 
 
@@ -38,9 +37,7 @@ class Adoptable(WireModel):
     """What the provider has, for people. Empty if there are only otherTypes; the token then confirms nothing."""
     wanted: str | None = Field(default=None, max_length=1024)
     """What would replace it, for people. Absent if both are equal."""
-    marker_owners: tuple[Annotated[str, Field(max_length=OWNER_LENGTH)], ...] | None = Field(
-        default=None, max_length=MOST_OWNERS
-    )
+    marker_owners: tuple[_Owner, ...] | None = Field(default=None, max_length=MOST_OWNERS)
     """The owner ids in ExternalDNS's markers for this name, except the one that the RecordSet takes over from."""
     other_types: tuple[OtherType, ...] | None = None
     """The record sets of other types that can be removed in the same change."""

@@ -154,6 +154,7 @@ def says_nothing_new(item: Item, result: RecordOutcome) -> bool:
     Always False for an item in two ledger objects, because one of them may lack it.
     """
     facts = item.facts
+    pruned = result.adoptable and result.adoptable.model_copy(update={"other_types": None})
     return (
         len(item.places) == 1
         and facts.accepted is not None
@@ -161,17 +162,12 @@ def says_nothing_new(item: Item, result: RecordOutcome) -> bool:
         and (result.programmed is None or (facts.programmed is not None and facts.programmed.says(result.programmed)))
         and is_same_mark(facts.mark, result.mark)
         and facts.rejected == result.rejected
-        and _has_offer(facts.adoptable, result.adoptable)
+        and facts.adoptable in (None, pruned, result.adoptable)  # an older CRD drops fields, which must cause no loop
         and result.data in (None, facts.data)
         and result.warnings in (None, facts.warnings)
         and facts.deletion_completed == result.deletion_completed
         and facts.observed_generation == item.generation
     )
-
-
-def _has_offer(stored: Adoptable | None, new: Adoptable | None) -> bool:
-    """Return True if only fields are missing. An older CRD drops them, which must cause no loop."""
-    return stored in (None, new) or (new is not None and stored == new.model_copy(update={"other_types": None}))
 
 
 def is_same_mark(one: Mark | None, other: Mark | None) -> bool:

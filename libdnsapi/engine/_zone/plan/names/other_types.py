@@ -77,8 +77,7 @@ def offer_other_types(items: Iterable[Item], results: dict[ObjectKey, RecordOutc
     for item in items:
         if (result := results.get(item.key)) and (said := result.programmed):
             state, base = context.state_of(item), result.adoptable
-            others = find_other_types(state, context)
-            if not (others or (base and base.other_types)):
+            if not ((others := find_other_types(state, context)) or (base and base.other_types)):
                 continue
             base = base.model_copy(update={"other_types": None}) if base and base.found else None
             is_kept_out = _is_blocked(state, others) and not rejected(state, context.now)
@@ -92,8 +91,7 @@ def offer_other_types(items: Iterable[Item], results: dict[ObjectKey, RecordOutc
 
 def has_open_offer(state: RecordState, context: ZoneContext) -> bool:
     """Return True if the other types in an item's status have changed, or their removal is confirmed."""
-    offered = state.item.facts.adoptable and state.item.facts.adoptable.other_types
-    if not offered:
+    if not (offered := state.item.facts.adoptable and state.item.facts.adoptable.other_types):
         return False
     return offered != tuple(find_other_types(state, context).values()) or bool(find_confirmed(state, context))
 
@@ -106,23 +104,19 @@ def find_confirmed(state: RecordState, context: ZoneContext) -> list[RecordSet]:
     is_early = not (state.dialect.traits.atomic or state.is_as_desired)
     confirmed = []
     for other, offer in find_other_types(state, context).items():
-        is_read = context.doubtful.isdisjoint(
-            possible_markers(state.item, other, context.adoption.markers, state.dialect)
-        )
+        places = possible_markers(state.item, other, context.adoption.markers, state.dialect)
+        is_read = context.doubtful.isdisjoint(places)
         if offer.token in context.adoption.confirmed and is_read and (not is_early or _is_blocked(state, [other])):
             confirmed.append(other)
     return [] if rejected(state, context.now) or repeated(state, context.now) else confirmed
 
 
-def bind_removals(
-    state: RecordState, going: Sequence[RecordSet], states: Sequence[RecordState], draft: NameDraft
-) -> bool:
+def bind_removals(state: RecordState, going: list[RecordSet], states: Sequence[RecordState], draft: NameDraft) -> bool:
     """Make the removals in a draft part of an item's change. Return False if the name would lose an answer."""
     item, result = state.item, draft.outcomes.get(state.key)
-    heirs = (each for each in states if each.item.allowed and not each.leaves and _is_blocked(each, going))
-    if any(each.key not in draft.creates for each in heirs) or any(each.item.is_unconfirmed for each in states):
-        return False
-    if any(each.undoes is not None for each in draft.affected.values()):
+    heirs = {each.key for each in states if each.item.allowed and not each.leaves and _is_blocked(each, going)}
+    puts_back = any(each.undoes is not None for each in draft.affected.values())
+    if puts_back or not heirs.issubset(draft.creates) or any(each.item.is_unconfirmed for each in states):
         return False
     if item.key not in draft.creates:
         # Other changes go first: the guard may hold them, and would then hold this one too.

@@ -110,9 +110,7 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
 
 def _drifted(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[Item]:
     """Return the items that are written again although they were programmed and nobody edited their RecordSets."""
-    written = (
-        snapshot.items[each.key] for group in groups for each in group.affected if each.digest and not each.removes
-    )
+    written = (snapshot.items[one.key] for group in groups for one in group.affected if one.digest and not one.removes)
     return [
         item for item in written if outcomes.claims_programmed(item) and not outcomes.may_follow_child(item, snapshot)
     ]
