@@ -111,6 +111,7 @@ class Simulation(Cluster):
         stage.wait(
             max(0, *(each.works_again_at - stage.zone.now for each in networks)) + (1 + len(networks)) * COMPARISON
         )
+        self._await_end_of_warnings()
         self._end_waits()
         self._check_end()
         rests_since, stale = stage.zone.now, self._stale_objects()
@@ -123,6 +124,12 @@ class Simulation(Cluster):
                     "It ends", f"something was written at {judge.last_write:.2f} s, long after the last change"
                 )
         self._delete_everything()
+
+    def _await_end_of_warnings(self) -> None:
+        """The warning about repeated drift ends with a write, an hour after the last repair."""
+        for api in (cluster.world.api for cluster in self.clusters):
+            if any("RepeatedDrift" in str(api.read(RECORD_SETS, key).get("status")) for key in api.keys(RECORD_SETS)):
+                self.time.wait(3600)
 
     def _stale_objects(self) -> set[str]:
         """A cache that stays wrong does harm only after further steps, which few stories have."""

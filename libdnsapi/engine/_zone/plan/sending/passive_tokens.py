@@ -26,12 +26,10 @@ def list_names_above_tokens(snapshot: ZoneSnapshot) -> set[str]:
 
 def hold_tokens(groups: list[ChangeGroup], snapshot: ZoneSnapshot, seen: Observation, work: ZoneWork) -> set[str]:
     """Set the status of the tokens that must wait, and return their names."""
-    role, held = snapshot.role, set[str]()
-    if role is None or wildcards_cover_empty_names(snapshot.unit.spec.provider.name):
-        return held
+    role, provider, held = snapshot.role, snapshot.unit.spec.provider.name, set[str]()
     # After a switch, the new cluster needs time to take the wildcard over and to copy it.
-    until = None if snapshot.is_passive else role.since + timedelta(minutes=5)
-    if until is not None and (role.turn <= 1 or until <= snapshot.now):
+    until = role.since + timedelta(minutes=5) if role and role.turn > 1 else snapshot.now
+    if not (snapshot.is_passive or until > snapshot.now) or wildcards_cover_empty_names(provider):
         return held
     created = {group.name for group in groups if not group.before and len(group.affected) == 1}
     is_read = seen.doubtful.isdisjoint(list_names_above_tokens(snapshot))
@@ -41,7 +39,7 @@ def hold_tokens(groups: list[ChangeGroup], snapshot: ZoneSnapshot, seen: Observa
         if ends or not is_read:
             about = f"{wildcard} from answering for {host_of(item.name)}"
             work.items[item.key] = outcomes.waiting(item, WaitCause.WILDCARD if ends else WaitCause.READ, about)
-            work.wake_at = earliest(work.wake_at, until)
+            work.wake_at = earliest(work.wake_at, None if snapshot.is_passive else until)
             held.add(item.name)
     return held
 
