@@ -19,7 +19,8 @@
   function: engine.memory.active_record:ActiveRecordMemory.note_read
   old: else READ_INTERVAL
   new: else 10 * READ_INTERVAL
-  provider: activations
+  provider: route53
+  story: test_an_earlier_list_takes_nothing_over_in_a_later_turn
 - rule: "Roles: a passive item loses its mark"
   function: engine.plan.names.passive:_as_newcomer
   old: ItemFacts()
@@ -29,7 +30,8 @@
   function: engine.model.roles:StoredRole.activation_token.fget
   old: ", self.turn, self.changes, self.since.isoformat()"
   new: ""
-  provider: switches
+  provider: route53
+  story: test_an_earlier_list_takes_nothing_over_in_a_later_turn
 - rule: "Roles: a record that comes back revives no token"
   function: engine.model.roles:StoredRole.activation_token.fget
   old: self.changes
