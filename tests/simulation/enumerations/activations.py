@@ -36,8 +36,8 @@ def stories() -> Iterator[Story]:
 
 
 def set_up(series: int, *, protected: bool) -> Iterator[Step]:
-    """Faults begin after `time.wait`, so the first wait has another name."""
-    yield from (step("roles.join"), CREATION, step("world.wait", 60))
+    """Faults begin after `time.wait`, so the first waits have another name."""
+    yield from (CREATION, step("world.wait", 60), step("roles.join"), step("world.wait", 5))
     if protected:
         yield step("green.owner.protect")
     yield from (
