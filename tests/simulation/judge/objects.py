@@ -356,7 +356,9 @@ class Objects:
         """Return True if the Zone's owner has confirmed a description with the values of both sides."""
 
         def shows(text: str, content: Content) -> bool:
-            return all(value in text for _, value in content)
+            """Options are described in words, and a long text is cut."""
+            are_shown = (all(part in text for part in re.split(r" \w+=", value)) for _, value in content)
+            return any(are_shown) if "…" in text else all(are_shown)
 
         tokens = _annotation(self.zone, "confirm-adoptions").split(",") if self.zone and claim.offers else ()
         offers = (offer for token, offer in claim.offers.items() if token in tokens and token not in self.spent_tokens)

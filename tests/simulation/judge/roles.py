@@ -77,6 +77,8 @@ class RoleJudge:
         match old.get("role"), self.stored.get("role"):
             case "Passive", "Active":
                 self.activated_at, self.activated_with = self.objects.now, self.confirmed
+            case "Active", "Active" if old.get("turn") != self.stored.get("turn"):  # it has mended the record
+                self.activated_at, self.activated_with = self.objects.now, set()
             case "Active", "Passive":
                 self.objects.spent_tokens |= self.confirmed
         self.objects.has_unclear_role = bool(self.stored.get("isUnclear"))
