@@ -34,8 +34,8 @@ def zone_of(grant: "Document") -> tuple[str, str]:
 
 def as_zone(grant: "Document") -> "Document":
     """Return what a grant tells of its Zone's domain, name servers and role, in the form of that Zone."""
-    spec = {name: grant[name] for name in ("domainName", "provider", "follows") if name in grant}
-    status = {name: grant[name] for name in ("nameServers", "visibility") if name in grant}
+    spec: Document = {name: grant[name] for name in ("domainName", "provider", "follows") if name in grant}
+    status: Document = {name: grant[name] for name in ("nameServers", "visibility") if name in grant}
     if "passive" in grant:
         spec["activePassive"], status["activePassive"] = grant["passive"], {"role": Role.PASSIVE}
     return {"metadata": grant["zoneRef"], "spec": spec, "status": status}

@@ -169,6 +169,16 @@ async def test_without_the_field_a_passive_cluster_owns_nothing_but_creates_name
     assert (await site.active(), await site.values("www")) == ("turn=2 name=green", [GREEN])
 
 
+async def test_a_cluster_that_missed_the_switch_is_passive_although_the_other_has_lost_the_field() -> None:
+    site = Site()
+    blue, green = await site.add_both()
+    await green.activate()
+    await green.edit_zone(activePassive=None)
+    await green.work()
+    await blue.publish(MAIL, a("www", EDITED, generation=2))
+    assert (green.status, blue.status.role, await site.values("www")) == (None, "Passive", [GREEN])
+
+
 async def test_a_deleting_class_deletes_the_zone_with_the_active_cluster() -> None:
     site = Site(zoneDeletionPolicy="Delete")
     for cluster in await site.add_both():

@@ -61,9 +61,9 @@ def _decide(
     if (role.role, role.turn) != (old.role, old.turn):
         role = role.model_copy(update={"since": snapshot.now})
     if (spec := snapshot.unit.spec.zone.active_passive) is None or spec.group != role.group:
-        if spec is None and found and role.effective is Role.ACTIVE:
+        # After a switch the record stays, or a cluster that has missed the switch would write it again.
+        if spec is None and found and role.effective is Role.ACTIVE and role.turn == 1:
             return role, ()
-        # The record of a former group stays, or a cluster that has missed a switch would write it again.
         after = None if spec is None else role.model_copy(update={"group": ""})
         return after if role.role is old.role and _has_let_go(snapshot) else role, found
     if not found and role.role is not Role.PASSIVE:
