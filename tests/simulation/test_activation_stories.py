@@ -110,6 +110,19 @@ def test_a_confirmation_stays_void_when_a_deleted_record_comes_back() -> None:
         assert [cluster.roles.status["role"] for cluster in s.clusters] == ["Active", "Passive"]
 
 
+def test_a_switch_holds_if_the_record_is_deleted_before_the_old_cluster_has_read_it() -> None:
+    with Simulation("route53", clusters=2) as s:
+        set_up_pair(s)
+        s.machine.kill("engine", down_for=45)
+        s.green.roles.activate()
+        s.time.wait(35)
+        switched = answers(s)
+        s.roles.delete_record()
+        s.time.wait(180)
+        assert [cluster.roles.status["role"] for cluster in s.clusters] == ["Passive", "Active"]
+        assert answers(s) == switched
+
+
 def test_a_deleted_ledger_writes_a_missing_record_again_before_it_deletes_others() -> None:
     with Simulation("route53", deletes_zones=True) as s:
         s.roles.join()

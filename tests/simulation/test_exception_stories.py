@@ -10,7 +10,6 @@ from tests.simulation.dnssec.simulation import HOUR, DnssecSimulation
 from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_activation_stories import set_up_pair
 from tests.simulation.world.network import Accident, Request, Route
 
 WWW, BLUE, GREEN = "team-a/www-a", "team-a/www-a-blue", "team-a/www-a-green"
@@ -210,14 +209,3 @@ def test_a_record_does_not_wait_for_ever_for_another_team_whose_policy_engine_ha
         assert answers(s)
         s.time.wait(160)
         assert answers(s, "www", "CNAME")
-
-
-def test_a_switch_is_undone_if_the_record_is_deleted_before_the_old_cluster_has_read_it() -> None:
-    with needing(Excuse.OLD_TURN, "route53", clusters=2) as s:
-        set_up_pair(s)
-        s.machine.kill("engine", down_for=45)
-        s.green.roles.activate()
-        s.time.wait(35)
-        s.roles.delete_record()
-        s.time.wait(800)
-        assert [cluster.roles.status["role"] for cluster in s.clusters] == ["Active", "Passive"]

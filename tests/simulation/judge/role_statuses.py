@@ -1,13 +1,10 @@
 """Promises 6 and 7 for clusters that replace each other: roles, marks and comparisons follow the record."""
 
-import re
 from collections import Counter
 from collections.abc import Iterator
 from math import inf
 
-from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, condition
-from tests.simulation.judge.protection import LONGEST_LAG
 from tests.simulation.judge.roles import DAMAGED, PROMISE, RoleJudge
 from tests.simulation.judge.writes import Finding
 from tests.simulation.world.records import Key, at
@@ -47,7 +44,7 @@ class RoleStatusJudge:
             return
         active = self._roles.find_active(self._ownership.records)
         possible = {self._roles.ledger: ["Active"], DAMAGED: ["Unknown"], "": ["Passive", "Unknown"]}
-        if (role := self._status.get("role")) not in possible.get(active, ["Passive"]) and not self._may_doubt():
+        if (role := self._status.get("role")) not in possible.get(active, ["Passive"]):
             yield TRUE, f"the role is {role}, and the record does not say so"
         if role == "Passive":
             if self._status.get("active", "") != active:
@@ -76,13 +73,6 @@ class RoleStatusJudge:
         reads = sum(time > since for time in self._roles.single_reads)
         if self._changed_at < since and reads > COMPARISON / MINUTE + 3:
             yield "It ends", f"the record was read {reads} times at rest"
-
-    def _may_doubt(self) -> bool:
-        """Return True if a new active cluster stands still, because the record has gone back to an earlier turn."""
-        roles, found = self._roles, re.search(r"turn=(\d+)", str(at(self._ownership.records, self._roles.key)))
-        is_older = found and int(found[1]) < roles.stored.get("turn", 0)
-        is_new = self._objects.now < roles.activated_at + LONGEST_LAG + MINUTE + REACTION
-        return Excuse.OLD_TURN.covers(is_older and is_new and self._status.get("role") == "Unknown")
 
     def _is_calm(self, seconds: float) -> bool:
         objects, (set_at, field) = self._objects, self._roles.fields[-1]

@@ -7,7 +7,6 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
-from libdnsapi.api._roles import Role
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.memory.attempts import Attempts
 from libdnsapi.engine._zone.memory.backoffs import Backoffs
@@ -65,7 +64,7 @@ class ZoneMemory:
         if role != (old := self.ledger_cache.role):
             self.ledger_cache.note_role(role)
             self.content.attention.forget()
-            if old is not None and role is not None and role.role is Role.PASSIVE and role.since != old.since:
+            if old is not None and role is not None and role.suspects_writes(old):
                 self.comparison.make_due()
 
     def state_stored(self, state: UnitState, items: Container[ObjectKey]) -> None:

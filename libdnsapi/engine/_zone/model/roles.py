@@ -53,6 +53,8 @@ class StoredRole(WireModel):
     """The highest turn that was read."""
     active: str = ""
     """The active cluster, for people."""
+    predecessor: str = ""
+    """The last other ledger that the record named."""
     changes: int = 0
     """How often `active` has changed. So an old token stays void when a deleted record comes back."""
     since: datetime
@@ -64,6 +66,10 @@ class StoredRole(WireModel):
     def effective(self) -> Role:
         """The role that the status shows."""
         return Role.UNKNOWN if self.is_unclear else self.role
+
+    def suspects_writes(self, old: "StoredRole") -> bool:
+        """Return True if another cluster may have changed many records since the role was `old`."""
+        return (self.role is Role.PASSIVE and self.since != old.since) or (old.is_unclear and not self.is_unclear)
 
     @property
     def activation_token(self) -> str:

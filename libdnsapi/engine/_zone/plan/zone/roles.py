@@ -13,7 +13,7 @@ from libdnsapi.engine._zone.model.actions import ChangeActiveRecord, Notice, Pla
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.passive_items import is_per_cluster, may_own
-from libdnsapi.engine._zone.model.roles import ActiveLedger, StoredRole, hash_ledger
+from libdnsapi.engine._zone.model.roles import SECOND_COMPARISON, ActiveLedger, StoredRole, hash_ledger
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import ZoneWork, is_paused_by_owner, is_shared, pause_message, zone_notice
 from libdnsapi.engine._zone.plan.zone import unmanaged
@@ -74,7 +74,8 @@ def _decide(
     is_allowed = may_activate and (snapshot.allows_adoption or not is_shared(snapshot, observation.zone))
     if is_allowed and role.activation_token in snapshot.confirmed_adoptions and role.effective is not Role.ACTIVE:
         return role, _build_record(snapshot, role, role.turn + 1) if _has_let_go(snapshot) else found
-    return role, found
+    repairs = _is_outdated(found, role) and snapshot.now >= role.since + SECOND_COMPARISON
+    return role, _build_record(snapshot, role, role.turn) if repairs else found
 
 
 def _follow_spec(snapshot: ZoneSnapshot, found: Found) -> StoredRole:
@@ -100,18 +101,25 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
         stays = old.role is not Role.UNKNOWN or _may_create_record(snapshot, old)
         return old.model_copy(update={"role": old.role if stays else Role.PASSIVE, "active": "", "is_unclear": False})
     said = ActiveLedger.parse(found)
-    if said is None or snapshot.dialect.digest(found[0]) in old.distrusted:
+    if said is None or snapshot.dialect.digest(found[0]) in old.distrusted or _is_outdated(found, old):
         return old.model_copy(update={"is_unclear": True, "active": ""})
-    role, active = Role.ACTIVE, said.name or said.ledger
+    role, active, predecessor = Role.ACTIVE, said.name or said.ledger, old.predecessor
     if said.ledger != old.ledger:
-        may_lag = said.turn < old.turn and snapshot.now < old.since + snapshot.settings.read_lag
-        if may_lag and old.role is Role.ACTIVE:
-            return old.model_copy(update={"is_unclear": True, "active": ""})
-        role = Role.PASSIVE
+        role, predecessor = Role.PASSIVE, said.ledger
     elif old.role is Role.PASSIVE and (said.turn < old.turn or not _has_let_go(snapshot)):
         role, active = Role.PASSIVE, ""  # an old read, or an old copy of the zone, activates nobody
-    turn = max(old.turn, said.turn)
-    return old.model_copy(update={"role": role, "turn": turn, "active": active, "is_unclear": False})
+    news = {"role": role, "turn": max(old.turn, said.turn), "active": active, "predecessor": predecessor}
+    return old.model_copy(update={**news, "is_unclear": False})
+
+
+def _is_outdated(found: Found, role: StoredRole) -> bool:
+    """Return True if the record shows a turn that this ledger has ended.
+
+    The read lags, the zone was restored, or a cluster that has missed the switch has replaced a deleted record. A low
+    turn of any other ledger counts: a new cluster begins with 1 if it finds no record.
+    """
+    said = ActiveLedger.parse(found)
+    return role.role is Role.ACTIVE and said is not None and said.ledger == role.predecessor and said.turn < role.turn
 
 
 def _may_create_record(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
