@@ -11,6 +11,16 @@ from tests.simulation.story import Step, Story
 from tests.simulation.test_seeds import play
 
 FIRST = 3
+WORLD_WITH_WRITE = {
+    "activations": 2,
+    "disposables": 1,
+    "holds": 1,
+    "origins": 1,
+    "pipelines": 13,
+    "returns": 1,
+    "takeovers": 6,
+}
+"""After its set-up, the first world of these subjects writes nothing to the provider, so no write can fail there."""
 
 
 @pytest.mark.parametrize("subject", SUBJECTS)
@@ -29,7 +39,8 @@ def test_all_other_small_worlds_keep_the_promises(subject: str) -> None:
     "subject", [name if name == "contests" else pytest.param(name, marks=pytest.mark.repetition) for name in SUBJECTS]
 )
 def test_a_small_world_keeps_the_promises_with_a_fault_at_each_call(subject: str, fault: Step) -> None:
-    found = try_each_call(subject, 0, fault)
+    needs_write = "write" in fault.args or fault.action == "provider.lose_answer"
+    found = try_each_call(subject, WORLD_WITH_WRITE.get(subject, 0) if needs_write else 0, fault)
     assert found.failure is None, found.failure.report()
     assert found.counts["calls with a fault"] > 0
 
