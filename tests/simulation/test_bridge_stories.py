@@ -212,6 +212,25 @@ def test_a_record_that_a_stranger_has_just_deleted_is_put_back_too() -> None:
         assert answers(s, "www", "A") == ["192.0.1.1"]
 
 
+def test_an_ignored_write_is_ours_if_the_first_list_that_shows_it_comes_after_the_longest_lag() -> None:
+    with Simulation("bridge") as s:
+        s.tenants.create("team-b", "shop", "A")
+        s.bridge.ignore_writes(5)
+        s.time.wait(20)
+        s.provider.lag(120)  # hides the second try, which then counts as ignored too
+        s.time.wait(35)
+        s.owner.allow("mail")  # no third try, which would read the name
+        s.time.wait(60)
+        s.owner.ask_for_comparison()  # sees nothing, and puts off the next one
+        s.time.wait(560)
+        s.owner.allow("api")  # a plan without a read, more than ten minutes after the write
+        s.time.wait(900)
+        assert answers(s, "shop", "A")
+        s.tenants.delete("team-b/shop-a")
+        s.time.wait(60)
+        assert not answers(s, "shop", "A")
+
+
 def test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_another_try() -> None:
     with Simulation("bridge") as s:
         s.bridge.start_second_instance()

@@ -758,7 +758,7 @@
   new: if False
   provider: bridge
 - rule: An ignored change stays until a comparison
-  story: test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_another_try
+  story: test_an_ignored_write_is_ours_if_the_first_list_that_shows_it_comes_after_the_longest_lag
   function: engine.plan.evidence.phases:Progress._may_appear
   old: is_unread or
   new: ''
