@@ -20,7 +20,7 @@ WORLD_WITH_WRITE = {
     "returns": 1,
     "takeovers": 6,
 }
-"""After its set-up, the first world of these subjects writes nothing to the provider, so no write can fail there."""
+"""After its set-up, the first world of these subjects writes nothing to the provider, and may read nothing."""
 
 
 @pytest.mark.parametrize("subject", SUBJECTS)
@@ -39,8 +39,8 @@ def test_all_other_small_worlds_keep_the_promises(subject: str) -> None:
     "subject", [name if name == "contests" else pytest.param(name, marks=pytest.mark.repetition) for name in SUBJECTS]
 )
 def test_a_small_world_keeps_the_promises_with_a_fault_at_each_call(subject: str, fault: Step) -> None:
-    needs_write = "write" in fault.args or fault.action == "provider.lose_answer"
-    found = try_each_call(subject, WORLD_WITH_WRITE.get(subject, 0) if needs_write else 0, fault)
+    is_at_provider = {"core", "engine"}.isdisjoint(fault.args)
+    found = try_each_call(subject, WORLD_WITH_WRITE.get(subject, 0) if is_at_provider else 0, fault)
     assert found.failure is None, found.failure.report()
     assert found.counts["calls with a fault"] > 0
 
