@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from kubectl_dns.activation.warnings import warn_of_records
 from kubectl_dns.explain.view import View
-from kubectl_dns.objects import claims, ledgers
+from kubectl_dns.objects import claims, ledgers, roles
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores import other_types, questions, survey, takeovers
 from libdnsapi.api._lifecycle import ItemState, state_of
@@ -42,6 +42,8 @@ def plan_switch(whole: ledgers.Ledger, view: View, source_warnings: list[str], *
     active = role.get("active", "not known") if "token" in role else "this one"
     head = f"Zone {'/'.join(key)}: the active cluster is {active}. {len(offers)} to take over"
     lines = [head, *_describe_offers(offers), *(f"  {note}" for note in sorted(notes))]
+    if warning := roles.warn_of_other_group(role):
+        lines.append(f"  warning: {warning}")
     awaited = {ledgers.owner(item) for item, _ in ledger.pairs() if state_of(item) is ItemState.ACTIVE}
     return Switch(key, role.get("token", ""), awaited, offers, lines, bool(staying))
 

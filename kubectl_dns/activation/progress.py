@@ -65,7 +65,8 @@ def _advance_switch(
     if not sent and (left or role["role"] != Role.ACTIVE):
         return ExitCode.NO, "is not finished: somebody has withdrawn the confirmation."
     if role["role"] != Role.ACTIVE:
-        return ExitCode.TIMEOUT, f"waits to become active. {summarise(zone).message}"
+        said = summarise(zone)  # a conflict is what this command mends
+        return ExitCode.TIMEOUT, f"waits to become active. {'' if said.state is State.CONFLICT else said.message}"
     if left and set(sent.split(",")).isdisjoint(offer.tokens[-1] for offer in left):
         _confirm_part(cluster, switch, left)
     others = {owner: message for owner, (state, message) in results.items() if state is not State.LIVE}

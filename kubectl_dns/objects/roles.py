@@ -34,3 +34,13 @@ def explain_passive(zone: Document | None, name: str = "") -> str:
         return ""
     who = f"; cluster {active} publishes it" if (active := read_role(zone).get("active")) else ""
     return f"This cluster is passive for {zone_facts.title(zone)}{who}."
+
+
+def warn_of_other_group(status: Document) -> str:
+    """Return a warning if `status.activePassive` suggests a mistyped group, or ""."""
+    if "otherGroup" not in status:
+        return ""
+    return (
+        f"Only the group {status['otherGroup']} has a record in this zone. Check spec.activePassive.group: the active "
+        "clusters of two groups would overwrite each other's records."
+    )

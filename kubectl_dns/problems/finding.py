@@ -67,7 +67,9 @@ def _find_zone_problems(view: View, namespace: str) -> Iterator[Problem]:
         subject, domain = SourceName("Zone", *key), zone["spec"]["domainName"]
         if (role := roles.read_role(zone)) and role["role"] != Role.ACTIVE and "active" not in role:
             advice = f"No cluster is known to publish it. To use this one: {spell_dns('activate', '/'.join(key))}"
-            yield Problem(subject, domain, "", key, "NoActiveCluster", advice, ZONE_OWNER)
+            yield Problem(
+                subject, domain, "", key, "NoActiveCluster", roles.warn_of_other_group(role) or advice, ZONE_OWNER
+            )
         signing = zone_facts.signing(zone)
         fails = signing is not None and signing.state == SigningState.FAILING
         reason = (WarningReason.SIGNING_STALLED if fails else WarningReason.UNSIGNED_FOLLOWER).value

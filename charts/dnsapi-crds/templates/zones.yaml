@@ -962,6 +962,11 @@ spec:
                     type: integer
                     description: 'In a passive cluster: how many the provider lacks.'
                     format: int64
+                  otherGroup:
+                    maxLength: 48
+                    type: string
+                    description: Another group that has a record in the zone, while this group has none. The group
+                      may be mistyped.
                   token:
                     maxLength: 64
                     type: string

@@ -4,11 +4,14 @@ from pydantic import Field
 
 from libdnsapi.api.meta import WireModel
 
+MAX_GROUP = 48
+"""With its prefix, a group must fit into one label."""
+
 
 class ActivePassive(WireModel):
     """The clusters that replace each other. It is the same in all of them."""
 
-    group: str = Field(min_length=1, max_length=48, pattern=r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+    group: str = Field(min_length=1, max_length=MAX_GROUP, pattern=r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
     """A name for these clusters. The TXT record _dnsapi-active-GROUP says which of them is active."""
     own_names: str | None = Field(default=None, min_length=1, max_length=1024)
     """An RE2 expression for whole record names, relative to the zone. A passive cluster publishes these too."""
@@ -27,5 +30,7 @@ class ActivePassiveStatus(WireModel):
     """In a passive cluster: for how many the provider has something else."""
     missing: int | None = Field(default=None, ge=0)
     """In a passive cluster: how many the provider lacks."""
+    other_group: str | None = Field(default=None, max_length=MAX_GROUP)
+    """Another group that has a record in the zone, while this group has none. The group may be mistyped."""
     token: str | None = Field(default=None, max_length=64)
     """In the annotation confirm-adoptions, it makes this cluster active. It works once."""

@@ -197,6 +197,11 @@ def test_a_failure_withdraws_the_confirmation_and_a_wait_keeps_it(text: str, mon
     assert (ended.status, cluster.is_confirmed) == (status, status != 1)
 
 
+def test_the_list_ends_with_a_warning_of_a_mistyped_group(monkeypatch: pytest.MonkeyPatch) -> None:
+    Served(monkeypatch, *group(entry("www"), role={"role": "Passive", "token": "turn-1", "otherGroup": "live"}))
+    assert "Only the group live has a record" in called("activate", "--dry-run").out.splitlines()[-1]
+
+
 def test_an_unknown_role_is_mended(monkeypatch: pytest.MonkeyPatch) -> None:
     unclear, ledger = group(entry("www"), role={"role": "Unknown", "token": "turn-1"})
     Served(monkeypatch, changed(unclear, status__conditions=unprogrammed("ProviderConflict")), ledger)

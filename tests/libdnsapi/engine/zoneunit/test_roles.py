@@ -179,6 +179,21 @@ async def test_a_cluster_that_missed_the_switch_is_passive_although_the_other_ha
     assert (green.status, blue.status.role, await site.values("www")) == (None, "Passive", [GREEN])
 
 
+async def test_a_mistyped_group_is_pointed_out_and_can_be_corrected_after_an_activation() -> None:
+    site = Site()
+    blue, green = await site.add_both()
+    await green.edit_zone(activePassive={"group": "prdo"})
+    await green.work()
+    assert (green.status.active, green.status.other_group) == (None, "prod")
+    await green.activate()
+    await green.edit_zone(activePassive={"group": "prod"})
+    await green.work()
+    assert (green.status.role, green.status.active, green.status.other_group) == ("Passive", "blue", None)
+    await blue.compare()
+    await blue.work()
+    assert (green.marked(), await site.values("www")) == (set(), [BLUE])
+
+
 async def test_a_deleting_class_deletes_the_zone_with_the_active_cluster() -> None:
     site = Site(zoneDeletionPolicy="Delete")
     for cluster in await site.add_both():

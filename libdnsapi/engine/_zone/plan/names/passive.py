@@ -66,9 +66,12 @@ def _report(item: Item, draft: NameDraft, offer: Adoptable | None, context: Zone
     if decided is not None and (is_wrong or not item.allowed or item.name in context.doubtful):
         return decided
     obstacle = said.message if said is not None and said.reason in _OBSTACLES else ""
+    types = sorted({found.key.type for found in state.seen} - {item.type})
+    if obstacle and (excluding := [type_ for type_ in types if context.dialect.excludes(type_, item.type)]):
+        obstacle = f"this name has a record of type {excluding[0]}."  # the usual advice would delete a live record
     if state.is_as_desired:
         cause = WaitCause.PASSIVE_EQUAL
     else:
         cause = WaitCause.PASSIVE_DIFFERING if state.observed or obstacle else WaitCause.PASSIVE_MISSING
-    about = f"{who} An activation would not publish it: {obstacle}" if obstacle and offer is None else who
+    about = f"{who} An activation alone would not publish it: {obstacle}" if obstacle and offer is None else who
     return replace(outcomes.waiting(item, cause, about), adoptable=offer)

@@ -81,7 +81,7 @@ def assemble(
         private=_is_private(snapshot, work),
         shared=_is_shared(snapshot, observation, work),
         apex=apex_report(snapshot, work),
-        role=report_role(snapshot, news),
+        role=report_role(snapshot, observation, news),
     )
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     served = snapshot.unsteady(news, is_served)

@@ -3,17 +3,20 @@
 from collections import Counter
 from collections.abc import Iterable, Mapping
 
-from libdnsapi.api._roles import Role
+from libdnsapi.api._roles import ACTIVE_RECORD_PREFIX, Role, is_active_record
 from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._active_passive import ActivePassiveStatus
+from libdnsapi.api.dns._active_passive import MAX_GROUP, ActivePassiveStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.restless import summaries
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 
 
-def report_role(snapshot: ZoneSnapshot, news: Mapping[ObjectKey, RecordOutcome]) -> ActivePassiveStatus | None:
+def report_role(
+    snapshot: ZoneSnapshot, observation: Observation, news: Mapping[ObjectKey, RecordOutcome]
+) -> ActivePassiveStatus | None:
     """Return the status for the stored role. So a new role shows together with its items' results."""
     if (role := snapshot.role) is None:
         return None
@@ -30,7 +33,17 @@ def report_role(snapshot: ZoneSnapshot, news: Mapping[ObjectKey, RecordOutcome])
         "differing": causes[WaitCause.PASSIVE_DIFFERING],
         "missing": causes[WaitCause.PASSIVE_MISSING],
     }
-    return status.model_copy(update=counts)
+    return status.model_copy(
+        update={**counts, "other_group": None if role.active else _find_group(snapshot, observation)}
+    )
+
+
+def _find_group(snapshot: ZoneSnapshot, observation: Observation) -> str | None:
+    domain = snapshot.unit.spec.zone.domain_name
+    for name in sorted(observation.hosts.names.get(domain, ())):
+        if name != snapshot.active_record_name and is_active_record(name, "TXT", domain):
+            return name.partition(".")[0].removeprefix(ACTIVE_RECORD_PREFIX)[:MAX_GROUP]
+    return None
 
 
 def _count_causes(items: Iterable[Item]) -> Counter[WaitCause | None]:
