@@ -26,6 +26,7 @@ WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
     WaitCause.ACCEPTANCE: (AUTHOR, "Read the condition Accepted, and correct the edit."),
     **dict.fromkeys((WaitCause.ZONE, WaitCause.ROLE), (ZONE_OWNER, "Read the status of Zone {zone}.")),
     **dict.fromkeys((WaitCause.PASSIVE_EQUAL, WaitCause.PASSIVE_DIFFERING, WaitCause.PASSIVE_MISSING), _PASSIVE),
+    WaitCause.WILDCARD: (AUTHOR, "Follow the message."),
     WaitCause.UNLISTED_ZONE: (OPERATOR, "Check that the zone of Zone {zone} still exists at the provider."),
     WaitCause.ROOM: _MAKE_ROOM,
     WaitCause.ZONE_FULL: _MAKE_ROOM,

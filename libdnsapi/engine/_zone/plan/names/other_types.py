@@ -75,7 +75,8 @@ def _describe(other: RecordSet, state: RecordState, context: ZoneContext) -> Oth
 def offer_other_types(items: Iterable[Item], results: dict[ObjectKey, RecordOutcome], context: ZoneContext) -> None:
     """Bring `adoptable.otherTypes` up to date in the results of these items."""
     for item in items:
-        if (result := results.get(item.key)) and (said := result.programmed):
+        has_others = any(found.key.type != item.type for found in context.records.get(item.name, ()))
+        if (result := results.get(item.key)) and (said := result.programmed) and (has_others or result.adoptable):
             state, base = context.state_of(item), result.adoptable
             if not ((others := find_other_types(state, context)) or (base and base.other_types)):
                 continue
