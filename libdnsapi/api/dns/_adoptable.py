@@ -11,6 +11,7 @@ from pydantic import Field
 from libdnsapi.api.meta import WireModel
 
 MOST_OWNERS, OWNER_LENGTH = 4, 64
+FOUND_LENGTH = 1024
 TOKEN_DIGITS = 20
 _Owner = Annotated[str, Field(max_length=OWNER_LENGTH)]
 
@@ -22,7 +23,7 @@ class OtherType(WireModel):
     """Confirms its removal. It changes with what is found, what is wanted, who wants it, and the markers."""
     type: str = Field(max_length=16)
     """Its record type."""
-    found: str = Field(max_length=1024)
+    found: str = Field(max_length=FOUND_LENGTH)
     """What the provider has, for people."""
     marker_owners: tuple[_Owner, ...] | None = Field(default=None, max_length=MOST_OWNERS)
     """The owner ids in ExternalDNS's markers for it."""
@@ -33,7 +34,7 @@ class Adoptable(WireModel):
 
     token: str = Field(min_length=1, max_length=64)
     """Confirms the takeover. It changes with what is found, what is wanted, who wants it, and the markers."""
-    found: str = Field(max_length=1024)
+    found: str = Field(max_length=FOUND_LENGTH)
     """What the provider has, for people. Empty if there are only otherTypes; the token then confirms nothing."""
     wanted: str | None = Field(default=None, max_length=1024)
     """What would replace it, for people. Absent if both are equal."""

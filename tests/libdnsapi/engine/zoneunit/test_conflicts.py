@@ -1,5 +1,8 @@
 """Other people's record sets: never touched, clearly reported, adopted only when asked for and equal."""
 
+from dataclasses import replace
+from datetime import timedelta
+
 import pytest
 
 from libdnsapi.api.meta import JsonObject
@@ -263,3 +266,17 @@ async def test_a_wildcard_comes_back_escaped_and_is_the_same_record() -> None:
     await world.set_items(leaving(a("*.app", claim="wild")))
     await world.run()
     assert not world.route53.records(world.zone_id)
+
+
+@pytest.mark.repetition
+@pytest.mark.parametrize("pattern", ["n{}", "*.n{}"])
+async def test_thousands_of_conflicts_cost_one_list_a_minute(pattern: str) -> None:
+    names, pages = [pattern.format(number) for number in range(5000)], 17
+    world = await zone_with(*(replace(FOREIGN, key=RecordKey(f"{name}.example.com", "A")) for name in names))
+    await world.set_items(*map(a, names))
+    await world.run(settled=timedelta(seconds=30))
+    world.quiet()
+    end = world.clock.now() + timedelta(minutes=2)
+    while world.clock.now() <= end:
+        world.clock.jump(await world.step())
+    assert pages <= world.route53.calls.total() <= 2 * pages

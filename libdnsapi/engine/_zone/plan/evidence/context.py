@@ -3,6 +3,8 @@
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from functools import cached_property
+from itertools import chain
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.attempts import Attempt
@@ -40,7 +42,7 @@ class AdoptionRules:
     markers: MarkerIndex = field(default_factory=MarkerIndex)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class ZoneContext:
     """The facts about the whole zone for one plan. `state_of` returns the facts about one item."""
 
@@ -78,6 +80,15 @@ class ZoneContext:
     """The delegations to child Zones that concern DNSSEC, by domain."""
     items: Mapping[str, Sequence[Item]] = field(default_factory=dict, kw_only=True)
     """All items of the names that are planned, also previews."""
+
+    @cached_property
+    def aliases(self) -> Mapping[tuple[str, str], set[str]]:
+        """The names of the zone's aliases, by the name and type of their target."""
+        names: dict[tuple[str, str], set[str]] = {}
+        for record_set in chain.from_iterable(self.records.values()):
+            for target in () if record_set.values else self.dialect.targets(record_set):
+                names.setdefault((target, record_set.key.type), set()).add(record_set.key.name)
+        return names
 
     def attempt(self, key: ObjectKey) -> Attempt:
         """Return what became of the last tries to write an item, or to remove a marker."""

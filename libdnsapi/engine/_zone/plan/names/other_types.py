@@ -7,7 +7,8 @@ status of a programmed item: it comes with the next write.
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from libdnsapi.api.dns._adoptable import MOST_OWNERS, OWNER_LENGTH, Adoptable, OtherType, adoption_token
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.dns._adoptable import FOUND_LENGTH, MOST_OWNERS, OWNER_LENGTH, Adoptable, OtherType, adoption_token
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.changes import Affected
@@ -64,10 +65,14 @@ def _describe(other: RecordSet, state: RecordState, context: ZoneContext) -> Oth
     owners = find_other_owners(item, other, context.adoption.markers, context.records, dialect)
     ours = (*item.key, context.zone_id, item.name, *item.set_key, item.digest)
     theirs = (str(other.key.type), member, dialect.digest(other), owners)
+    found = in_full(other, dialect) + (f", set identifier {member}" if member else "")
+    if aliases := context.aliases.get((item.name, other.key.type)):  # not in the token: the same list may change them
+        found += f"; {len(aliases)} aliases need it, such as" if len(aliases) > 1 else "; an alias needs it:"
+        found += f" {min(aliases)}"
     return OtherType(
         token=adoption_token(scope, *ours, *theirs),
         type=other.key.type,
-        found=in_full(other, dialect) + (f", set identifier {member}" if member else ""),
+        found=found[:FOUND_LENGTH],
         marker_owners=tuple(owner[:OWNER_LENGTH] for owner in owners[:MOST_OWNERS]) or None,
     )
 
@@ -82,7 +87,7 @@ def offer_other_types(items: Iterable[Item], results: dict[ObjectKey, RecordOutc
                 continue
             base = base.model_copy(update={"other_types": None}) if base and base.found else None
             is_kept_out = _is_blocked(state, others) and not rejected(state, context.now)
-            if others and (base or is_kept_out or item.passive or said.reason in _ON_COURSE):
+            if others and (base or is_kept_out or said.cause == WaitCause.PASSIVE_MISSING or said.reason in _ON_COURSE):
                 base = base or Adoptable(token="-", found="")  # noqa: S106 — no secret
                 base = base.model_copy(update={"other_types": tuple(others.values())})
                 advice = "" if said.reason in _ON_COURSE else ADVICE.format("activate" if item.passive else "restore")
