@@ -14,7 +14,7 @@ from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from tests.sources_controller.test_contents import PLACEMENT, endpoint, merged
 from tests.sources_controller.test_deployments import warnings
-from tests.sources_controller.test_missing_addresses import LIVE, after, ingress
+from tests.sources_controller.test_missing_addresses import LIVE, PASSIVE, after, ingress
 from tests.sources_controller.test_routing import pipeline, zone
 from tests.sources_controller.world import INGRESSES, World
 
@@ -231,3 +231,13 @@ async def test_an_edit_that_waited_for_the_first_publication_follows_it(world: W
     assert world.records() == {"apps/www A": ["192.0.2.7"]}
     await after(world, (RECORD_SETS, world.record_sets()[0] | {"status": LIVE}), minutes=0)
     assert world.records() == {"apps/www A": ["192.0.2.8"]}
+
+
+async def test_a_passive_record_follows_its_address_despite_an_unfit_setting(world: World) -> None:
+    at_cloudflare(world, 1)
+    world.put(INGRESSES, ingress())
+    await world.start()
+    edit = INGRESSES, ingress(address="192.0.2.8", ttl="30")
+    assert await after(world, edit, minutes=0) == {"apps/www A": ["192.0.2.7"]}
+    passive = RECORD_SETS, world.record_sets()[0] | {"status": PASSIVE}
+    assert await after(world, passive, minutes=0) == {"apps/www A": ["192.0.2.8"]}

@@ -352,3 +352,18 @@ async def test_the_end_of_a_warning_is_told_in_a_passive_cluster(name: OneName) 
         await name.world.settle(11)
 
     assert name.world.notes().count("This cluster is passive, so it does not publish") == 1
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "left"), [(primary("x"), primary("y"), {"A y"}), (weighted("x"), weighted("y"), {"A x", "A y"})]
+)
+async def test_a_kept_member_yields_to_a_passive_one_only_if_that_needs_its_place(
+    name: OneName, old: dict[str, str], new: dict[str, str], left: set[str]
+) -> None:
+    name.passive = {"apps"}
+    name.world.cluster_provider("main", "example-com", config=OPT_IN, policy="upsert-only")
+    await put(name, "one", old)
+    await name.world.delete(SERVICES, "apps", "one")
+    await put(name, "two", new)
+
+    assert members(name.world).keys() == left

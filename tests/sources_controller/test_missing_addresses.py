@@ -35,6 +35,7 @@ OPENSHIFT_ROUTES = ResourceType("route.openshift.io", "v1", "Route", "routes")
 CLEARED = {"status": {"loadBalancer": {}}}
 LIVE = {"conditions": [{"type": "Programmed", "status": "True", "reason": "Programmed", "message": ""}]}
 LIVE["conditions"][0]["lastTransitionTime"] = "2026-01-01T00:00:00Z"
+PASSIVE = {"conditions": [LIVE["conditions"][0] | {"status": "False", "reason": "Passive"}]}
 Put = tuple[ResourceType, Document]
 
 
@@ -230,11 +231,12 @@ async def test_a_member_goes_only_if_its_group_answers_its_clients(
     assert members(world) == left
 
 
-async def test_a_member_that_a_person_wrote_answers_once_it_is_live(world: World) -> None:
+@pytest.mark.parametrize("status", [LIVE, PASSIVE])
+async def test_a_member_that_a_person_wrote_answers_once_it_is_live(world: World, status: Document) -> None:
     world.cluster_provider("main", "example-com", config={"aws-routing-policies": "true"})
     await publish(world, weighted("a"))
     by_hand = named("by-hand") | {"spec": world.record_sets()[0]["spec"] | {"setIdentifier": "h"}}
     await after(world, weighted("a", ""), (RECORD_SETS, by_hand))
     assert members(world) == "ah"
-    await after(world, (RECORD_SETS, by_hand | {"status": LIVE}), minutes=0)
+    await after(world, (RECORD_SETS, by_hand | {"status": status}), minutes=0)
     assert members(world) == "h"

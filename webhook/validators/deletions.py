@@ -121,8 +121,9 @@ def preview_record_set_delete(review: Review, snapshot: Snapshot) -> AdmissionAn
 def _predecessor(record_set: RecordSet, zone: Zone | None) -> Iterator[str]:
     """Yield a warning if a blocked RecordSet may be all that keeps an old record. Only the ledger knows for sure."""
     is_refused = any(one.reason == Reason.RECORD_SET_CONFLICT for one in record_set.status.conditions)
+    is_passive = any(one.reason == Reason.PASSIVE for one in record_set.status.conditions)
     has_waiting = zone is not None and zone.spec.protection is None and zone.status.waiting_deletions is not None
-    if has_waiting and (is_refused or _lacks_record(record_set)):
+    if has_waiting and not is_passive and (is_refused or _lacks_record(record_set)):
         yield (
             f"If this RecordSet was to replace a deleted one, the old record goes in {REVERT_TIME.seconds} seconds. "
             "To keep it, apply the old RecordSet again."

@@ -117,7 +117,9 @@ async def test_tokens_have_their_own_limit_and_become_no_ordinary_records(teams:
     assert "ACME" in message(teams, ObjectKey("a", "z"))
 
 
-async def test_far_above_the_limit_a_record_has_only_one_successor(teams: World) -> None:
+@pytest.mark.parametrize("programmed", [("True", "Programmed"), ("False", "Passive")])
+async def test_far_above_the_limit_a_record_has_only_one_successor(teams: World, programmed: tuple[str, str]) -> None:
+    teams.provider.item_verdicts[ObjectKey("a", "www")] = (("True", "Accepted"), programmed)
     teams.put(cname("www", "a"))
     await teams.settle()
     teams.put(renamed(record_set("www", "a"), "first"))

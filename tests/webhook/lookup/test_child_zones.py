@@ -101,3 +101,11 @@ async def test_a_deleted_namespace_keeps_a_ledger_that_a_delegation_follows(
             await server.delete(ZONES, review.key)
         assert entry.delete is not None
         assert entry.delete(review, await asked.gather(entry, review)).allowed is allowed
+
+
+@pytest.mark.parametrize(("role", "is_told"), [("Active", True), ("Passive", False), ("Unknown", False)])
+async def test_only_an_active_child_is_said_to_lose_its_delegation(role: str, is_told: bool) -> None:
+    zone = child(PUBLIC | {"activePassive": {"role": role}})
+    entry, review = BY_PATH["/warn-dns-appthrust-io-v1alpha1-zone"], deletion(zone)
+    async with lookup(cluster(published(following()), zones=(zone,))) as asked:
+        assert ("is withdrawn" in str(entry.delete(review, await asked.gather(entry, review)).warnings)) is is_told

@@ -119,6 +119,8 @@ def with_policy(policy: str) -> JsonObject:
         (changed(WAITING, spec__protection=None), failing("ProviderConflict"), "old record goes in 10 seconds"),
         (changed(WAITING, spec__protection=None), REFUSED, "old record goes in 10 seconds"),
         (zone(), REFUSED, ""),
+        (changed(WAITING, spec__protection=None), failing("Passive"), ""),
+        (PROTECTED, failing("Passive"), ""),
         (PROTECTED, with_policy("Immediate"), ""),
         (PROTECTED, with_policy("Retain"), ""),
         (PROTECTED, changed(USER, spec__type="TXT", spec__name="_acme-challenge.www"), ""),

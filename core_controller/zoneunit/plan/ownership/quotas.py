@@ -116,4 +116,5 @@ def _find_predecessors(name: NameState, facts: ClaimFacts) -> tuple[list[RecordS
             olds.append(old)
             successors |= found
     entered = sum(one.key in successors and not one.leaving for one in name.owners_but(key))
-    return olds, entered + sum(not places[old.key].is_marked for old in olds)
+    unmarked = (places[old.key] for old in olds if not places[old.key].is_marked)
+    return olds, entered + sum(place.reason != Reason.PASSIVE for place in unmarked)
