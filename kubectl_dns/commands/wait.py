@@ -17,7 +17,7 @@ from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api._waits import IS_PASSIVE, WaitCause
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import State, summarise
 
@@ -218,6 +218,8 @@ def _state(one: Document | None, goal: str, cluster: Cluster, servers: tuple[str
     record = claims.record(one, {})
     summary = record.summary
     message = f"{summary.reason}: {summary.message}" if summary.reason else "not decided yet"
+    if summary.state is State.PASSIVE:  # the state says so already
+        return summary.state, summary.message.removeprefix(f"{IS_PASSIVE} ")
     if problems.awaits_takeover(summary):
         return State.PENDING, message
     remark = "no DS is published, because the child Zone offers none" * record.has_no_ds

@@ -40,7 +40,8 @@ def offline(new: Manifests, old: Manifests) -> Planned:
     allowed = rules.judged(followers.judged(compared(new, old, providers), {}, around), around)
     domains = _domains(old) | _domains(new)
     found, notes = _together(allowed, PairRules(providers, _zones(new)), domains, around)
-    return [*followers.noted(found, {}, providers, around), *other_kinds.refusals(new, old)], notes, domains
+    others = [*other_kinds.refusals(new, old), *roles.warn_of_pipelines(new, around)]
+    return [*followers.noted(found, {}, providers, around), *others], notes, domains
 
 
 def _provider(found: Manifests, name: str) -> Document | None:
@@ -73,7 +74,7 @@ def online(
 
         servers = {claims.key_of(one): zone_facts.name_servers(one) for one in zones}
         tried = existing_records.noted(tried, domains, servers, around)
-    return tried, notes, domains
+    return [*tried, *roles.warn_of_pipelines(new, around)], notes, domains
 
 
 def _nearby_zones(cluster: Cluster, changes: Sequence[PlannedChange]) -> Iterator[Document]:

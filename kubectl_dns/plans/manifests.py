@@ -65,7 +65,7 @@ class Manifests:
     """The file of each object."""
     unnamed: Sequence[Unnamed] = ()
     unplanned: Mapping[Key, Document] = field(default_factory=dict)
-    """Those of the `others` that have one of OTHER_KINDS. They are only checked, and only without a cluster."""
+    """Those of the `others` that have one of OTHER_KINDS. They are not planned, and checked only without a cluster."""
     endpoints: Mapping[Key, Document] = field(default_factory=dict)
     """The DNSEndpoints, except those of other controllers."""
     inputs: Mapping[tuple[str, str], Mapping[tuple[str, str], Document]] = field(default_factory=dict)

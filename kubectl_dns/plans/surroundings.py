@@ -13,6 +13,7 @@ from kubectl_dns.plans import forms
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.meta import ResourceType
 
 NAME_LABEL = "kubernetes.io/metadata.name"
 """Kubernetes gives every namespace this label."""
@@ -69,6 +70,11 @@ class Surroundings:
         """Return a Provider object, or None if it does not exist or may not be read."""
         found = self._get("providers", "", name)
         return None if isinstance(found, Absent) else found
+
+    def find_previous(self, kind: ResourceType, key: tuple[str, str]) -> Document | None:
+        """Return a stored object of a kind that is not planned, or else its old manifest."""
+        found = self._get(kind.plural, *key, kind.api_version)
+        return self._old.unplanned.get((kind.kind, *key)) if isinstance(found, Absent) else found
 
     def labels(self, namespace: str) -> NamespaceLabels:
         """Return a namespace's labels. Its manifest adds its own, and removes those that only the old one has."""

@@ -80,6 +80,7 @@ GIVE_UP_MESSAGE = (
     f"The deletion waits, because the record may still exist. To give up, set {DELETION_POLICY_ANNOTATION}: Retain."
 )
 
+IS_PASSIVE = "This cluster is passive."
 WAITS: Mapping[WaitCause, WaitText] = {
     WaitCause.PROPAGATION: WaitText(
         _PENDING, "The change is on its way to the provider's name servers; this takes up to a minute."
@@ -205,17 +206,17 @@ WAITS: Mapping[WaitCause, WaitText] = {
     ),
     WaitCause.PASSIVE_EQUAL: WaitText(
         Reason.PASSIVE,
-        "This cluster is passive. At the last read, the provider had an equal record. {}",
+        f"{IS_PASSIVE} At the last read, the provider had an equal record. {{}}",
         needs_person=True,
     ),
     WaitCause.PASSIVE_DIFFERING: WaitText(
         Reason.PASSIVE,
-        "This cluster is passive. At the last read, the provider's answer differed. {}",
+        f"{IS_PASSIVE} At the last read, the provider's answer differed. {{}}",
         needs_person=True,
     ),
     WaitCause.PASSIVE_MISSING: WaitText(
         Reason.PASSIVE,
-        "This cluster is passive. At the last read, the provider had no such record. {}",
+        f"{IS_PASSIVE} At the last read, the provider had no such record. {{}}",
         needs_person=True,
     ),
     WaitCause.DELETION_DELAY: WaitText(

@@ -9,10 +9,12 @@ import pytest
 import yaml
 
 from kubectl_dns.check import findings
+from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.explain import dns_queries
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import MemoryCluster
@@ -69,6 +71,7 @@ def test_a_tenant_learns_at_once_who_publishes(passive: Running, monkeypatch: py
             assert (ended.status, "blue publishes" in said, comparison in said) == (1, True, True), said
     assert called("set", "equal.example.com", "A", "192.0.2.1", TEAM).status == 0
     assert called("wait", "a.green.example.com", TEAM).status == 0
+    assert called("wait", "equal-a", TEAM).out.lower().count("passive") == 1
     assert "is passive" in called("zones", TEAM).err
     gone = called("wait", "deleted", "--for=gone", TEAM)
     assert (gone.status, "records stay" in gone.err) == (0, True)
@@ -119,3 +122,64 @@ def test_an_import_leaves_out_the_record_of_the_roles(tmp_path: Path) -> None:
     ended = called("import", file, f"--zone={ZONE}", "--strict")
 
     assert (ended.status, "v=1" in ended.out, "names the active cluster" in ended.err) == (0, False, True)
+
+
+def test_a_plan_warns_if_a_pipeline_loses_the_field(passive: Running, tmp_path: Path) -> None:
+    new, old = tmp_path / "new.yaml", tmp_path / "old.yaml"
+    for kind, place in ((CLUSTER_DNS_PROVIDERS, {}), (DNS_PROVIDERS, {"namespace": "team-a"})):
+        head = {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": {"name": "main", **place}}
+        stored = head | {"spec": {"type": "aws", "activePassive": GROUP}}
+        passive.served.append(kind)
+        passive.api.seed(kind, stored)
+        old.write_text(json.dumps(stored))
+        new.write_text(yaml.safe_dump_all([head | {"spec": {"type": "aws"}}, WANTED["equal"]]))
+        for tenant, options in (("", []), ("team-a", ["--old", old, "-omarkdown"]), ("", ["--old", old, "--offline"])):
+            passive.tenant = tenant
+            assert "creates missing names" in called("plan", "-f", new, *options, TEAM).out
+        for file in (old, new):
+            assert "creates missing names" not in called("plan", "-f", file, "--old", file, "--offline", TEAM).out
+
+
+@pytest.fixture
+def writable(passive: Running, monkeypatch: pytest.MonkeyPatch) -> Running:
+    """Commands may create RecordSets and edit the Zone. The controllers work while they wait."""
+    look = passive.request
+
+    def request(method: str, path: str, body: Document | None = None, content_type: str = "") -> ClusterAnswer:
+        if method == "GET" or "dryRun" in path:
+            return look(method, path, body, content_type)
+        api = passive.api
+        write = api.create(RECORD_SETS, "team-a", body) if method == "POST" else api.merge_patch(ZONES, ZONE, body)
+        return ClusterAnswer(json.loads(passive.clock.loop.run_until_complete(write)))
+
+    monkeypatch.setattr(passive, "request", request)
+    monkeypatch.setattr(time, "sleep", lambda seconds: passive.run(seconds=seconds))
+    return passive
+
+
+def test_create_says_that_only_own_names_are_published(writable: Running) -> None:
+    writable.tenant = "team-a"
+    for name, options, status, words in (
+        ("b", [], 0, "saved, but not published"),
+        ("newer", ["--wait"], 1, "saved, but not published"),
+        ("b.green", ["--wait"], 0, "is live"),
+    ):
+        ended = called("create", f"{name}.example.com", "A", "192.0.2.9", *options, TEAM)
+        assert (ended.status, words in ended.err) == (status, True), ended
+
+
+def test_reconcile_lists_what_differs_and_corrects_nothing(writable: Running) -> None:
+    writable.route53.batches.clear()
+
+    ended = called("reconcile", ZONE, TEAM)
+
+    assert [name for name in WANTED if f"{name}.example.com" in ended.out] == ["other", "absent"]
+    assert (ended.status, "blue publishes" in ended.err, writable.route53.batches) == (0, True, [])
+
+
+def test_an_export_leaves_out_the_record_of_the_roles(start: Start) -> None:
+    start(BLUE).apply(WANTED["equal"], record_set("team-a", "_dnsapi-active-old", "TXT", "v=1"))
+
+    for options in ([], ["-obind", "--unmanaged"]):
+        ended = called("export", ZONE, *options, TEAM)
+        assert ("192.0.2.1" in ended.out, "v=1" in ended.out, "active cluster" in ended.err) == (True, False, True)
