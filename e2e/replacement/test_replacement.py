@@ -4,6 +4,7 @@
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from pathlib import Path
 
 import pytest
 
@@ -13,6 +14,7 @@ from e2e.claims import DNS
 from e2e.emulators.route53.faults import Fault, FaultKind
 from e2e.followers.site import key_of, with_spec
 from e2e.gitops.health import HEALTHY, by_argocd, by_flux
+from e2e.pages import commands, pasted
 from e2e.polling import eventually
 from e2e.replacement.accounts import BIND, PROVIDERS
 from e2e.replacement.answers import PAUSE, Question, await_answers, watch
@@ -20,6 +22,9 @@ from e2e.replacement.clusters import Cluster, Pair, controller_of
 from e2e.replacement.repository import GROUP
 from e2e.replacement.site import ADDRESSES, PASSIVE, PROGRAMMED, Site, await_all, uninstall
 from e2e.stack import ROUTE53
+from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
+
+GUIDE = Path(__file__).parents[2] / "docs" / "how-to" / "replace-a-cluster.md"
 
 
 def open_site(name: str, pair: Pair, providers: Sequence[str], *, with_children: bool = False) -> Site:
@@ -49,6 +54,18 @@ def expect_no_write(site: Site) -> Iterator[None]:
     assert site.count_writes() == before
 
 
+def follow_guide(site: Site, lines: Sequence[str]) -> None:
+    for cluster in site.pair:
+        site.patch_zones(cluster, {"metadata": {"annotations": {LIST_UNMANAGED_ANNOTATION: "true"}}})
+    for line in lines:
+        cluster = next(cluster for cluster in site.pair if line.endswith(f"--context {cluster.name}"))
+        done = cluster.shell.answering(line.replace("--namespace shop", f"--namespace {site.name}"), "y")
+        assert done.returncode == 0, f"{line}\n{done.stdout}"
+        if " activate " in line:
+            site.await_role(cluster, cluster)
+            await_answers(dict.fromkeys(site.hosts, ADDRESSES[cluster.name]))
+
+
 def await_health(site: Site, cluster: Cluster) -> None:
     await_all(
         lambda: [*cluster.kube.list(DNS, "Zone", site.name), *site.list_records(cluster)],
@@ -73,10 +90,13 @@ def test_joining_three_switches_and_an_uninstall_cost_no_answer(
                 site.compare(cluster)
                 await_health(site, cluster)
 
-        for cluster in (green, blue, green):  # nobody tells the other cluster, so it still believes that it is active
-            site.switch(cluster)
+        lines = [line for line in pasted(GUIDE) if line.startswith("kubectl dns ")]
+        retirement = commands(GUIDE, "6. Retire the old cluster")
+        follow_guide(site, [line for line in lines if line not in retirement])
+        site.switch(green)  # nobody tells blue, so it still believes that it is active
 
         with expect_no_write(site):
+            follow_guide(site, retirement)
             uninstall(blue)
             site.compare(green)
     site.await_role(green, green)
