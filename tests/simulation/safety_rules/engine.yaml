@@ -113,7 +113,7 @@
   new: 'if False:'
   provider: rfc2136
 - rule: A call without an answer gets 30 seconds
-  seed: 110
+  seed: 39
   function: engine.observe.polling:_count_lost_answers
   old: else snapshot.settings.unconfirmed_wait
   new: else timedelta()
