@@ -9,9 +9,6 @@ from itertools import count, cycle
 from e2e.judge.scenes import Features, Scene
 from e2e.judge.world import DOMAIN, MISSING_HOST, NEIGHBOUR, Kind, Round, World
 
-SAMPLED_SCENES = 60
-"""A command for one name reads the whole zone. So only the first scenes get such commands. They have every story."""
-
 
 def change_address(scene: Scene, kind: Kind) -> None:
     """An object is published, and moves to another load balancer."""
@@ -214,7 +211,8 @@ def generate_world(seed: int, least_names: int, features: Features) -> World:
         hosts = scene.list_hosts()
         if scene.has_hidden_parts():
             world.hidden_hosts |= hosts
-        if number < SAMPLED_SCENES:
+        # A command for one name reads the whole zone, so only the first scene of each story gets such commands.
+        if number <= len(STORIES):
             world.sampled_hosts |= hosts
         names += len(hosts)
         if number >= len(STORIES) and names >= least_names:
