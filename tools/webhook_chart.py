@@ -25,17 +25,17 @@ METADATA = """metadata:
   name: {{ include "dnsapi.fullname" . }}
   labels:
     {{- include "dnsapi.labels" . | nindent 4 }}
-  {{- with (include "webhook.injection" .) }}
   annotations:
+    {{- with (include "webhook.injection" .) }}
     {{- . | nindent 4 }}
-  {{- end }}
+    {{- end }}
 """
 CA_BUNDLE = """    {{- with (include "webhook.caBundle" .) }}
     caBundle: {{ . }}
     {{- end }}
 """
 REPLACEMENTS = {
-    f'metadata:\n  name: "{_NAME}"\n': METADATA,
+    f'metadata:\n  name: "{_NAME}"\n  annotations:\n': METADATA,
     f'"{_NAMESPACE}"': "{{ .Release.Namespace }}",
     f'"{_SERVICE}"': '{{ include "dnsapi.fullname" . }}',
     f"['{_ACCOUNTS}']": '{{ include "webhook.accountList" . }}',

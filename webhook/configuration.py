@@ -37,6 +37,11 @@ NAME = "dnsapi-webhook"
 TIMEOUT_SECONDS = 10
 SHORTEST_TIMEOUT_SECONDS = 1
 """The shortest timeout that Kubernetes allows. If the webhook hangs, each deletion waits this long."""
+AKS_ANNOTATION = "admissions.enforcer/disabled"
+"""Without it, AKS adds a selector to each entry, and a namespace with the label control-plane=true skips admission.
+
+See "Can admission controller webhooks affect kube-system and internal AKS namespaces?" in the FAQ of AKS.
+"""
 
 ClientConfigFor = Callable[[str], JsonObject]
 """Returns the `clientConfig` for a path, without `caBundle`."""
@@ -73,7 +78,7 @@ def configuration(
     return {
         "apiVersion": "admissionregistration.k8s.io/v1",
         "kind": "ValidatingWebhookConfiguration",
-        "metadata": {"name": name},
+        "metadata": {"name": name, "annotations": {AKS_ANNOTATION: "true"}},
         "webhooks": [*entries],
     }
 

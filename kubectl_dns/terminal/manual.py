@@ -22,7 +22,8 @@ TITLES = {
 """The titles in the manual's navigation."""
 DNSSEC = "how-to/dnssec.md"
 WEBHOOK_UNREACHABLE = "troubleshooting.md#dnsapiwebhookunreachable"
-_SECTIONS = {WEBHOOK_UNREACHABLE: "DnsapiWebhookUnreachable"}
+WEBHOOK_SELECTORS = "troubleshooting.md#the-webhook-skips-some-namespaces"
+_SECTIONS = {WEBHOOK_UNREACHABLE: "DnsapiWebhookUnreachable", WEBHOOK_SELECTORS: '"The webhook skips some namespaces"'}
 
 
 def page(path: str) -> str:

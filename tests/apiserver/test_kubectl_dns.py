@@ -273,6 +273,7 @@ def test_a_check_names_what_is_missing_and_the_page_that_helps(dns: Program, kub
         "zones": "unknown",
         "records": "warn",
         "unseen": "unknown",
+        "selectors": "unknown",
         "certificate": "unknown",
     }
 

@@ -117,7 +117,8 @@ def test_the_api_service_gets_its_authority_as_the_webhook_configuration_does(re
     api, hooks = named(found, "APIService", API_SERVICE), named(found, "ValidatingWebhookConfiguration", WEBHOOK)
 
     assert {one["clientConfig"].get("caBundle", "") for one in hooks["webhooks"]} == {api["spec"].get("caBundle", "")}
-    assert api["metadata"].get("annotations") == hooks["metadata"].get("annotations")
+    only_for_admission = {"admissions.enforcer/disabled": "true"}
+    assert api["metadata"].get("annotations", {}) | only_for_admission == hooks["metadata"]["annotations"]
     assert ("apiservices" in json.dumps(named(found, "ClusterRole", WEBHOOK))) is (mode == "defaults")
 
 

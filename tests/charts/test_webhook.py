@@ -66,7 +66,8 @@ def test_cert_manager_makes_the_certificate_and_injects_its_authority(render: Re
     assert certificate["spec"]["dnsNames"] == ["dnsapi-webhook.dns-system.svc"]
     assert certificate["spec"]["secretName"] == "dnsapi-webhook-tls"
     assert named(documents, KIND, NAME)["metadata"]["annotations"] == {
-        "cert-manager.io/inject-ca-from": "dns-system/dnsapi-webhook"
+        "cert-manager.io/inject-ca-from": "dns-system/dnsapi-webhook",
+        "admissions.enforcer/disabled": "true",
     }
 
 
@@ -86,3 +87,13 @@ def test_only_warnings_and_the_charts_own_edits_pass_while_nobody_answers(render
 
     assert policies.pop("built-in-provider.validate.dns.appthrust.io") == "Ignore"
     assert all((policy == "Ignore") == (".warn." in name) for name, policy in policies.items())
+
+
+@pytest.mark.parametrize("values", ["defaults", "everything set"])
+def test_no_selector_exempts_a_namespace_and_aks_is_told_to_add_none(render: Render, values: str) -> None:
+    configuration = named(render(VALUES[values]), KIND, NAME)
+
+    assert configuration["metadata"]["annotations"]["admissions.enforcer/disabled"] == "true"
+    assert [
+        hook["name"] for hook in configuration["webhooks"] if {"namespaceSelector", "objectSelector"} & {*hook}
+    ] == []

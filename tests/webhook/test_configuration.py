@@ -140,3 +140,9 @@ def test_the_command_wants_an_address(capsys: pytest.CaptureFixture[str]) -> Non
     with pytest.raises(SystemExit):
         main([])
     assert "exactly one of --url and --service-namespace" in capsys.readouterr().err
+
+
+def test_aks_is_told_to_exempt_no_namespace() -> None:
+    printed = yaml.safe_load(to_yaml(configuration(url_client("https://127.0.0.1:9443"), b"", [CORE])))
+
+    assert printed["metadata"]["annotations"] == {"admissions.enforcer/disabled": "true"}

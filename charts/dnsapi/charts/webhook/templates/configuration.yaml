@@ -6,10 +6,11 @@ metadata:
   name: {{ include "dnsapi.fullname" . }}
   labels:
     {{- include "dnsapi.labels" . | nindent 4 }}
-  {{- with (include "webhook.injection" .) }}
   annotations:
+    {{- with (include "webhook.injection" .) }}
     {{- . | nindent 4 }}
-  {{- end }}
+    {{- end }}
+    admissions.enforcer/disabled: "true"
 webhooks:
   - name: "provider.validate.dns.appthrust.io"
     clientConfig:
