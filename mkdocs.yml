@@ -41,6 +41,7 @@ nav:
   - For a zone's owner:
       - Zones: how-to/zones.md
       - Many teams in one Zone: how-to/many-teams.md
+      - Recipes for many teams: how-to/team-recipes.md
       - Routes, Services and Ingresses: how-to/sources.md
       - Certificates: how-to/certificates.md
       - Child zones and reverse zones: how-to/child-zones.md

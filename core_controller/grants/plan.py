@@ -14,7 +14,7 @@ from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, FullRef, Provid
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Quota, Zone, ZoneStatus
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey, ObjectMeta
-from libdnsapi.dns._quotas import find_namespace_limit, select_quotas
+from libdnsapi.dns._quotas import Limit, find_namespace_limit, select_quotas
 from libdnsapi.dns.policy import allowed_records
 
 
@@ -28,7 +28,7 @@ class ZoneFacts:
     visibility: Literal["Public", "Private"] | None
     follows: GrantFollows | None = None
     name_servers: tuple[str, ...] | None = None
-    record_set_limit: int | None = None
+    record_set_limit: Limit | None = None
     passive: ActivePassive | None = None
 
 
@@ -43,7 +43,8 @@ class Offer:
     def describe_zone(self, namespace: ObjectMeta) -> ZoneFacts:
         """Return the Zone's facts with a namespace's own limit. It learns nothing about totals."""
         selected = select_quotas(self.quotas, self.zone.key.namespace, namespace.name, namespace.labels)
-        return replace(self.zone, record_set_limit=find_namespace_limit(selected)) if selected else self.zone
+        limit = find_namespace_limit(selected, namespace.name)
+        return self.zone if limit is None else replace(self.zone, record_set_limit=limit)
 
     def to(self, namespace: ObjectMeta) -> list[AllowedRecords]:
         """Return the entries that apply to a namespace. The Zone's own namespace reads the Zone itself."""
@@ -85,8 +86,11 @@ def facts_of(unit: ZoneUnit) -> LedgerFacts:
     return LedgerFacts(zone, holds_deletions=status.held_deletions is not None, chosen_at=chosen_at)
 
 
-def grant_of(zone: ZoneFacts, records: list[AllowedRecords], deletions: GrantDeletions | None) -> ZoneGrantSpec:
-    """Return the spec of a grant."""
+def grant_of(
+    zone: ZoneFacts, records: list[AllowedRecords], deletions: GrantDeletions | None, left_over: int = 0
+) -> ZoneGrantSpec:
+    """Return the spec of a grant. A namespace learns of `left_over` records only if they take its room."""
+    limit = zone.record_set_limit
     return ZoneGrantSpec(
         zone_ref=FullRef(namespace=zone.key.namespace, name=zone.key.name),
         domain_name=zone.domain,
@@ -95,7 +99,9 @@ def grant_of(zone: ZoneFacts, records: list[AllowedRecords], deletions: GrantDel
         name_servers=zone.name_servers,
         follows=zone.follows,
         records=tuple(records),
-        record_set_limit=zone.record_set_limit,
+        record_set_limit=limit.most if limit else None,
+        record_set_limit_entry=limit.entry if limit else None,
+        left_over_record_sets=left_over if limit and left_over else None,
         deletions=deletions,
         passive=zone.passive,
     )

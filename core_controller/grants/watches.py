@@ -6,6 +6,7 @@ from datetime import timedelta
 from itertools import chain
 
 from core_controller.grants.deletions import Deletion, deletions_in, shown
+from core_controller.grants.left_overs import count_earlier_deletions, count_unclaimed
 from core_controller.grants.plan import LedgerFacts, Offer, ZoneFacts, facts_of, grant_name, grant_of, offer_of
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.dns.zone import AllowedRecords, Zone
@@ -25,6 +26,8 @@ class _Ledger:
 
     facts: LedgerFacts | None = None
     deletions: dict[LedgerRef, Mapping[str, tuple[Deletion, ...]]] = field(default_factory=dict)
+    unclaimed: dict[LedgerRef, Mapping[str, int]] = field(default_factory=dict)
+    """How many records of each namespace stay without a RecordSet."""
 
     def has(self, namespace: str) -> bool:
         """Return True if records of a namespace wait."""
@@ -46,15 +49,23 @@ class WantedGrants:
 
     def get(self, key: ObjectKey) -> ZoneGrantSpec | None:
         """Return the spec that a grant should have, or None if it should not exist."""
-        namespace, ledger = self._namespaces.get(key.namespace), self._ledgers.get(key.name, _Ledger())
-        offered, facts = _offered(self._offers.get(key.name), namespace), ledger.facts
-        if namespace is not None and facts is not None:
-            waiting = chain.from_iterable(some.get(key.namespace, ()) for some in ledger.deletions.values())
-            created, held, stays = namespace.creation_timestamp, facts.holds_deletions, key.name in self._offers
-            deletions = shown(waiting, facts.zone.provider, created, facts.chosen_at, held=held, zone_stays=stays)
-            if deletions is not None:
-                return grant_of(*(offered or (facts.zone, [])), deletions)
-        return None if offered is None else grant_of(*offered, None)
+        namespace = self._namespaces.get(key.namespace)
+        ledger = self._ledgers.get(key.name, _Ledger())
+        offered = _offered(self._offers.get(key.name), namespace)
+        facts = ledger.facts
+        if namespace is None or facts is None:
+            return None if offered is None else grant_of(*offered, None)
+
+        waiting = list(chain.from_iterable(some.get(key.namespace, ()) for some in ledger.deletions.values()))
+        created = namespace.creation_timestamp
+        held = facts.holds_deletions
+        stays = key.name in self._offers
+        deletions = shown(waiting, facts.zone.provider, created, facts.chosen_at, held=held, zone_stays=stays)
+        if offered is None:
+            return None if deletions is None else grant_of(facts.zone, [], deletions)
+
+        unclaimed = sum(counts.get(key.namespace, 0) for counts in ledger.unclaimed.values())
+        return grant_of(*offered, deletions, unclaimed + count_earlier_deletions(waiting, created))
 
     def uid_of(self, namespace: str) -> str | None:
         """Return the uid of the namespace that `get` answers for."""
@@ -101,11 +112,21 @@ class WantedGrants:
 
     def _note(self, name: str, ref: LedgerRef, found: ZoneUnit | ZoneUnitSlice | None) -> None:
         ledger = self._ledgers.setdefault(name, _Ledger())
+        self._note_unclaimed(name, ref, {} if found is None else count_unclaimed(found))
         old, new = ledger.deletions.pop(ref, {}), {} if found is None else deletions_in(found)
         if new:
             ledger.deletions[ref] = new
-        elif ledger.facts is None and not ledger.deletions:
+        elif ledger.facts is None and not ledger.deletions and not ledger.unclaimed:
             del self._ledgers[name]
+        for namespace in sorted(old.keys() | new.keys()):
+            if old.get(namespace) != new.get(namespace):
+                self._enqueue(ObjectKey(namespace, name), COLLECT_DELETIONS)
+
+    def _note_unclaimed(self, name: str, ref: LedgerRef, new: Mapping[str, int]) -> None:
+        unclaimed = self._ledgers[name].unclaimed
+        old = unclaimed.pop(ref, {})
+        if new:
+            unclaimed[ref] = new
         for namespace in sorted(old.keys() | new.keys()):
             if old.get(namespace) != new.get(namespace):
                 self._enqueue(ObjectKey(namespace, name), COLLECT_DELETIONS)

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from itertools import repeat
 
 from kubectl_dns.objects import claims, grants, waiting
 from kubectl_dns.objects.claims import Document
@@ -10,6 +11,7 @@ from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.terminal.output import count
 
 LARGEST = 5
+_LEFT_OVER = "kept, or left by an earlier namespace of this name. Ask the Zone's owner to remove them."
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,14 +29,18 @@ def list_counted(ledger: Ledger) -> list[Document]:
 
 
 def list_visible(record_sets: Sequence[Document], granted: Iterable[Document]) -> list[Document]:
-    """Return the counted records among a Zone's RecordSets and ZoneGrants. Only the ledger shows kept ones."""
-    found = [
-        one for one in record_sets if claims.has_name(one) and not (claims.has_tokens(one) or claims.has_no_ds(one))
-    ]
+    """Return the counted records among a Zone's RecordSets and ZoneGrants."""
+    found = []
+    for claim in record_sets:
+        if claims.has_name(claim) and not (claims.has_tokens(claim) or claims.has_no_ds(claim)):
+            found.append(claim)
     for grant in granted:
-        nameless = {"metadata": grant["metadata"] | {"deletionTimestamp": ""}, "spec": {"name": ""}}
         found += waiting.beside(record_sets, waiting.of_grant(grant))
-        found += [nameless] * grant["spec"].get("deletions", {}).get("omitted", 0)
+        # Of these, a grant has only the number.
+        deleted = {"metadata": grant["metadata"] | {"deletionTimestamp": ""}, "spec": {"name": ""}}
+        found += repeat(deleted, grant["spec"].get("deletions", {}).get("omitted", 0))
+        left_over = {"metadata": grant["metadata"], "spec": {"name": ""}}
+        found += repeat(left_over, grant["spec"].get("leftOverRecordSets", 0))
     return found
 
 
@@ -58,10 +64,19 @@ def describe_zone(zone: Document, ledger: Ledger | None) -> QuotaUse:
 def describe_grant(namespace: str, spec: Document, record_sets: Iterable[Document]) -> QuotaUse:
     """Return a team's limit and its own count. Only a refused RecordSet tells it that a total is full."""
     own = [one for one in record_sets if claims.zone_of(one) == grants.zone_of(spec)]
-    limit, refusals = spec.get("recordSetLimit"), Counter(filter(None, map(claims.read_quota_refusal, own)))
+    limit = spec.get("recordSetLimit")
+    refusals = Counter(filter(None, map(claims.read_quota_refusal, own)))
     if limit is None and not refusals:
         return QuotaUse()
+
     used = len(list_visible(own, [{"metadata": {"namespace": namespace, "name": ""}, "spec": spec}]))
-    lines = [] if limit is None else [f"{namespace} uses {used} of {count(limit, 'record set')}."]
-    lines += (f"{count(number, 'RecordSet waits', 'RecordSets wait')}. {text}" for text, number in refusals.items())
-    return QuotaUse(lines, {"limit": limit, "used": used, "refused": refusals.total()})
+    fields = {"limit": limit, "used": used, "refused": refusals.total()}
+    lines = []
+    if limit is not None:
+        lines.append(f"{namespace} uses {used} of {count(limit, 'record set')}.")
+    if left_over := spec.get("leftOverRecordSets"):
+        lines.append(f"{count(left_over, 'of them has', 'of them have')} no RecordSet: {_LEFT_OVER}")
+        fields["leftOver"] = left_over
+    for text, number in refusals.items():
+        lines.append(f"{count(number, 'RecordSet waits', 'RecordSets wait')}. {text}")
+    return QuotaUse(lines, fields)

@@ -50,6 +50,15 @@ def _is_full(key: ZoneKey, teams: set[str], around: Surroundings) -> bool:
     return any(summarise(one).waits_for == WaitCause.ROOM for one in stored)
 
 
+def _read_granted_limits(grant: Document) -> tuple[Limit, ...]:
+    """Return the limits that a ZoneGrant shows. It shows no total."""
+    spec = grant["spec"]
+    if "recordSetLimit" not in spec:
+        return ()
+    entry = spec.get("recordSetLimitEntry", "")
+    return (Limit("namespace", grant["metadata"]["namespace"], spec["recordSetLimit"], entry),)
+
+
 def _edits_quotas(one: PlannedChange) -> bool:
     return bool(one.before and one.after and one.before.get("quotas") != one.after.get("quotas"))
 
@@ -115,8 +124,8 @@ class _Room:
             selected = self._select_quotas(team)
             if selected is not None:
                 self._limits[team] = list_limits(selected, team)
-            elif (most := granted.get(team, {}).get("spec", {}).get("recordSetLimit")) is not None:
-                self._limits[team] = (Limit("namespace", team, most),)
+            elif team in granted and (limits := _read_granted_limits(granted[team])):
+                self._limits[team] = limits
             is_exact = selected is not None and (ledger or self._edit)
             if team in said and not is_exact and all(sizes[team] < one.most for one in self._limits.get(team, ())):
                 self._unseen[team] = said[team]

@@ -22,6 +22,7 @@ from libdnsapi.contract._provider_rules import payload_advice
 from libdnsapi.dns._active_passive import check_name_in_zone
 from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
 from libdnsapi.dns._placeholders import fill_entry
+from libdnsapi.dns._quota_advice import warn_of_zone_quotas
 from libdnsapi.dns.advice import content_advice, name_advice
 from libdnsapi.dns.names import is_subdomain, record_name_problem
 from libdnsapi.dns.policy import policy_refusal
@@ -54,7 +55,7 @@ def judged(changes: Sequence[PlannedChange], around: Surroundings) -> list[Plann
 def _zone(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
     zone, namespace = ZoneSpec.model_validate(spec), change.key[1]
     if not around.is_online and change.action is not PlannedAction.NONE:
-        change = change.noted(*zone_advice(zone))
+        change = change.noted(*zone_advice(zone), *warn_of_zone_quotas(zone))
     key = zone.zone_class_ref.key(namespace)
     found = references.find(("ZoneClass", *key), change)
     if found.spec is None:

@@ -6,7 +6,7 @@ from typing import Literal, NamedTuple
 from libdnsapi.api.dns.zone import Quota, Zone
 
 _MESSAGES = {
-    "namespace": "This namespace has reached its quota of record sets in Zone {zone} (perNamespace: {most}).",
+    "namespace": "This namespace has reached its quota of record sets in Zone {zone} ({entry}perNamespace: {most}).",
     "challenges": "This namespace has reached its limit of {most} record sets for ACME challenges in Zone {zone}.",
     "total": 'The quota "{name}" of Zone {zone} is full (total), and this namespace shares it.',
 }
@@ -19,6 +19,8 @@ class Limit(NamedTuple):
     kind: Literal["namespace", "challenges", "total"]
     name: str
     most: int
+    entry: str = ""
+    """For the limit of a namespace: the name of the entry that sets it."""
 
 
 def select_quotas(
@@ -27,8 +29,12 @@ def select_quotas(
     """Return the entries that select a namespace with these labels. None selects the Zone's own."""
     if namespace == zone_namespace:
         return []
-    selectors = ((quota, quota.namespaces.selector) for quota in quotas or ())
-    return [quota for quota, selector in selectors if not selector.is_empty and selector.matches(labels)]
+    selected = []
+    for quota in quotas or ():
+        selector = quota.namespaces.selector
+        if not selector.is_empty and selector.matches(labels):
+            selected.append(quota)
+    return selected
 
 
 def is_disposable(zone: Zone, namespace: str, labels: Mapping[str, str]) -> bool:
@@ -36,9 +42,13 @@ def is_disposable(zone: Zone, namespace: str, labels: Mapping[str, str]) -> bool
     return any(one.disposable for one in select_quotas(zone.spec.quotas, zone.metadata.namespace, namespace, labels))
 
 
-def find_namespace_limit(selected: Iterable[Quota]) -> int | None:
+def find_namespace_limit(selected: Iterable[Quota], namespace: str) -> Limit | None:
     """Return the lowest `perNamespace` of a namespace's entries, or None."""
-    return min((quota.per_namespace for quota in selected if quota.per_namespace is not None), default=None)
+    limits = []
+    for quota in selected:
+        if quota.per_namespace is not None:
+            limits.append(Limit("namespace", namespace, quota.per_namespace, quota.name))
+    return min(limits, default=None)
 
 
 def list_totals(quotas: Iterable[Quota]) -> tuple[Limit, ...]:
@@ -48,10 +58,12 @@ def list_totals(quotas: Iterable[Quota]) -> tuple[Limit, ...]:
 
 def list_limits(selected: Collection[Quota], namespace: str) -> tuple[Limit, ...]:
     """Return the limits of a namespace's entries, its own first."""
-    own = () if (most := find_namespace_limit(selected)) is None else (Limit("namespace", namespace, most),)
-    return *own, *list_totals(selected)
+    own = find_namespace_limit(selected, namespace)
+    totals = list_totals(selected)
+    return totals if own is None else (own, *totals)
 
 
 def describe_full_limit(limit: Limit, zone: str) -> str:
     """Return the message of a refused RecordSet. It tells nothing about other namespaces."""
-    return _MESSAGES[limit.kind].format(zone=zone, **limit._asdict()) + _EFFECT
+    entry = f'entry "{limit.entry}", ' if limit.entry else ""  # the ZoneGrants of 0.6.0 name none
+    return _MESSAGES[limit.kind].format(zone=zone, name=limit.name, most=limit.most, entry=entry) + _EFFECT

@@ -10,6 +10,7 @@ from libdnsapi.contract._specs.immutable import IMMUTABLE
 from libdnsapi.contract._specs.zones import zone_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns._followers import follows_problems, missing_leader, relation_problems
+from libdnsapi.dns._quota_advice import warn_of_zone_quotas
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.zone_advice import zone_advice
 from webhook.answer import AdmissionAnswer
@@ -36,7 +37,8 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     )
     stored = _stored_problems(review, snapshot) if problems else ()
     has_wrong_rules = any(one.path.startswith("spec.allowedRecordSets") for one in problems)
-    about_rules = () if has_wrong_rules else zone_advice(zone.spec)  # refused rules may be too many to read in time
+    # Refused rules may be too many to read in time.
+    about_rules = () if has_wrong_rules else (*zone_advice(zone.spec), *warn_of_zone_quotas(zone.spec))
     advice = (*about_rules, *_lost_protection(review, zone), *_lost_leader(review, zone), *warn_of_removal(review))
     missing = () if problems else missing_leader(zone, snapshot.relatives)
     remaining = (str(one) for one in problems if one in stored)

@@ -160,6 +160,19 @@ spec:
                 description: The lowest perNamespace of the Zone's quotas for this namespace; absent if there is
                   none.
                 format: int64
+              recordSetLimitEntry:
+                maxLength: 32
+                type: string
+                description: The name of the entry of the Zone's quotas that sets recordSetLimit.
+              leftOverRecordSets:
+                minimum: 1
+                type: integer
+                description: 'How many records count toward recordSetLimit, but have no RecordSet and are not among
+                  the deletions.
+
+
+                  They are kept, or were deleted by an earlier namespace of this name.'
+                format: int64
               deletions:
                 description: The namespace's deleted records that still wait; absent if there are none.
                 properties:

@@ -77,6 +77,13 @@ class ZoneGrantSpec(WireModel):
     """Names and types that RecordSets of this namespace may have; any entry suffices. Empty if no rule applies."""
     record_set_limit: int | None = Field(default=None, ge=0)
     """The lowest perNamespace of the Zone's quotas for this namespace; absent if there is none."""
+    record_set_limit_entry: str | None = Field(default=None, max_length=32)
+    """The name of the entry of the Zone's quotas that sets recordSetLimit."""
+    left_over_record_sets: int | None = Field(default=None, ge=1)
+    """How many records count toward recordSetLimit, but have no RecordSet and are not among the deletions.
+
+    They are kept, or were deleted by an earlier namespace of this name.
+    """
     deletions: GrantDeletions | None = None
     """The namespace's deleted records that still wait; absent if there are none."""
     passive: ActivePassive | None = None

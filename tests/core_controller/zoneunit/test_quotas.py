@@ -56,7 +56,7 @@ async def test_the_oldest_of_a_flood_enter(teams: World, finalizers: list[str], 
         await teams.settle()
 
     assert items(teams).keys() == {"a99", "b99", "a98", "platform99", "platform98", "platform97"}
-    assert "perNamespace: 2" in message(teams, ObjectKey("a", "a97"))
+    assert '(entry "teams", perNamespace: 2)' in message(teams, ObjectKey("a", "a97"))
     assert '"all"' in message(teams, ObjectKey("b", "b98"))
 
 
@@ -139,6 +139,7 @@ async def test_a_grant_shows_the_lowest_limit_of_its_own_namespace() -> None:
 
     assert world.queued == [grants_world.A]
     assert [world.wanted.get(key).record_set_limit for key in (grants_world.A, grants_world.B)] == [5, None]
+    assert world.wanted.get(grants_world.A).record_set_limit_entry == "low"
 
 
 def test_an_entry_needs_its_own_name_a_selector_and_an_effect() -> None:

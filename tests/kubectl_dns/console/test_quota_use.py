@@ -19,6 +19,15 @@ def test_a_team_counts_its_live_and_waiting_records(start: Start, monkeypatch: p
         assert "team-a uses 4 of 9 record sets." in text
 
 
+def test_a_recreated_namespace_counts_what_the_earlier_one_left(monkeypatch: pytest.MonkeyPatch) -> None:
+    TeamCluster(monkeypatch, changed(grant(), spec__recordSetLimit=5, spec__leftOverRecordSets=4), claim("www"))
+
+    said = " ".join(called("zones", "-n=team-a").err.split())
+
+    assert "team-a uses 5 of 5 record sets." in said
+    assert "4 of them have no RecordSet" in said
+
+
 def test_the_owner_sees_totals_and_the_largest_users(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
     quota = {"name": "ci", "namespaces": {"selector": {"matchLabels": {"ci": "yes"}}}, "total": 7}
     items = ledger({}, {"recordSetName": "token", "acmeTokens": True}, {"recordSetNamespace": "pr", "quotas": ["ci"]})
