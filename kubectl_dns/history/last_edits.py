@@ -47,6 +47,9 @@ def list_edits(record_sets: Iterable[Document], now: datetime, since: datetime |
         metadata, status = claim["metadata"], claim.get("status") or {}
         if metadata.get("deletionTimestamp") or "observedGeneration" not in status:
             continue
+        # It was never edited, even if core has yet to see it, or if 0.6.0 has stored its creation as `lastEdit`.
+        if metadata.get("generation") == 1:
+            continue
         if status["observedGeneration"] != metadata.get("generation"):
             edits.append(Edit(claim, now))
         elif last := status.get("lastEdit"):

@@ -29,7 +29,11 @@ def grant(*deleted: Document, zone: str = "public", omitted: int = 0, allows: bo
 
 def edited(claim: Document, minute: int, old: Document | None, **fields: object) -> Document:
     last = {"time": at(minute), **({"old": old} if old else {}), **fields}
-    return claim | {"status": claim["status"] | {"observedGeneration": 1, "lastEdit": last}}
+    metadata = claim["metadata"] | {"generation": claim["metadata"]["generation"] + 1}
+    status = claim["status"] | {"observedGeneration": 2, "lastEdit": last}
+    if "conditions" in status:
+        status["conditions"] = [condition | {"observedGeneration": 2} for condition in status["conditions"]]
+    return claim | {"metadata": metadata, "status": status}
 
 
 def event(name: str, minute: int, message: str, namespace: str = "team-a") -> Document:

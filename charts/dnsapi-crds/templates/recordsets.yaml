@@ -566,8 +566,8 @@ spec:
                 - needsPerson
                 type: object
               lastEdit:
-                description: What the last edit replaced, for `kubectl dns undo`. Absent if dnsapi itself writes
-                  the spec.
+                description: What the last edit replaced, for `kubectl dns undo`. Absent without an edit, or if
+                  dnsapi writes the spec.
                 properties:
                   time:
                     description: When core saw the edit.

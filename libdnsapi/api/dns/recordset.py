@@ -118,7 +118,7 @@ class RecordSetStatus(WireModel):
     waits_for: WaitsFor | None = None
     """What the Programmed condition waits for, and whether a person must act."""
     last_edit: LastEdit | None = None
-    """What the last edit replaced, for `kubectl dns undo`. Absent if dnsapi itself writes the spec."""
+    """What the last edit replaced, for `kubectl dns undo`. Absent without an edit, or if dnsapi writes the spec."""
 
 
 class RecordSet(KubernetesObject):

@@ -82,3 +82,33 @@ async def test_a_status_without_the_field_is_not_written_again(served: World, sp
     served.restart()
 
     assert (await edit(served), served.api.writes()) == (None, before)
+
+
+@pytest.mark.parametrize("observed", [0, 7], ids=["the default of the CRD", "a status from a backup"])
+async def test_a_creation_is_no_edit(served: World, observed: int) -> None:
+    kind, body = record_set("www")
+    served.put((kind, body | {"status": {"observedGeneration": observed}}))
+
+    assert await edit(served) is None
+    assert served.record_set(WWW).status.observed_generation == 1
+
+
+@pytest.mark.parametrize(
+    "patch",
+    [{"spec": {"adoption": {"enabled": True}}}, {"metadata": {"annotations": {"dns.appthrust.io/mistyped": "true"}}}],
+    ids=["an edit that leaves the content", "a new warning"],
+)
+async def test_the_false_edit_of_an_earlier_release_goes_with_the_next_write(served: World, patch: JsonObject) -> None:
+    schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+    served.put(provider({"recordSet": {"supportedTypes": ["A"], "schemas": {"adoption": schema}}}), record_set("www"))
+    served.restart()
+    await served.settle()
+    false_edit = {"status": {"lastEdit": {"time": "2026-01-01T00:00:00Z"}}}
+    await served.api.merge_patch(RECORD_SETS, WWW, false_edit, subresource="status")
+    before = served.api.writes()
+
+    served.restart()
+    assert (await edit(served), served.api.writes()) == ({}, before)
+
+    await served.edit(RECORD_SETS, WWW, patch)
+    assert await edit(served) is None

@@ -49,6 +49,19 @@ def test_only_the_last_change_is_undone(
     assert (set(dict(contents(ended))), steps(ended)) == (names, further)
 
 
+@pytest.mark.parametrize(
+    "status",
+    [{"observedGeneration": 0}, {"observedGeneration": 1, "lastEdit": {"time": at(11)}}, {"observedGeneration": 7}],
+    ids=["before core has seen it", "as 0.6.0 has stored it", "from a backup"],
+)
+def test_no_edit_is_invented_for_a_new_record_set(monkeypatch: pytest.MonkeyPatch, status: Document) -> None:
+    new = live(a(1))
+    TeamCluster(monkeypatch, grant(), new | {"status": new["status"] | status})
+
+    assert json.loads(dns(f"history {NAME} -o=json").out)["lastEdits"] == []
+    assert Step.UNKNOWN_EDIT not in steps(dns(f"undo {NAME}"))
+
+
 def test_a_long_value_is_shown_and_restored_whole(monkeypatch: pytest.MonkeyPatch) -> None:
     TeamCluster(monkeypatch, grant(), edited(TEXT, 11, KEY))
 

@@ -26,7 +26,8 @@ def find_last_edit(snapshot: UnitSnapshot, facts: ClaimFacts) -> LastEdit | None
     claim, before = facts.claim, facts.claim.status
     if before.observed_generation in (None, claim.metadata.generation):
         return before.last_edit
-    if claim.metadata.deleting or _is_written_by_dnsapi(facts):
+    # The CRD gives a new RecordSet observedGeneration 0, which is no sign of an edit.
+    if claim.metadata.generation == 1 or claim.metadata.deleting or _is_written_by_dnsapi(facts):
         return None
     time = snapshot.now.replace(microsecond=0)
     item = _find_replaced_item(facts)
@@ -35,12 +36,19 @@ def find_last_edit(snapshot: UnitSnapshot, facts: ClaimFacts) -> LastEdit | None
     old, new = _read_content(item), _read_content(desired_item(facts))
     if old == new and isinstance(facts.conversion, Converted):
         ends_refused_edit = item.observed_generation != before.observed_generation
-        return LastEdit(time=time, old=old) if ends_refused_edit else before.last_edit
+        return LastEdit(time=time, old=old) if ends_refused_edit else drop_false_edit(before).last_edit
     is_same_version = snapshot.unit is not None and snapshot.unit.spec.provider == claim.spec.provider
     if ("options" in old and not is_same_version) or len(orjson.dumps(old)) > MAX_OLD_BYTES:
         return LastEdit(time=time)
     reverts = before.last_edit is not None and before.last_edit.old == new
     return LastEdit(time=time, old=old, reverts=reverts or None)
+
+
+def drop_false_edit(status: RecordSetStatus) -> RecordSetStatus:
+    """Remove the `lastEdit` that 0.6.0 gave to each new RecordSet. That alone is not worth a write."""
+    if status.last_edit is None or status.observed_generation != 1:
+        return status
+    return status.model_copy(update={"last_edit": None})
 
 
 def _is_written_by_dnsapi(facts: ClaimFacts) -> bool:
