@@ -46,3 +46,20 @@ async def test_a_primary_whose_health_nothing_checks_has_a_warning() -> None:
 def test_the_cname_marker_of_an_address_alias_does_not_cover_an_https_alias() -> None:
     settings = MarkerSettings(txt_owner_id="old")
     assert f"cname-www.{DOMAIN}" not in marker_names(f"www.{DOMAIN}", "HTTPS", settings, alias=True)
+
+
+async def test_a_wildcard_higher_up_does_not_hide_that_a_teams_target_is_gone() -> None:
+    world = World()
+    await world.run()
+    target = f"gone.team-b.apps.{DOMAIN}"
+    staying = (
+        a("*.apps"),
+        cname("www.team-b.apps", target),
+        item("alias.team-b.apps", "A", options=alias_to(f"{target}.", world.zone_id)),
+    )
+    assert not await dangling(world, *staying, a("gone.team-b.apps"))
+
+    assert sorted(await dangling(world, *staying, leaving(a("gone.team-b.apps")))) == [
+        "alias.team-b.apps",
+        "www.team-b.apps",
+    ]
