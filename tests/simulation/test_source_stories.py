@@ -194,3 +194,16 @@ def test_a_primary_at_cloudfront_keeps_serving_after_compatibility_is_removed() 
         s.machine.kill("sources")
         s.time.wait(400)
         assert s.answer("www") == both
+
+
+def test_a_name_keeps_its_address_while_a_text_keeps_its_cname_out() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply(WEB)
+        s.teams.apply("DNSEndpoint/team-a/proof", text="verify")
+        s.time.wait(60)
+        s.teams.apply(WEB, balancer="host")
+        s.time.wait(600)
+        assert s.answer("www") == ONE
+        s.teams.delete("DNSEndpoint/team-a/proof")
+        s.time.wait(60)
+        assert s.answer("www") == ["lb.example.net"]

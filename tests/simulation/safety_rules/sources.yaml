@@ -126,6 +126,12 @@
   old: pipeline.policy != "sync"
   new: 'False'
   provider: sources-pipelines
+- rule: No answer is deleted for a refused replacement
+  function: source_rules.records.replacements:find_objects_without_replacement
+  old: waiting.add(source)
+  new: pass
+  provider: sources
+  story: test_a_name_keeps_its_address_while_a_text_keeps_its_cname_out
 
 # Rules that matter only if several steps come in one order
 - rule: A list removes the objects that were deleted while the watch was away

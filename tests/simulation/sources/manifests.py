@@ -48,6 +48,8 @@ class App:
     refused: bool = False
     """Whether the member names a health check that does not exist."""
     mistyped: bool = False
+    text: str = ""
+    """A DNSEndpoint with a text asks for TXT records in place of its balancer."""
 
     def manifest(self, kind: str) -> JsonObject:
         hosts, targets = [f"{each}.{DOMAIN}" for each in self.hosts.split()], BALANCERS[self.balancer]
@@ -61,6 +63,9 @@ class App:
                 body = {"spec": {"type": "LoadBalancer", "clusterIP": "10.0.0.1"}, "status": status}
             case "HTTPRoute":
                 body = http_route(hosts=hosts, gateway=self.gateway, accepted=str(self.accepted))
+            case _ if self.text:
+                entries = [{"dnsName": host, "recordType": "TXT", "targets": [self.text]} for host in hosts]
+                body = {"spec": {"endpoints": entries}}
             case _:
                 body = {"spec": {"endpoints": [each for host in hosts for each in _endpoints(host, targets)]}}
         annotations = {PREFIX + name: value for name, value in notes.items()}

@@ -161,7 +161,7 @@ class Wishes:
         spec, status = document["spec"], document.get("status")
         match document["kind"]:
             case "DNSEndpoint":
-                entries = spec["endpoints"]
+                entries = [entry for entry in spec["endpoints"] if entry["recordType"] != "TXT"]  # leads no client
                 return [each["dnsName"] for each in entries], [one for each in entries for one in each["targets"]]
             case "HTTPRoute":
                 gateway = self._objects["Gateway"].get(("infra", spec["parentRefs"][0]["name"]))
