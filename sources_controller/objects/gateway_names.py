@@ -44,8 +44,8 @@ class GatewayNames:
         self._recorder.emit_if_it_stays(event, partial(self._has_unrequested_name, change.key))
 
     def _has_unrequested_name(self, key: ObjectKey) -> bool:
-        requested = {host.hostname for host in self._evaluations.hosts()}
         for gateway in self._gateways.objects([key]):
-            if not requested.issuperset(list_ignored_names(gateway.metadata.annotations)):
+            names = list_ignored_names(gateway.metadata.annotations)
+            if not all(map(self._evaluations.is_requested, names)):
                 return True
         return False

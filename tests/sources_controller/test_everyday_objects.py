@@ -182,3 +182,20 @@ async def test_a_gateway_is_told_that_its_hostname_publishes_nothing(
     await world.settle(15)
 
     assert (("Gateway/gw", "AnnotationNotSupported") in world.events()) is is_reported
+
+
+@pytest.mark.parametrize(("deleted", "is_reported"), [(["apps"], False), (["apps", "default"], True)])
+async def test_a_gateways_hostname_is_requested_until_the_last_namespace_gives_it_up(
+    world: World, deleted: list[str], *, is_reported: bool
+) -> None:
+    for namespace in ("apps", "default"):
+        world.put(HTTP_ROUTES, http_route(namespace=namespace, hosts=("edge.example.com",)))
+    world.put(GATEWAYS, gateway())
+    await world.settle()
+    for namespace in deleted:
+        await world.delete(HTTP_ROUTES, namespace, "web")
+
+    world.put(GATEWAYS, gateway(annotations={PREFIX + "hostname": "edge.example.com"}))
+    await world.settle(15)
+
+    assert (("Gateway/gw", "AnnotationNotSupported") in world.events()) is is_reported

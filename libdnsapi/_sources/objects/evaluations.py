@@ -3,6 +3,7 @@
 Used from one event loop. After a start, nothing is deleted until every object has been evaluated.
 """
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -19,6 +20,8 @@ class Evaluations:
         """Start with no evaluated source objects."""
         self._evaluations: dict[SourceKey, SourceEvaluation] = {}
         self._by_host: dict[HostKey, set[SourceKey]] = {}
+        self._namespaces_by_name: Counter[str] = Counter()
+        """How many namespaces ask for each host name."""
         self._fresh: set[SourceKey] = set()
         self.addresses = Addresses()
 
@@ -52,6 +55,8 @@ class Evaluations:
         self.addresses.add(one for version in evaluation.versions for one in version.endpoints)
         now = _hosts(evaluation)
         for host in now:
+            if host not in self._by_host:
+                self._namespaces_by_name[host.hostname] += 1
             self._by_host.setdefault(host, set()).add(key)
         return before | now
 
@@ -67,8 +72,18 @@ class Evaluations:
             sources = self._by_host[host]
             sources.discard(key)
             if not sources:
-                del self._by_host[host]
+                self._forget_host(host)
         return hosts
+
+    def _forget_host(self, host: HostKey) -> None:
+        del self._by_host[host]
+        self._namespaces_by_name[host.hostname] -= 1
+        if not self._namespaces_by_name[host.hostname]:
+            del self._namespaces_by_name[host.hostname]
+
+    def is_requested(self, hostname: str) -> bool:
+        """Return True if an object of any namespace asks for a host name."""
+        return hostname in self._namespaces_by_name
 
     def sources(self, kind: str) -> list[SourceKey]:
         """Return all evaluated objects of a kind."""
