@@ -210,6 +210,7 @@ class Assembly:
             remarks=self._remarks,
             published=self._publications.published,
             enqueue=self._publications.source_changed,
+            appeared=lambda source, created: self._publications.repeat_warnings(source, created, self._events),
             clock=manager.clock,
             grace=settings.gateway_address_grace,
             naming=settings.naming,

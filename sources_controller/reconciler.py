@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
@@ -40,6 +40,7 @@ class SourceReconciler:
         remarks: Remarks,
         published: Published,
         enqueue: Callable[[HostKey, timedelta], None],
+        appeared: Callable[[SourceKey, datetime], None],
         clock: Clock,
         grace: timedelta,
         naming: str = "",
@@ -47,14 +48,17 @@ class SourceReconciler:
     ) -> None:
         """Set up the evaluation of source objects. `enqueue` queues a host name after a delay.
 
-        `naming` is the hash of the settings that decide about names. With `keeps_addresses`, protected Zones keep the
-        last address of a load balancer.
+        `appeared` gets each object that is seen for the first time, and its creation time. `naming` is the hash of the
+        settings that decide about names. With `keeps_addresses`, protected Zones keep the last address of a load
+        balancer.
         """
         self._adapters = adapters
         self._evaluations = evaluations
         self._remarks = remarks
         self._published = published
         self._enqueue = enqueue
+        self._appeared = appeared
+        self._uids: dict[SourceKey, str] = {}
         self._keeps_addresses = keeps_addresses
         self._grace = Grace[SourceKey, SourceHold](clock, grace)
         self._lost = {reading: LostNames(naming) for reading in (DEFAULT, *ALL_COMPATIBLE)}
@@ -68,10 +72,11 @@ class SourceReconciler:
             self._evaluations.put(SourceEvaluation(key, hold=FAULT))
             raise
         left = min((end.left for end in ends.values() if not end.is_over), default=None)
+        is_new = self._note_identity(key)
         if evaluation is not None:
             before = self._evaluations.get(key)
             evaluation = self._with_lost(evaluation, before)
-            if evaluation == before:
+            if evaluation == before and not is_new:
                 return Result(requeue_after=left)  # RecordSets that changed meanwhile have their names planned anyway
         hosts = set(self._published(key))
         if evaluation is not None:
@@ -87,6 +92,25 @@ class SourceReconciler:
         for host in sorted(hosts, key=str):
             self._enqueue(host, delay)
         return Result(requeue_after=left)
+
+    def _note_identity(self, key: SourceKey) -> bool:
+        """Return True for an object that was not seen before, even if it has the name of one that was.
+
+        Events belong to a uid, so an object that is deleted and created again at once must be told everything anew.
+        """
+        known_uid = self._uids.pop(key, None)
+        found = self._adapters[key.kind].find(ObjectKey(key.namespace, key.name))
+        if found is None:
+            return False
+        self._uids[key] = found.metadata.uid
+        if found.metadata.uid == known_uid:
+            return False
+
+        if known_uid is not None:
+            self._remarks.forget(key)
+        if found.metadata.creation_timestamp is not None:
+            self._appeared(key, found.metadata.creation_timestamp)
+        return True
 
     def _with_lost(self, evaluation: SourceEvaluation, before: SourceEvaluation | None) -> SourceEvaluation:
         def completed(reading: Reading) -> SourceEvaluation:

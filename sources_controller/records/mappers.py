@@ -1,6 +1,6 @@
 """Queues the affected names and pipelines when RecordSets, pipelines, Zones or identities change."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
@@ -22,7 +22,7 @@ from libdnsapi._sources.records.published import (
 )
 from libdnsapi._sources.records.succession import progress
 from libdnsapi.api.dns.identity import Identity
-from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
@@ -123,10 +123,27 @@ class PublicationMappers:
             if host is not None:
                 self._hosts.add(host)
 
-    def _tell_outcome(self, old: RecordSet, new: RecordSet, events: SourceEvents) -> None:
+    def repeat_warnings(self, source: SourceKey, created: datetime, events: SourceEvents) -> None:
+        """Warn an object of the RecordSets that it has from an earlier one of its name. Their status may not change."""
+        for key in self._record_sets.by_index(BY_CONTRIBUTOR, str(source)):
+            record_set = self._record_sets.get(key)
+            if record_set is None or record_set.metadata.deleting:
+                continue
+            if created <= (record_set.metadata.creation_timestamp or created):
+                continue
+            without_status = record_set.model_copy(update={"status": RecordSetStatus()})
+            for finding in self._find_outcomes(without_status, record_set):
+                if finding.warning:
+                    events.tell_outcome(source, key, finding, partial(self._still_stands, finding, key))
+
+    def _find_outcomes(self, old: RecordSet, new: RecordSet) -> list[SourceFinding]:
+        if not is_ours(new):
+            return []
         pipeline = self._tables.current.get(key) if (key := pipeline_key(new)) is not None else None
-        hands_over = pipeline is not None and pipeline.hands_over
-        for finding in outcome_findings(old, new, hands_over=hands_over) if is_ours(new) else ():
+        return outcome_findings(old, new, hands_over=pipeline is not None and pipeline.hands_over)
+
+    def _tell_outcome(self, old: RecordSet, new: RecordSet, events: SourceEvents) -> None:
+        for finding in self._find_outcomes(old, new):
             is_admitted = not is_progress(finding, old) or self._bulks.admit_event(host_of(new), finding.reason)
             stands = partial(self._still_stands, finding, new.key)
             for source in map(SourceKey.parse, contributors_of(new)):

@@ -8,12 +8,14 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.runtime.events import EVENTS
 from libdnsapi.testing.faults import Fault, refused
 from tests.sources_controller.world import (
     DNS_ENDPOINTS,
     GATEWAYS,
     HTTP_ROUTES,
     INGRESSES,
+    Document,
     World,
     gateway,
     http_route,
@@ -218,3 +220,50 @@ async def test_a_conflict_says_that_a_handover_can_end_it(
 
     assert "It is taken" in world.notes()
     assert ("by itself after the grace time" in world.notes()) is told
+
+
+async def recreate(world: World, route: Document, *, pause: float) -> None:
+    await world.delete(HTTP_ROUTES, "apps", "web")
+    if pause:
+        await world.settle(pause)
+    world.put(HTTP_ROUTES, route | {"metadata": route["metadata"] | {"creationTimestamp": "2026-01-01T01:00:00Z"}})
+    await world.settle(15)
+
+
+def count_told_objects(world: World, reason: str) -> int:
+    events = [world.api.read(EVENTS, key) for key in world.api.keys(EVENTS)]
+    return len({event["regarding"]["uid"] for event in events if event["reason"] == reason})
+
+
+@pytest.mark.parametrize(
+    ("annotations", "reason"), [({"ttl": "soon"}, "InvalidTTL"), ({"cluster-provider": "mian"}, "PipelineNotFound")]
+)
+async def test_an_object_that_is_created_again_at_once_is_told_its_fault_again(
+    world: World, annotations: dict[str, str], reason: str
+) -> None:
+    route = http_route(hosts=("www.example.com",), annotations=annotations)
+    world.put(GATEWAYS, gateway())
+    world.put(HTTP_ROUTES, route)
+    await world.start()
+
+    await recreate(world, route, pause=0)
+
+    assert count_told_objects(world, reason) == 2
+
+
+@pytest.mark.parametrize("pause", [0, 0.5])
+async def test_an_object_that_is_created_again_is_told_that_its_record_set_is_still_refused(
+    world: World, pause: float
+) -> None:
+    route = http_route(hosts=("www.example.com",))
+    world.put(GATEWAYS, gateway())
+    world.put(HTTP_ROUTES, route)
+    await world.start()
+    refusal = {"type": "Accepted", "status": "False", "reason": "NotAllowedByZone", "message": "No rule allows it."}
+    status = {"conditions": [refusal | {"lastTransitionTime": "2026-01-01T00:00:00Z"}]}
+    await world.api.merge_patch(RECORD_SETS, *world.api.keys(RECORD_SETS), {"status": status}, subresource="status")
+    await world.settle()
+
+    await recreate(world, route, pause=pause)
+
+    assert count_told_objects(world, "NotAllowedByZone") == 2
