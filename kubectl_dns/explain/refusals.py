@@ -8,7 +8,7 @@ from kubectl_dns.explain import other_types
 from kubectl_dns.explain.availability import SHOWN, Place
 from kubectl_dns.explain.explanation import Action, ExplanationResult, Step
 from kubectl_dns.explain.groups import Pair
-from kubectl_dns.explain.sources import excuses
+from kubectl_dns.explain.sources import excuses, marks
 from kubectl_dns.explain.view import View
 from kubectl_dns.objects import claims, grants, origins, problems
 from kubectl_dns.objects.claimed_record import ClaimedRecord
@@ -57,9 +57,21 @@ def advise(
         return Refusal(advise_tls_hosts(sources[0]))
     if problems.meets_unmanaged_record(claim, record.summary):
         return Refusal(_advise_unmanaged_record(record, view, sources[0]))
-    if record.summary.reason == Reason.RECORD_SET_CONFLICT and not record.set_identifier:
+    is_conflict = record.summary.reason == Reason.RECORD_SET_CONFLICT
+    if is_conflict and (earlier := _find_earlier_form(record, view, sources)):
+        return Refusal(Action(AUTHOR, f"To finish the change of the set identifier, delete RecordSet {earlier}."))
+    if is_conflict and not record.set_identifier:
         return Refusal(_advise_taken_name(pair, view, sources[0]))
     return of(pair, known, records, sources[0])
+
+
+def _find_earlier_form(record: ClaimedRecord, view: View, sources: Sequence[SourceName]) -> str:
+    """Return the RecordSet that the same objects had before they got or lost a set identifier, or ""."""
+    for claim, other in view.at_name(record.zone, record.name):
+        has_other_form = other.type == record.type and bool(other.set_identifier) != bool(record.set_identifier)
+        if has_other_form and not other.deleted and set(marks.contributors(claim)) == set(sources):
+            return "/".join(other.owner)
+    return ""
 
 
 def advise_tls_hosts(source: SourceName) -> Action:

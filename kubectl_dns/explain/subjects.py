@@ -30,7 +30,7 @@ class Subject:
     certificates: Sequence[SourceName] = ()
     """The Certificates for this name that are not issued. They ask for another name, that of their token."""
     named: ZoneKey | None = None
-    """The RecordSet that the argument names."""
+    """The RecordSet that the argument means. It is explained even if another one has its name."""
 
     @property
     def unserved(self) -> list[Request]:
@@ -83,6 +83,7 @@ def of_source(source: Source, type_: str, pairs: Sequence[Pair], around: Surroun
     every = around.requests([source])
     requests = [one for one in every if not type_ or one.fits(type_)]
     found = [pair for pair in pairs if source.key in marks.contributors(pair[0]) and type_ in ("", pair[1].type)]
+    replacement = _find_replacement(requests, found)
     names = {one.name for one in requests}
     near = [pair for pair in pairs if pair[1].name in names and source.key not in marks.contributors(pair[0])]
     left = Subject("", found, requests).unserved
@@ -92,7 +93,22 @@ def of_source(source: Source, type_: str, pairs: Sequence[Pair], around: Surroun
         if every:
             raise CommandError(f"{source.key} asks for no {type_} record")
         requests = [Request(source, "")]
-    return Subject(requests[0].name if requests else found[0][1].name, found, requests, is_object=True)
+    name = requests[0].name if requests else found[0][1].name
+    return Subject(name, found, requests, is_object=True, named=replacement)
+
+
+def _find_replacement(requests: Sequence[Request], own: Sequence[Pair]) -> ZoneKey | None:
+    """Return the RecordSet that an object asks for, if its RecordSet with an earlier set identifier has the name."""
+    own_by_name = _by_name(own)
+    for request in requests:
+        if request.outcome is None:
+            continue
+        asked = {record_set.key for record_set in request.outcome.stored}
+        for group in groups(own_by_name.get(request.name, ())):
+            waiting = [record.owner for record in group.others if record.owner in asked]
+            if waiting and group.first.owner not in asked:
+                return waiting[0]
+    return None
 
 
 def of_name(

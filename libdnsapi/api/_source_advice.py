@@ -6,7 +6,6 @@
 from libdnsapi.api.advice import NOTHING, Advice
 
 _KEPT = "Existing records stay."
-_BY_ITSELF = f"Wait. {_KEPT}"
 
 REMARKS = frozenset(
     {
@@ -30,14 +29,15 @@ SOURCES: dict[str, Advice] = {
         "Ask for the same values, or have the cluster's administrator change the policy.",
     ),
     "RecordSetExists": Advice(
-        "Somebody else created a RecordSet with this name.", "Rename or delete that RecordSet, or keep it."
+        "Somebody else created a RecordSet with the name that the sources need.",
+        "Delete that RecordSet, or create it again under another name. The sources try again every five minutes.",
     ),
     "PipelineNotFound": Advice(
         f"An annotation names a pipeline that does not exist. {_KEPT}", "Correct the annotation."
     ),
     "PipelineDeleted": Advice(
         "The pipeline was deleted. Its RecordSets stay, with the label `sources.dns.appthrust.io/orphaned`.",
-        "Delete them by that label, or create another pipeline for them.",
+        "Create a pipeline for the name again. If the record is no longer needed, delete its RecordSet.",
     ),
     "NoPipeline": Advice(
         "No pipeline publishes this object.",
@@ -182,7 +182,8 @@ SOURCES: dict[str, Advice] = {
         "Give the router a canonical host name, or set the annotations `hostname` and `target`.",
     ),
     "RouteNotAdmitted": Advice(
-        "No router of OpenShift admits the Route. Existing records stay for the grace time.", "Read the Route's status."
+        "No router of OpenShift admits the Route. Existing records stay for the grace time.",
+        "Correct what the Route's status names. If it is empty, ask the owner of the routers.",
     ),
     "HostNegated": Advice(
         "A rule of Traefik excludes the host with `!`, so it is not published.",
@@ -192,8 +193,14 @@ SOURCES: dict[str, Advice] = {
         f"The load balancer has no address. {_KEPT}",
         "Wait if the Service is new. Otherwise read the Events of its load balancer's controller.",
     ),
-    "PodsWithoutAddress": Advice("No pod of the headless Service is ready.", _BY_ITSELF),
-    "NodesWithoutAddress": Advice("No node has an address for the Service.", _BY_ITSELF),
+    "PodsWithoutAddress": Advice(
+        f"No pod of the headless Service is ready. {_KEPT}",
+        "Wait if the pods are new. Otherwise check their readiness and the Service's selector.",
+    ),
+    "NodesWithoutAddress": Advice(
+        f"No node has an address for the Service. {_KEPT}",
+        "Check the addresses of the nodes. With `externalTrafficPolicy: Local`, a node also needs a ready pod.",
+    ),
     "WaitsForHeldObject": Advice(
         "Another object with this name has a problem, so their common record does not change.",
         "Correct the other object. Its Events name the problem.",
@@ -214,8 +221,7 @@ SOURCES: dict[str, Advice] = {
     ),
     "NotSelected": Advice(
         "The pipeline selects other objects, record types, Gateways, classes or networks.",
-        "Add the object's kind to the pipeline's `spec.sources`, or correct the [filter](../how-to/sources.md#filters) "
-        "that the message names.",
+        "In the pipeline, widen the [filter](../how-to/sources.md#filters) that the message names.",
     ),
     "PipelineNotValid": Advice(
         f"An annotation names a pipeline with a mistake in its filters. {_KEPT}",
@@ -237,8 +243,13 @@ SOURCES: dict[str, Advice] = {
         f"A Gateway has not processed the latest version of the route. {_KEPT}",
         "Check the Gateway's controller, or remove the Gateway from the route.",
     ),
-    "ListenerSetsNotRead": Advice("The sources cannot read ListenerSets.", _BY_ITSELF),
-    "AddressesNotRead": Advice("The sources cannot read the object that has the addresses.", _BY_ITSELF),
+    "ListenerSetsNotRead": Advice(
+        f"The sources cannot read ListenerSets. {_KEPT}", "If it lasts, allow the sources to list and watch them."
+    ),
+    "AddressesNotRead": Advice(
+        f"The sources cannot read the object that has the addresses. {_KEPT}",
+        "If it lasts, allow the sources to list and watch its kind, such as Gateways.",
+    ),
     "Unreadable": Advice(
         "The sources cannot read the object, or an entry of a DNSEndpoint.",
         "Correct it, or install the right version of its CRD.",

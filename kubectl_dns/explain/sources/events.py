@@ -27,6 +27,11 @@ _OF_THE_OBJECT = {
     "RecordTypeNotSupported",
 }
 """The reasons that repeat a fault which the object shows, or are older than it."""
+_UNFORESEEN = {
+    *("RecordSetRefused", "RecordSetExists", "WebhookUnreachable", "NotUpdatedInPreview"),
+    *("LeftOutByFilter", "ListenerSetsNotRead", "PodsNotRead"),
+}
+"""The reasons that no forecast shows, even to a user who may read everything."""
 _LOSSES = {"SeveralHostnameTargets", "TargetOfAnotherObject"}
 """The remarks that are causes if another object has got the name."""
 _WORD = re.compile(r"[\w*@-]+(?:\.[\w-]+)*")
@@ -48,6 +53,12 @@ def cause(request: Request, reader: SourceReader, *, is_judged: bool = False, ha
     names = {request.name, *request.siblings}
     last = max((one for one in ours if _concerns(one.get("message", ""), request, names)), key=_time, default=None)
     return None if last is None or last["reason"] in _PROGRESS else _finding(last, reader)
+
+
+def find_unforeseen_cause(request: Request, reader: SourceReader) -> Finding | None:
+    """Return why running sources have not written a RecordSet that the forecast expects, if they have said so."""
+    told = cause(request, reader) if has_warning(request, reader) else None
+    return told if told is not None and told.step.reason in _UNFORESEEN else None
 
 
 def has_warning(request: Request, reader: SourceReader) -> bool:

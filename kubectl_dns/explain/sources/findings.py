@@ -18,6 +18,8 @@ _FOR_THE_OPERATOR = {
     "NeedsCompatibility",
     "NoPipeline",
     "NotSelected",
+    "NotUpdatedInPreview",
+    "PipelineDeleted",
     "PipelineNotValid",
     "PodsNotRead",
     "WebhookUnreachable",

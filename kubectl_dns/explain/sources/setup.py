@@ -30,7 +30,8 @@ def name_chart_values(kind: Kind) -> str:
 
 def advise_chart(kind: Kind) -> Action:
     """Return the step for an object that a pipeline selects, and that the sources have not read."""
-    return Action(OPERATOR, f"Run the sources for this kind: set {name_chart_values(kind)}.")
+    run = f"Run the sources for this kind: set {name_chart_values(kind)}."
+    return Action(OPERATOR, f"{run} If they run, check their rights and the filters in sources.settings.")
 
 
 def advise_unread_pipelines(kind: Kind, place: Place | None) -> Action:

@@ -212,6 +212,9 @@ class RequestCheck:
         step = Step("pipeline", ExplanationResult.FAIL, "the sources have made no RecordSet for it", NOT_WRITTEN)
         if self._view.around.forecaster.is_assumed:
             return Finding(step, setup.advise_unread_pipelines(request.source.kind, self._find_place(request)))
+        if told := events.find_unforeseen_cause(request, self._reader):
+            # The Event may be older than its remedy, so the reason stays one that may pass.
+            return Finding(replace(step, message=f"{step.message}: {told.step.message}"), told.action)
         return Finding(step, setup.advise_chart(request.source.kind))
 
     @cached_property

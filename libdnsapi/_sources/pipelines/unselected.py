@@ -28,5 +28,10 @@ def _cause(endpoint: SourceEndpoint, pipeline: Pipeline) -> WithheldCause:
     if endpoint.type not in selection.types:
         note = f"spec.managedRecordTypes or spec.excludeRecordTypes of {shown} leaves out {endpoint.type}"
         return WithheldCause(NOT_SELECTED, note, warning=False)
-    at = f" at Gateway {endpoint.through.gateway}" if endpoint.through and endpoint.through.gateway else ""
-    return WithheldCause(NOT_SELECTED, f"{shown} does not select it{at}")
+    through = endpoint.through
+    if through is None or selection.admits(through):
+        return WithheldCause(NOT_SELECTED, f"spec.targetNetFilter of {shown} leaves out its address")
+    if through.gateway is not None:
+        return WithheldCause(NOT_SELECTED, f"spec.gateways of {shown} does not select Gateway {through.gateway}")
+    own_class = f"the class {through.ingress_class[:80]!r}" if through.ingress_class else "an Ingress without a class"
+    return WithheldCause(NOT_SELECTED, f"spec.ingressClassNames of {shown} does not select {own_class}")

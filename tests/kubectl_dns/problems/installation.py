@@ -58,9 +58,10 @@ class Installation(Running):
 
         self.clock.loop.call_later(PATIENCE.total_seconds(), emit)
 
-    def run_sources(self, sources: Sequence[str] = CHART_SOURCES) -> None:
-        """Start the sources with these kinds, or start them again."""
+    def run_sources(self, sources: Sequence[str] = CHART_SOURCES, **settings: object) -> None:
+        """Start the sources with these kinds and settings, or start them again."""
         self.sources = [*sources]
+        self._settings = SourcesSettings(source=self.sources, **settings)
         if self._process is None:
             self._process = Process("sources", self.api, Network(self.clock, Counter()), self.events, self._assemble)
             self.run()
@@ -68,7 +69,12 @@ class Installation(Running):
             self.run(self._process.restart())
 
     def _assemble(self, manager: Manager) -> None:
-        add_sources(manager, SourcesSettings(source=self.sources))
+        add_sources(manager, self._settings)
+
+    def serve(self, *resources: ResourceType) -> None:
+        """Add kinds to the cluster."""
+        self.served += resources
+        self._objects.install(*(resource for resource in resources if resource.group == kinds.GATEWAY_GROUP))
 
     def add_pipeline(self, **spec: object) -> None:
         spec = {"type": "dns-api", "zones": {"refs": [ZONE._asdict()]}, **spec}
