@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import NamedTuple
 
+from core_controller.zoneunit.plan.ownership.quota_previews import TakeoverFacts
 from core_controller.zoneunit.quota_room import QuotaFacts, QuotaRoom, Request
 from core_controller.zoneunit.snapshot import NameGroup, ObjectUsage
 from libdnsapi.api.dns.zone import Zone
@@ -36,6 +37,7 @@ class QuotaCounts:
         self._queues: dict[tuple[Limit, ...], list[Request]] = {}
         self._requests: dict[str, dict[Request, bool]] = {}
         """By owner name. True for one that was granted, and keeps its place until its item is stored."""
+        self._takeover_facts = TakeoverFacts()
 
     def count(self, usages: Iterable[ObjectUsage], read: Callable[[LedgerRef], Collection[RecordSetItem]]) -> None:
         """Bring the counts up to date with the cached ledger."""
@@ -76,6 +78,13 @@ class QuotaCounts:
     def list_next_names(self) -> list[str]:
         """Return the names of the refused RecordSets for which there is room now."""
         return [one.name for one in self._find_fitting() if not self._requests[one.name][one]]
+
+    def note_takeover_facts(self, facts: TakeoverFacts) -> list[str]:
+        """Return the names of all who wait if they may take over other records than at the last call."""
+        if facts == self._takeover_facts:
+            return []
+        self._takeover_facts = facts
+        return list(self._requests)
 
     def _find_fitting(self) -> list[Request]:
         heads: list[Request] = []

@@ -13,6 +13,7 @@ from core_controller.zoneunit.plan import UnitPlan, plan
 from core_controller.zoneunit.plan.actions import Action, SetFinalizers, WriteRecordSetStatus, WriteZoneStatus
 from core_controller.zoneunit.plan.deletion.due import find_due_items, find_ending_items, next_look, watch_webhook_until
 from core_controller.zoneunit.plan.deletion.outages import reports_outage
+from core_controller.zoneunit.plan.ownership.quota_previews import read_takeover_facts
 from core_controller.zoneunit.plan.removed_kinds import without_removed
 from core_controller.zoneunit.refusals import LedgerRefusedError, PartlyFailedError
 from core_controller.zoneunit.removed_kinds import with_removals
@@ -92,7 +93,8 @@ class CoreReconciler:
         stored = {item.key for edit in edits for item in edit.upserts}.difference(failed.concerned if failed else ())
         left = {one: granted for one, granted in decided.requests.items() if not (granted and one.key in stored)}
         counts.remember((group.name for group in snapshot.groups), left)
-        if names := counts.list_next_names():
+        may_take_over = counts.note_takeover_facts(read_takeover_facts(snapshot))
+        if names := [*counts.list_next_names(), *may_take_over]:
             self._dirty.mark(snapshot.key, names)
             if failed is None:  # a failed pass is repeated after its backoff
                 self._queue.add(snapshot.key)

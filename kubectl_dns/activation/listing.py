@@ -7,7 +7,7 @@ from kubectl_dns.activation.warnings import warn_of_records
 from kubectl_dns.explain.view import View
 from kubectl_dns.objects import claims, ledgers, roles
 from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.restores import other_types, questions, survey, takeovers
+from kubectl_dns.restores import other_types, questions, takeovers
 from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.states import State
@@ -33,6 +33,7 @@ def plan_switch(whole: ledgers.Ledger, view: View, source_warnings: list[str], *
     own_names = view.zones[key]["spec"].get("activePassive", {}).get("ownNames", "")
     apart = {record.owner for claim, record in view.pairs if claims.has_tokens(claim) or claims.is_preview(claim)}
     ledger = whole.select(lambda item, _: not (ledgers.owner(item) in apart or matches_fully(own_names, item["name"])))
+    ledger = ledger.select(_takes_part)
     replacing, staying = other_types.sort_other_types(view.cluster, view.zones, [ledger], replaces=replaces)
     offers = takeovers.in_ledgers([ledger], view.around.listed, replacing)
     notes, offered = [f"stays  {line}" for line in staying.get(key, ())], {offer.owner for offer in offers}
@@ -48,11 +49,18 @@ def plan_switch(whole: ledgers.Ledger, view: View, source_warnings: list[str], *
     return Switch(key, role.get("token", ""), awaited, offers, lines, bool(staying))
 
 
+def _takes_part(item: Document, entry: Document) -> bool:
+    """Return False for a RecordSet that a quota refuses, unless a record is in its way."""
+    if not takeovers.is_over_quota(item):
+        return True
+    return "adoptable" in entry or takeovers.summary_of(item, entry).state is State.CONFLICT
+
+
 def _describe_offers(offers: list[takeovers.Takeover]) -> Iterator[str]:
     """Equal records come first, in one line each, so that what needs attention stays on the screen."""
     notable = list[str]()
     for offer in offers:
-        if offer.wanted or offer.removals or offer.is_doubtful:
+        if offer.wanted or offer.removals or offer.is_doubtful or offer.is_over_quota:
             notable += questions.described(offer)
         else:
             yield f"{next(questions.described(offer))}  {offer.found}"
@@ -60,7 +68,7 @@ def _describe_offers(offers: list[takeovers.Takeover]) -> Iterator[str]:
 
 
 def _describe_change(ledger: ledgers.Ledger, item: Document, entry: Document) -> Iterator[str]:
-    said, record = survey.summary_of(item, entry), claims.record(ledger.as_claim(item), ledger.domains)
+    said, record = takeovers.summary_of(item, entry), claims.record(ledger.as_claim(item), ledger.domains)
     row = f"{record.name}  {record.title}  {record.shown}  {'/'.join(record.owner)}"
     if said.waits_for == WaitCause.ROLE:
         yield f"{'delete' if ledgers.is_deleted(item) else 'write'}  {row}"

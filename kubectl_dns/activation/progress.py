@@ -3,11 +3,12 @@
 import time
 from collections.abc import Iterator
 
-from kubectl_dns.activation.comparison import PAUSE_SECONDS, find_obstacles
+from kubectl_dns.activation.comparison import find_obstacles
 from kubectl_dns.activation.listing import Switch
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims, ledgers, zone_actions
-from kubectl_dns.restores import confirming, survey, takeovers
+from kubectl_dns.restores import confirming, takeovers
+from kubectl_dns.restores.comparing import PAUSE_SECONDS
 from kubectl_dns.terminal import commands, output
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api._roles import Role
@@ -79,7 +80,7 @@ def _advance_switch(
 def _judge_records(switch: Switch, ledger: ledgers.Ledger) -> Iterator[tuple[claims.ZoneKey, confirming.Result]]:
     offers = {offer.owner: offer for offer in switch.offers}
     for pair in ledger.pairs():
-        owner, said = ledgers.owner(pair[0]), survey.summary_of(*pair)
+        owner, said = ledgers.owner(pair[0]), takeovers.summary_of(*pair)
         if owner in switch.awaited and takeovers.is_wanted(pair[0]):
             result = confirming.judge_takeover(offers[owner], pair) if owner in offers else (said.state, said.message)
             is_outdated = said.state is State.PASSIVE or said.waits_for == WaitCause.ROLE

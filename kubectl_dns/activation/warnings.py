@@ -13,8 +13,9 @@ from libdnsapi._sources.forecast.outcomes import Fate
 def warn_of_records(view: View, zone: claims.ZoneKey, offers: Sequence[Takeover]) -> Iterator[str]:
     """Warn of refused RecordSets, and of unowned records that keep a value which is replaced at another name."""
     wanted = dict[tuple[str, str], set[str]]()
+    entering = {offer.owner for offer in offers if offer.is_over_quota}
     for claim, record in (pair for pair in view.pairs if pair[1].zone == zone and not pair[1].unclaimed):
-        if not claims.accepted(claim):
+        if not claims.accepted(claim) and record.owner not in entering:
             yield f"warning: RecordSet {'/'.join(record.owner)} is not accepted here. {record.summary.message}"
         elif not claims.is_preview(claim):
             wanted[record.name, record.title] = _normalise_values(record.values)

@@ -13,7 +13,7 @@ from kubectl_dns.explain.view import read_view
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
 from kubectl_dns.objects import claims, ledgers
-from kubectl_dns.restores import confirming, questions, survey, takeovers
+from kubectl_dns.restores import comparing, confirming, over_quota, questions, survey, takeovers
 from kubectl_dns.terminal import commands, output
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, ExitCode, RequestError
 
@@ -82,10 +82,12 @@ def _read_switches(
         if not (keys := sorted(claims.key_of(zone) for zone in zones if "activePassive" in zone["spec"])):
             raise CommandError(f"{f'Zone {name} lacks' if name else 'found no Zone with'} spec.activePassive", OWNERS)
         output.say(f"Comparing {output.count(len(keys), 'Zone')} with the provider...")
-        failures = comparison.compare_zones(cluster, keys, patience)
+        failures = comparing.compare_zones(cluster, keys, patience)
     except RequestError as error:
         raise CommandError(error.message, *[OWNERS] if error.status == FORBIDDEN else []) from error
-    survey.settled(cluster, namespace, patience, lambda seen: seen.uncompared.isdisjoint(keys - failures.keys()))
+    seen = survey.settled(cluster, namespace, patience, lambda seen: seen.uncompared.isdisjoint(keys - failures.keys()))
+    for key in seen.quotas.pending.intersection(keys):
+        failures.setdefault(key, over_quota.PENDING)
     view, switches = read_view(cluster, namespace, None), list[Switch]()
     source_warnings = list(warnings.warn_of_sources(view))
     found = {ledger.key: ledger for ledger in ledgers.read(cluster, namespace)}

@@ -12,7 +12,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, seconds
 from kubectl_dns.objects import ledgers, roles
 from kubectl_dns.objects.claims import ZoneKey
-from kubectl_dns.restores import finishing, next_steps, questions, review, takeovers
+from kubectl_dns.restores import finishing, next_steps, over_quota, questions, review, takeovers
 from kubectl_dns.restores.questions import Dialogue
 from kubectl_dns.restores.review import Review
 from kubectl_dns.terminal import output
@@ -74,17 +74,24 @@ def command(  # noqa: PLR0913 — one argument an option
         raise CommandError("without a terminal, use --dry-run, and then --yes or --confirm")
     with connection.open() as cluster:
         dialogue = Dialogue(cluster, connection.namespace, patience, replace_other_types)
+        compared = (
+            ExitCode.DONE if dry_run else over_quota.compare_zones_with_refusals(cluster, dialogue.namespace, patience)
+        )
         if codes and not (yes or dry_run):
             found = dialogue.look(codes)
             questions.show(takeovers.named_by(codes, found.listed)[0])
             questions.warn_of_old_owner(found)
-            code = max(questions.show_staying(found), dialogue.confirm(codes, found.listed))
+            over_quota.tell_of_refusals(found.quotas, is_fresh=True)
+            show_rest = (
+                questions.show_obstacles if found.quotas.pending or found.quotas.blocked else questions.show_staying
+            )
+            code = max(show_rest(found), dialogue.confirm(codes, found.listed))
         else:
             code = _review(dialogue, codes, adopts=adopt_matching, dry_run=dry_run, yes=yes)
         if any("token" in roles.read_role(zone) for zone in cluster.list("zones", connection.namespace)):
             activate = spell_dns("activate", namespace=connection.namespace)
             output.say(f"Some Zones are not active here. To publish them after the restore, run: {activate}")
-        return code
+        return max(code, compared)
 
 
 def _review(dialogue: Dialogue, codes: Collection[str], *, adopts: bool, dry_run: bool, yes: bool) -> ExitCode:
@@ -95,10 +102,11 @@ def _review(dialogue: Dialogue, codes: Collection[str], *, adopts: bool, dry_run
     adopting = {one.ledger.key for one in ready if adopts}
     waiting = {one.ledger.key for one in found if one.obstacle}
     listed = [one for one in surveyed.listed if one.zone not in waiting]
-    listed = [one for one in listed if one.wanted or one.removals or one.zone not in adopting]
+    listed = [one for one in listed if one.wanted or one.removals or one.is_over_quota or one.zone not in adopting]
     code = _show(found, adopts=adopts, can_choose=dry_run or not yes)
     questions.show(listed)
     questions.warn_of_old_owner(surveyed)
+    over_quota.tell_of_refusals(surveyed.quotas, is_fresh=not dry_run)
     code = max(code, questions.show_obstacles(surveyed, {one.ledger.key for one in found}))
     if not (found or listed or surveyed.staying):
         output.say("No restore waits, no name is reserved for a missing RecordSet, and nothing can be taken over.")

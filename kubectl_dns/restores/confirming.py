@@ -12,8 +12,8 @@ from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.restores import takeovers
-from kubectl_dns.restores.survey import PAUSE_SECONDS, summary_of
-from kubectl_dns.restores.takeovers import Takeover
+from kubectl_dns.restores.survey import PAUSE_SECONDS
+from kubectl_dns.restores.takeovers import Takeover, summary_of
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION

@@ -8,7 +8,7 @@ import click
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects.claims import ZoneKey
-from kubectl_dns.restores import confirming, survey, takeovers
+from kubectl_dns.restores import confirming, over_quota, survey, takeovers
 from kubectl_dns.restores.survey import Survey
 from kubectl_dns.restores.takeovers import Takeover
 from kubectl_dns.terminal import output
@@ -34,6 +34,8 @@ def described(one: Takeover) -> Iterator[str]:
     if one.wanted:
         yield f"{INDENT}RecordSet: {one.wanted}"
     yield from (f"{INDENT}removes:   {found}" for _, found in one.removals)
+    if one.is_over_quota:
+        yield f"{INDENT}Its quota is full. The takeover passes, and the record counts afterwards."
     if one.rivals:
         yield f"{INDENT}Needs its own confirmation: also wanted by {', '.join(map('/'.join, one.rivals))}."
     if one.marker_owners:
@@ -75,7 +77,8 @@ def show_obstacles(found: Survey, known: Collection[ZoneKey] = ()) -> ExitCode:
         output.say(f"Zone {'/'.join(key)} is not fully compared with the provider yet. Run the command again later.")
     if found.listed and not found.sees_all:
         output.say("warning: You may not list all RecordSets, so the list does not show who else wants a name.")
-    return max(show_staying(found), ExitCode.TIMEOUT if late else ExitCode.DONE)
+    blocked = ExitCode.NO if found.quotas.blocked else ExitCode.DONE
+    return max(show_staying(found), blocked, ExitCode.TIMEOUT if late else ExitCode.DONE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +94,7 @@ class Dialogue:
         """Return the present list. With `codes`, wait only until they are all in it."""
 
         def has_all(found: Survey) -> bool:
-            return bool(codes) and not takeovers.named_by(codes, found.listed)[1]
+            return bool(codes) and not found.quotas.pending and not takeovers.named_by(codes, found.listed)[1]
 
         return survey.settled(self.cluster, self.namespace, self.patience, has_all, replaces=self.replace_other_types)
 
@@ -128,7 +131,8 @@ class Dialogue:
         if unknown:
             output.say("To see the present list, use --dry-run, with the same --namespace and --replace-other-types.")
         code = self._take_over(chosen) if chosen else ExitCode.DONE
-        if any(one.owner is None for one in chosen):
+        # A zone that is taken over shows its records, and a RecordSet that enters gets copies at followers.
+        if any(one.owner is None or one.is_over_quota for one in chosen):
             news, late = self._show_news({one.code for one in listed})
             self.say_how(news)
             code = max(code, late, ExitCode.NO if news else ExitCode.DONE)
@@ -149,7 +153,8 @@ class Dialogue:
             output.say(f"{one.name} {one.title} is not taken over: {confirming.CHANGED}")
         same = [one for one in chosen if one.code in present]
         code = confirming.take_over(self.cluster, self.namespace, same, self.patience) if same else ExitCode.DONE
-        return max(code, ExitCode.NO if changed else ExitCode.DONE)
+        copied = over_quota.await_copies(self.cluster, self.namespace, same, self.patience)
+        return max(code, copied, ExitCode.NO if changed else ExitCode.DONE)
 
     def _show_news(self, seen: Collection[str]) -> tuple[list[Takeover], ExitCode]:
         """Show the whole list again if it has new rows. A code for all of it must cover only what is shown."""

@@ -10,6 +10,7 @@ from kubectl_dns.objects import claims, followers, ledgers
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.restores.takeovers import is_over_quota
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api._lifecycle import fields_of
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
@@ -166,6 +167,8 @@ def _change(item: Document, entry: Document, *, adopts: bool) -> tuple[str, str]
     if fields_of(item).kept or said.get("status") == ConditionStatus.TRUE or said.get("reason") == Reason.PASSIVE:
         return None
     offer = entry["adoptable"] if entry.get("adoptable", {}).get("found") else None
+    if offer and is_over_quota(item):
+        return None  # only a confirmation lets it in
     if offer and ("wanted" in offer or not adopts) and not claims.is_preview({"spec": item}):
         return None  # it is in the list of takeovers
     may_write = fields_of(item).is_allowed or (ledgers.is_unconfirmed(item) and item.get("observedGeneration"))

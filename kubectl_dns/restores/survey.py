@@ -10,9 +10,9 @@ from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.restores import takeovers
 from kubectl_dns.restores.other_types import sort_other_types
-from kubectl_dns.restores.takeovers import Takeover
+from kubectl_dns.restores.over_quota import QuotaSurvey, survey_quotas
+from kubectl_dns.restores.takeovers import Takeover, summary_of
 from kubectl_dns.terminal import output
-from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
 
@@ -34,6 +34,7 @@ class Survey:
     """The records of other types at wanted names that no row removes, each with the cause."""
     with_roles: frozenset[ZoneKey] = frozenset()
     """The Zones with spec.activePassive."""
+    quotas: QuotaSurvey = field(default_factory=QuotaSurvey)
 
 
 def settled(
@@ -52,13 +53,6 @@ def settled(
         time.sleep(PAUSE_SECONDS)
 
 
-def summary_of(item: Document, entry: Document) -> Summary:
-    """Return the provider's result for an item."""
-    shaped = {"metadata": {"generation": item.get("observedGeneration", 0)}, "status": entry}
-    accepted = summarise(shaped, [ConditionType.ACCEPTED])
-    return accepted if accepted.state is State.REFUSED else summarise(shaped, [ConditionType.PROGRAMMED])
-
-
 def _look(cluster: Cluster, namespace: str, *, replaces: bool) -> Survey:
     listed = claims.requested(cluster, "zones", namespace)
     zones = {claims.key_of(one): one for one in listed if "deletionTimestamp" not in one["metadata"]}
@@ -72,10 +66,12 @@ def _look(cluster: Cluster, namespace: str, *, replaces: bool) -> Survey:
     live = {key for key, said in states.items() if said.state is State.LIVE or _is_under_way(said)}
     uncompared = {key for key, said in states.items() if said.state is State.PENDING} - live - offered
     uncompared |= live & {*_with_new_items(found), *_with_new_claims(found, record_sets)}
+    quotas = survey_quotas(zones, [one for one in found if one.key in live], record_sets, sees_all=sees_all)
+    uncompared |= quotas.pending
     obstacles = {key: [f"{states[key].state}: {states[key].message}"] for key in zones.keys() - live - offered}
     obstacles |= {one.key: said for one in found if one.key in live and (said := [*_conflicts(one)])}
     with_roles = frozenset(key for key, zone in zones.items() if "activePassive" in zone["spec"])
-    return Survey(offers, frozenset(uncompared), obstacles, sees_all, staying, with_roles)
+    return Survey(offers, frozenset(uncompared), obstacles, sees_all, staying, with_roles, quotas)
 
 
 def _is_under_way(said: Summary) -> bool:

@@ -5,10 +5,13 @@ from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 
-from kubectl_dns.objects import claims, ledgers, rivals
+from kubectl_dns.objects import claims, ledgers, members, rivals
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
 from libdnsapi.api._lifecycle import ItemState, state_of
+from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.states import State, Summary, summarise
+from libdnsapi.dns.exclusions import dns_excludes
 
 CODE_DIGITS = 12
 
@@ -32,6 +35,8 @@ class Takeover:
     is_preview: bool = False
     removals: tuple[tuple[str, str], ...] = ()
     """The token and description of each record set of another type that goes."""
+    is_over_quota: bool = False
+    """True if a quota refuses the RecordSet until this is confirmed."""
 
     @property
     def tokens(self) -> tuple[str, ...]:
@@ -66,13 +71,19 @@ def in_ledgers(
 ) -> list[Takeover]:
     """Return all takeovers, sorted by Zone and name. The `replacing` RecordSets also remove other types."""
     waiting = defaultdict[object, list[Document]](list)
-    for claim in filter(rivals.waits, record_sets):
-        waiting[rivals.place(claim)].append(claim)
+    without_room = defaultdict[object, list[Document]](list)
+    for claim in record_sets:
+        if rivals.waits(claim):
+            waiting[rivals.place(claim)].append(claim)
+        elif claims.read_quota_refusal(claim):
+            without_room[rivals.place(claim)].append(claim)
     listed = [*_zones(found)]
     for ledger, item, offer in find_offers(found):
         others = offer.get("otherTypes", ()) if ledgers.owner(item) in replacing else ()
         if offer["found"] or others:
-            listed.append(_record_set(ledger, item, offer, others, waiting[ledger.key, item["name"]]))
+            place = ledger.key, item["name"]
+            contesting = [claim for claim in without_room[place] if _wants_same_record(claim["spec"], item)]
+            listed.append(_record_set(ledger, item, offer, others, [*waiting[place], *contesting]))
     return sorted(listed, key=lambda one: (one.zone, one.name.split(".")[::-1], one.title))
 
 
@@ -84,6 +95,18 @@ def find_offers(found: Sequence[Ledger]) -> Iterator[tuple[Ledger, Document, Doc
                 yield ledger, item, entry["adoptable"]
 
 
+def summary_of(item: Document, entry: Document) -> Summary:
+    """Return the provider's result for an item."""
+    shaped = {"metadata": {"generation": item.get("observedGeneration", 0)}, "status": entry}
+    accepted = summarise(shaped, [ConditionType.ACCEPTED])
+    return accepted if accepted.state is State.REFUSED else summarise(shaped, [ConditionType.PROGRAMMED])
+
+
+def is_over_quota(item: Document) -> bool:
+    """Return True if an item is a preview only because a quota refuses its RecordSet."""
+    return bool(item.get("overQuota")) and is_wanted(item)
+
+
 def zone_status(ledger: Ledger) -> Document:
     """Return the provider's result for the zone itself, which may be empty."""
     return (ledger.unit.get("status") or {}).get("zone") or {}
@@ -92,6 +115,13 @@ def zone_status(ledger: Ledger) -> Document:
 def is_wanted(item: Document) -> bool:
     """Return True if an item's RecordSet exists and is not deleted."""
     return state_of(item) in {ItemState.ACTIVE, ItemState.SUSPENDED, ItemState.RESTORED, ItemState.REVOKED}
+
+
+def _wants_same_record(spec: Document, item: Document) -> bool:
+    if spec["type"] != item["type"]:
+        return dns_excludes(spec["type"], item["type"])
+    identifiers = {members.identifier(spec), members.identifier(item)}
+    return len(identifiers) == 1 or "" in identifiers
 
 
 def _is_current(item: Document, entry: Document) -> bool:
@@ -121,8 +151,9 @@ def _record_set(
         offer.get("wanted", ""),
         tuple(sorted({owner for one in (offer, *others) for owner in one.get("markerOwners", ())})),
         tuple(sorted(set(map(claims.key_of, waiting)) - {ledgers.owner(item)})),
-        claims.is_preview(claim),
+        claims.is_preview(claim) and not is_over_quota(item),
         tuple((one["token"], one["found"]) for one in others),
+        is_over_quota(item),
     )
 
 

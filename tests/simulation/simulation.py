@@ -18,6 +18,7 @@ from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.gitops import GitOps
 from tests.simulation.actors.owner import Owner
 from tests.simulation.actors.quotas import Quotas
+from tests.simulation.actors.recoveries import Recoveries
 from tests.simulation.actors.roles import Roles
 from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
@@ -42,6 +43,7 @@ class Cluster:
         self.backups = Backups(world, stage)
         self.account, self.admin = AccountHolder(world), Admin(world)
         self.quotas, self.roles = Quotas(world), Roles(world, self.owner)
+        self.recoveries = Recoveries(world)
 
     @property
     def claims(self) -> list[str]:

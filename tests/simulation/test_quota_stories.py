@@ -16,6 +16,7 @@ def test_only_the_adoption_of_an_existing_record_passes() -> None:
         s.quotas.limit(each=1)
         publish(s, "www")
         s.stranger.write("put", "api", "A", series=1)
+        s.owner.ask_for_comparison()
         s.tenants.take_over("team-a/api-a", overwrite=False)
         s.tenants.take_over("team-a/shop-a", overwrite=False)
         s.tenants.take_over("team-a/mail-a", overwrite=False, preview=True)

@@ -202,6 +202,10 @@ spec:
                     required:
                     - group
                     type: object
+                  wantsUnmanagedFilter:
+                    type: boolean
+                    description: 'True: the Zone has quotas and unmanaged records, so status.zone.unmanagedFilter
+                      is wanted.'
                 required:
                 - ref
                 - domainName
@@ -541,6 +545,10 @@ spec:
                       maxItems: 32
                       type: array
                       description: The Zone's quotas whose total counts this item, even after its namespace is gone.
+                    overQuota:
+                      type: boolean
+                      description: 'True: only a full quota refuses the claim, and this is its preview. A confirmed
+                        takeover lets it in.'
                     disposable:
                       type: boolean
                       description: 'True: its namespace has been disposable since the record was created. The deletion
@@ -1252,6 +1260,11 @@ spec:
                     description: How many record sets no item owns, once the whole zone was read; core copies it
                       to the Zone.
                     format: int64
+                  unmanagedFilter:
+                    maxLength: 65536
+                    type: string
+                    description: A Bloom filter of those record sets, in base64. Core uses it to find what a refused
+                      claim could take over.
                   apexServers:
                     description: Present since spec.zone.additionalNameServers was first set, or a leader or follower
                       lost a name server.

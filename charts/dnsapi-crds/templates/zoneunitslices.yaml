@@ -386,6 +386,10 @@ spec:
                       maxItems: 32
                       type: array
                       description: The Zone's quotas whose total counts this item, even after its namespace is gone.
+                    overQuota:
+                      type: boolean
+                      description: 'True: only a full quota refuses the claim, and this is its preview. A confirmed
+                        takeover lets it in.'
                     disposable:
                       type: boolean
                       description: 'True: its namespace has been disposable since the record was created. The deletion

@@ -23,6 +23,7 @@ from libdnsapi.api.names import GROUP, VERSION
 from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable, immutable_field, list_map, rule, validations
 
 ZONE_UNITS = ResourceType(GROUP, VERSION, "ZoneUnit", "zoneunits")
+MAX_FILTER_LENGTH = 64 * 1024
 ITEMS_LIST = list_map("recordSetNamespace", "recordSetName")
 MAX_ITEMS = 5000
 REJECTED_KEY = "rejected"
@@ -56,6 +57,8 @@ class ZoneTarget(WireModel):
     """For core: the names of the Zones that serve together, the leader first. A follower stays until it has left."""
     active_passive: ActivePassive | None = None
     """The Zone's spec.activePassive."""
+    wants_unmanaged_filter: bool | None = None
+    """True: the Zone has quotas and unmanaged records, so status.zone.unmanagedFilter is wanted."""
 
     @property
     def is_compared(self) -> bool:
@@ -131,6 +134,8 @@ class RecordSetItem(RecordContent):
     """True: it has only ever served Challenges (tokens, a wildcard's copy). No delay or guard stops its deletion."""
     quotas: tuple[Annotated[str, Field(max_length=32)], ...] | None = Field(default=None, max_length=MAX_QUOTAS)
     """The Zone's quotas whose total counts this item, even after its namespace is gone."""
+    over_quota: bool | None = None
+    """True: only a full quota refuses the claim, and this is its preview. A confirmed takeover lets it in."""
     disposable: bool | None = None
     """True: its namespace has been disposable since the record was created. The deletion guard ignores it."""
 
@@ -223,6 +228,8 @@ class ZoneTargetStatus(WireModel):
     """For a leader or follower."""
     unmanaged_record_sets: int | None = Field(default=None, ge=0)
     """How many record sets no item owns, once the whole zone was read; core copies it to the Zone."""
+    unmanaged_filter: str | None = Field(default=None, max_length=MAX_FILTER_LENGTH)
+    """A Bloom filter of those record sets, in base64. Core uses it to find what a refused claim could take over."""
     apex_servers: ApexServers | None = None
     """Present since spec.zone.additionalNameServers was first set, or a leader or follower lost a name server."""
     active_passive: ActivePassiveStatus | None = None

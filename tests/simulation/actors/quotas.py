@@ -1,7 +1,16 @@
 """What the Zone's owner does with quotas."""
 
+from pydantic import JsonValue
+
 from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.world.world import World
+
+
+def build_quotas(each: int | None, total: int | None) -> list[JsonValue] | None:
+    """Return `spec.quotas` with one entry for all teams, or None if there is no limit."""
+    limits = {field: most for field, most in {"perNamespace": each, "total": total}.items() if most is not None}
+    entry = {"name": "teams", "namespaces": {"selector": {"matchLabels": {"dns": "yes"}}}, **limits}
+    return [entry] if limits else None
 
 
 class Quotas:
@@ -12,6 +21,4 @@ class Quotas:
 
     def limit(self, *, each: int | None = None, total: int | None = None) -> None:
         """Set the entry, or remove it if there is no limit."""
-        limits = {field: most for field, most in {"perNamespace": each, "total": total}.items() if most is not None}
-        entry = {"name": "teams", "namespaces": {"selector": {"matchLabels": {"dns": "yes"}}}, **limits}
-        self._world.patch(ZONES, self._world.key, {"spec": {"quotas": [entry] if limits else None}})
+        self._world.patch(ZONES, self._world.key, {"spec": {"quotas": build_quotas(each, total)}})

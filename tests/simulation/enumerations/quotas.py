@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from itertools import permutations, product
 
+from tests.simulation.enumerations import quota_recoveries
 from tests.simulation.enumerations.returns import RETURN, SUCCESSOR, WWW
 from tests.simulation.enumerations.zones import RIVAL
 from tests.simulation.story import Story, step
@@ -19,6 +20,10 @@ MOVES = (
     [step("machine.kill", "core", down_for=5), step("quotas.limit", each=2, total=3)],
 )
 LIMITS = ((False, {"each": 1}), (True, {"total": 2}))
+
+
+def later_stories() -> Iterator[Story]:
+    return quota_recoveries.stories()
 
 
 def stories() -> Iterator[Story]:

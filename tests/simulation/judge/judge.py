@@ -130,6 +130,7 @@ class Judge:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
         write = self._judge_role(write)
         self.history.written(write)
+        self._quotas.written(write)
         if write.deletes_zone and not write.ours:
             self._propagation.zone_gone()
         in_time = write.ours and not self.objects.is_late(write.sent_at)

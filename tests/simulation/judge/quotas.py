@@ -9,6 +9,7 @@ from math import inf
 from tests.simulation.judge.delays import ROUNDING
 from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.writes import Finding
+from tests.simulation.world.zone import Write
 
 PROMISE = "A quota holds"
 Record = tuple[str, str, str, str]
@@ -22,17 +23,30 @@ class QuotaJudge:
         self._objects = objects
         self._quotas: list[tuple[float, list[Document]]] = [(-inf, [])]
         self._ledgers: dict[str, Document] = {}
+        self._names_with_records: set[str] = set()
+        """The names at which the provider has ever had a record."""
+        self._asked_for_preview: set[tuple[str, str]] = set()
+        self._confirmed: set[str] = set()
         self._passed_at: dict[Record, float] = {}
         """When a record entered that needed no room. A new one may have been admitted at the same time."""
+
+    def written(self, write: Write) -> None:
+        self._names_with_records.update(record.key.name for record in write.after.values())
 
     def object_changed(self, kind: str, document: Document, *, gone: bool) -> Iterator[Finding]:
         if kind == "Zone" and (quotas := document["spec"].get("quotas", [])) != self._quotas[-1][1]:
             self._quotas.append((self._objects.now, quotas))
+        if kind == "RecordSet" and document["spec"].get("adoption", {}).get("preview"):
+            self._asked_for_preview.add((document["metadata"]["namespace"], document["metadata"]["name"]))
+        if kind == "Zone":
+            annotations = document["metadata"].get("annotations", {})
+            self._confirmed.update(annotations.get("dns.appthrust.io/confirm-adoptions", "").split(","))
         if kind in {"ZoneUnit", "ZoneUnitSlice"}:
             name, before = document["metadata"]["name"], dict(self._ledgers)
             self._ledgers[name] = {"spec": {}} if gone else document
             if self._quotas[-1][1]:
                 yield from self._judge_entries(_list_records(before.values()), document)
+                yield from self._judge_previews(document)
 
     def find_needless_waits(self) -> Iterator[Finding]:
         records = [_identify(item) for item in _list_items(self._ledgers.values())]
@@ -43,7 +57,7 @@ class QuotaJudge:
     def _judge_entries(self, before: set[Record], ledger: Document) -> Iterator[Finding]:
         objects, now = self._objects, self._objects.now
         new = {_identify(item): item for item in _list_items([ledger]) if _identify(item) not in before}
-        passing = {record for record, item in new.items() if _adopts(item, ledger) or self._may_replace(item)}
+        passing = {record for record, item in new.items() if self._needs_no_room(item, ledger)}
         self._passed_at |= dict.fromkeys(passing, now)
         recent = {record for record, time in self._passed_at.items() if not objects.noticed(time, now)}
         for record in sorted(new.keys() - passing):
@@ -52,6 +66,15 @@ class QuotaJudge:
                 yield PROMISE, f"{record} entered a full quota"
             if claim := objects.claims.get((record[0], new[record]["recordSetName"])):
                 yield from self._find_passed_over(claim, [*others, record], believable)
+
+    def _judge_previews(self, ledger: Document) -> Iterator[Finding]:
+        for item in ledger["spec"].get("recordSets", ()):
+            claim = self._objects.claims.get((item["recordSetNamespace"], item["recordSetName"]))
+            if claim is None or not item.get("overQuota") or claim.key.name in self._names_with_records:
+                continue
+            key = claim.namespace, claim.name
+            if key not in self._asked_for_preview:
+                yield PROMISE, f"{claim} got an item in a full quota, although its name never had a record"
 
     def _find_passed_over(
         self, new: Claim, records: list[Record], believable: list[list[Document]]
@@ -66,6 +89,15 @@ class QuotaJudge:
             if is_alone and is_older and all(self._objects.admissions(older, older.real_since)):
                 yield PROMISE, f"{new} got the last place before the older {older}"
 
+    def _needs_no_room(self, item: Document, ledger: Document) -> bool:
+        return _adopts(item, ledger) or self._is_confirmed(item, ledger) or self._may_replace(item)
+
+    def _is_confirmed(self, item: Document, ledger: Document) -> bool:
+        """Return True if the owner has confirmed to take over a record that was found for this item."""
+        offer = _find_entry(item, ledger).get("adoptable", {})
+        parts = (offer, *offer.get("otherTypes", ()))
+        return any(part.get("found") and part["token"] in self._confirmed for part in parts)
+
     def _may_replace(self, item: Document) -> bool:
         """A TXT record does not replace an address, for example."""
         claims = (*self._objects.claims.values(), *self._objects.former)
@@ -76,12 +108,16 @@ class QuotaJudge:
         return any(old.key.type == item["type"] or {old.key.type, item["type"]} & {"CNAME", "NS"} for old in olds)
 
 
+def _find_entry(item: Document, ledger: Document) -> Document:
+    for entry in ledger.get("status", {}).get("recordSets", ()):
+        if all(entry[part] == item[part] for part in ("recordSetNamespace", "recordSetName")):
+            return entry
+    return {}
+
+
 def _adopts(item: Document, ledger: Document) -> bool:
-    key, entries = ("recordSetNamespace", "recordSetName"), ledger.get("status", {}).get("recordSets", ())
-    reasons = {
-        condition(one, "Programmed")["reason"] for one in entries if all(one[part] == item[part] for part in key)
-    }
-    return "adoption" in item and bool(reasons & {"WouldAdopt", "WouldCorrect", "WouldOverwrite"})
+    reason = condition(_find_entry(item, ledger), "Programmed")["reason"]
+    return "adoption" in item and reason in {"WouldAdopt", "WouldCorrect", "WouldOverwrite"}
 
 
 def _waits(claim: Claim) -> bool:

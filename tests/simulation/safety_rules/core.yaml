@@ -486,9 +486,21 @@
   seed: 3
 - rule: No new record enters a full quota
   function: core.plan.ownership.quotas:take_room
-  old: if texts else None
-  new: if False else None
+  old: 'if not full:'
+  new: 'if True:'
   provider: quotas
+- rule: Only a confirmed takeover passes a full quota
+  function: core.plan.ownership.quota_previews:_is_confirmed
+  old: part.found and part.token in confirmed
+  new: part.found
+  provider: quotas
+  story: test_activate_takes_over_each_name_that_has_a_record
+- rule: A refused RecordSet gets an item only where a record exists
+  function: core.plan.ownership.quota_previews:_needs_comparison
+  old: may_meet_record(*lookup, item.set_identifier or "")
+  new: 'True'
+  provider: quotas
+  story: test_a_flood_adds_no_item_and_costs_no_call
 - rule: A RecordSet enters by itself when its quota has room
   function: core.quota_counts:QuotaCounts.list_next_names
   old: not self._requests[one.name][one]

@@ -13,6 +13,7 @@ from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITY_KIND
 from libdnsapi.testing.faults import Fault, refused
 from tests.core_controller.zoneunit.objects import allow
+from tests.simulation.actors.quotas import build_quotas
 from tests.simulation.sources import manifests
 from tests.simulation.sources.manifests import ACCOUNT, HOME, ORPHANED, RESOURCES
 from tests.simulation.sources.world import SourcesWorld
@@ -35,6 +36,7 @@ class Pipeline:
         self._key = ObjectKey("team-a" if form == "tenant" else "", "main")
         self._spec = {"type": "aws", "policy": policy, "config": {"aws-routing-policies": "true"}}
         self._protection = {"protection": {}} if protected else {}
+        self._quotas = {}
         if self._is_managed:
             self._spec |= self._protection
             self._spec["config"]["aws-account-id"] = ACCOUNT
@@ -58,6 +60,15 @@ class Pipeline:
 
     def exclude(self, *names: str) -> None:
         self.apply(domainFilter={"include": [DOMAIN], "exclude": [f"{each}.{DOMAIN}" for each in names]})
+
+    def limit(self, *, each: int | None = None, total: int | None = None) -> None:
+        """Set a quota for all teams, in the pipeline or in its Zones."""
+        quotas = build_quotas(each, total)
+        if self._is_managed:
+            self.apply(quotas=quotas)
+        else:
+            self._quotas = {"quotas": quotas} if quotas else {}
+            self.add_zones()
 
     def delete(self) -> None:
         self._world.delete(self._resource, self._key)
@@ -84,7 +95,7 @@ class Pipeline:
                 spec = {"domainName": zone.domain, "zoneClassRef": {"name": "public"}, "provider": PROVIDER}
                 spec |= {"allowedRecordSets": [allow()]}
                 spec |= {"adoption": {"hostedZoneId": zone.id}} if self._has_ids else {}
-                body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec | self._protection}
+                body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec | self._protection | self._quotas}
                 self._world.put(ZONES, ObjectKey(HOME, zone.domain), body)
 
     def confirm(self) -> None:

@@ -1,6 +1,7 @@
 """What a story about the sources is written with."""
 
 from tests.simulation.actors.faults import FaultyProvider, Machine
+from tests.simulation.actors.recoveries import Recoveries
 from tests.simulation.actors.stranger import Stranger
 from tests.simulation.judge.objects import COMPARISON, condition
 from tests.simulation.judge.resolver import resolve
@@ -45,6 +46,7 @@ class SourcesSimulation(Simulation):
         self.pipeline = Pipeline(world, pipeline, policy, protected=protected)
         self.provider, self.machine, self.stranger = FaultyProvider(world), Machine(world), Neighbour(world)
         self.operator = Operator(world, self.time, (self.platform, self.pipeline, self.teams))
+        self.recoveries = Recoveries(world)
 
     def answer(self, name: str, type_: str = "A") -> list[str]:
         """Return the values that a resolver finds at a name."""

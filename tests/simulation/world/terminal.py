@@ -2,6 +2,7 @@
 
 import contextlib
 import re
+from datetime import datetime
 from typing import Any
 from unittest import mock
 
@@ -36,6 +37,8 @@ class Terminal(Cluster):
 
     def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
         del content_type
+        if path == "/apis":
+            return ClusterAnswer({"groups": []})
         namespace, plural, name, status = _PATH.fullmatch(path).groups("")
         if plural not in _KINDS:
             raise RequestError(f"{plural} are not served", NOT_FOUND)
@@ -53,6 +56,9 @@ class Terminal(Cluster):
             write = api.replace if method == "PUT" else api.merge_patch
             world.run(write(kind, key, body, **({"subresource": "status"} if status else {})))
         return ClusterAnswer(api.read(kind, key))
+
+    def now(self) -> datetime:
+        return self._world.clock.now()
 
     def close(self) -> None:
         """There is no connection."""

@@ -70,8 +70,15 @@ def zone_target(snapshot: UnitSnapshot, zone: Zone) -> ZoneTarget:
         dnssec=allowed_signing(snapshot, zone),
         followed=bool(snapshot.followers) or None,
         follows=zone.spec.follows is not None or None,
+        wants_unmanaged_filter=_needs_unmanaged_filter(snapshot, zone) or None,
     )
     return with_servers(snapshot, target)
+
+
+def _needs_unmanaged_filter(snapshot: UnitSnapshot, zone: Zone) -> bool:
+    """Return True if a quota could refuse a RecordSet whose record exists."""
+    reported = snapshot.unit.status.zone if snapshot.unit is not None else None
+    return bool(zone.spec.quotas and reported is not None and reported.unmanaged_record_sets)
 
 
 def _reference_is_legal(check: ZoneCheck) -> Verdict | None:

@@ -19,7 +19,12 @@ from core_controller.zoneunit.plan.ownership.decisions import (
 from core_controller.zoneunit.plan.ownership.items import desired_item, has_same_content
 from core_controller.zoneunit.plan.ownership.moves import still_permitted
 from core_controller.zoneunit.plan.ownership.name_state import NameState
-from core_controller.zoneunit.plan.ownership.quotas import AWAITS_COMPARISON, build_comparison, take_room
+from core_controller.zoneunit.plan.ownership.quota_previews import (
+    build_preview,
+    choose_waiting_verdict,
+    is_quota_verdict,
+)
+from core_controller.zoneunit.plan.ownership.quotas import take_room
 from core_controller.zoneunit.plan.ownership.restores import after_restore
 from core_controller.zoneunit.plan.ownership.returns import until_proven
 from core_controller.zoneunit.snapshot import ClaimFacts
@@ -64,6 +69,8 @@ def decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Rec
         and (zone_refuses(snapshot, facts) or lacks_permission(snapshot, facts, stays))
     ):
         stays = transitions.suspend(stays)
+    if stays.over_quota and not is_quota_verdict(verdict):
+        stays = stays.model_copy(update={"over_quota": None})  # no confirmation would let it in now
     if verdict is not None and stays != item:
         name.placement.update(place, stays)
         place = replace(place, item=stays)
@@ -97,16 +104,22 @@ def _update(
     if wanted.key in name.snapshot.refusals.claims:
         return unwritable_item(name.snapshot, facts), None
     if (full := take_room(name, facts, wanted)) is not None:
-        return _wait_for_room(name, facts, place, wanted) or full, None
+        return _wait_for_room(name, facts, place, wanted, full), None
     return (None if name.placement.update(place, wanted) is not None else too_large()), None
 
 
-def _wait_for_room(name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: RecordSetItem) -> Verdict | None:
-    """Leave an item what it is, and keep an adoption's preview up to date. Say if its first result is to come."""
-    name.owners = [one for one in name.owners if one.item is not wanted]  # see `_lost_by_preview`
-    if (preview := build_comparison(name, facts, wanted)) is not None and preview != place.item:
+def _wait_for_room(
+    name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: RecordSetItem, refusal: Verdict
+) -> Verdict:
+    """Leave a real item what it is, and keep a preview up to date. Return the RecordSet's verdict."""
+    name.owners = [owner for owner in name.owners if owner.item is not wanted]  # see `_lost_by_preview`
+    preview = build_preview(name, facts, wanted)
+    if preview is None:
+        return refusal
+    if preview != place.item:
         name.placement.update(place, preview)
-    return AWAITS_COMPARISON if preview is not None and place.reason in ("", Reason.RECONCILING) else None
+    has_result = place.reason not in ("", Reason.RECONCILING)
+    return refusal if has_result else choose_waiting_verdict(name, facts, wanted, refusal)
 
 
 def _is_duplicate(one: RecordSetItem, other: RecordSetItem) -> bool:

@@ -23,7 +23,8 @@ from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.ownership.moves import owners_for, with_permission
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.overrides import displace_copies, removal_verdict
-from core_controller.zoneunit.plan.ownership.quotas import AWAITS_COMPARISON, build_comparison, take_room, with_totals
+from core_controller.zoneunit.plan.ownership.quota_previews import build_preview, choose_waiting_verdict
+from core_controller.zoneunit.plan.ownership.quotas import take_room, with_totals
 from core_controller.zoneunit.plan.ownership.returns import returns_to, take_back, waits_in
 from core_controller.zoneunit.plan.ownership.wildcard_copies import copy_verdict
 from core_controller.zoneunit.plan.waits import waiting
@@ -112,15 +113,18 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
 
 def _enter(name: NameState, facts: ClaimFacts, item: RecordSetItem, ref: LedgerRef | None) -> ClaimDecision:
     """Make a claim an owner of the name, if the quotas have room for it."""
-    if full := None if had_item(name.snapshot, facts) else take_room(name, facts, item):
-        if (preview := build_comparison(name, facts, item)) is None:
-            return ClaimDecision(facts, full, finalizers=without_finalizer(facts))
-        item = preview
-    name.owners.append(ItemOwner(item))
+    refusal = None if had_item(name.snapshot, facts) else take_room(name, facts, item)
+    entering = item if refusal is None else build_preview(name, facts, item)
+    if entering is None:
+        return ClaimDecision(facts, refusal, finalizers=without_finalizer(facts))
+
+    name.owners.append(ItemOwner(entering))
     if (finalizers := with_finalizer(facts)) is not None or name.snapshot.unit is None:
         return ClaimDecision(facts, None, finalizers=finalizers)
-    decision = _place(name, facts, with_totals(name, item), ref)
-    return replace(decision, verdict=AWAITS_COMPARISON) if full and decision.place else decision
+    decision = _place(name, facts, with_totals(name, entering), ref)
+    if refusal is None or decision.place is None:
+        return decision
+    return replace(decision, verdict=choose_waiting_verdict(name, facts, item, refusal))
 
 
 def _place(name: NameState, facts: ClaimFacts, item: RecordSetItem, ref: LedgerRef | None) -> ClaimDecision:

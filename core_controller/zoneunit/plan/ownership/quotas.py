@@ -1,16 +1,17 @@
 """Decides whether the Zone's quotas have room for a record set.
 
 An item needs a place in each limit that does not count it yet. So edits and returns pass, but a preview or a token that
-becomes an ordinary record is new.
+becomes an ordinary record is new. `quota_previews.py` has the exception for records that exist at the provider.
 """
 
 from dataclasses import replace
 
+from core_controller.zoneunit.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import gets_delay
-from core_controller.zoneunit.plan.ownership.conflicts import name_conflict
-from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, is_generated
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import newest_place, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
+from core_controller.zoneunit.plan.ownership.quota_previews import is_quota_verdict, takes_over_record
 from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors
 from core_controller.zoneunit.quota_room import MAX_EXCESS, Request
 from core_controller.zoneunit.snapshot import ClaimFacts
@@ -18,51 +19,35 @@ from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._lifecycle import Delay
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
-from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
-from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
-from libdnsapi.api.verdicts import refused, undecided
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import refused
 from libdnsapi.dns._quotas import Limit, describe_full_limit
 from libdnsapi.dns.ownership import seniority
-
-AWAITS_COMPARISON = undecided(Reason.RECONCILING, "A quota is full. Checking whether the record to adopt exists.")
-_EXISTS = PREVIEW_REASONS - {Reason.WOULD_CREATE}
 
 
 def take_room(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> Verdict | None:
     """Take the places that an item needs, or return why it must wait."""
     claim = facts.claim
-    if not (needed := _find_needed(name, facts, item)):
+    needed = _find_needed(name, facts, item)
+    if not needed:
         return None
     full = name.room.take(Request(*seniority(claim.metadata.creation_timestamp, claim.key), item.name, needed))
-    texts = [describe_full_limit(one, str(claim.zone_key)) for one in full]
-    said = (one.message for one in claim.status.conditions if one.message in texts)  # a second full limit is no news
-    return refused(Reason.QUOTA_EXCEEDED, next(said, texts[0])) if texts else None
-
-
-def build_comparison(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> RecordSetItem | None:
-    """Return a preview for an adoption without room, because only the provider knows whether its record exists.
-
-    A pipeline may ask to adopt each of its records. So that a flood of them stays out of the ledger, they get a preview
-    only while the Zone's owner allows adoption.
-    """
-    zone = name.snapshot.zone
-    is_invited = zone is not None and is_true(zone.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
-    if item.adoption is None or (is_generated(facts.claim) and not is_invited):
+    if not full:
         return None
-    if any(one.item and not is_preview(one.item.adoption) for one in facts.placed):
-        return None
-    earlier = facts.claim.metadata.generation - 1  # the real item must be an edit, so that the record is read again
-    preview = item.model_copy(update={"adoption": item.adoption | {"preview": True}, "observed_generation": earlier})
-    return None if name_conflict(name.snapshot, preview, name.owners_but(item.key)) else preview
+
+    messages = [describe_full_limit(limit, str(claim.zone_key)) for limit in full]
+    for condition in claim.status.conditions:
+        if condition.message in messages:
+            return refused(Reason.QUOTA_EXCEEDED, condition.message)  # a second full limit is no news
+    return refused(Reason.QUOTA_EXCEEDED, messages[0])
 
 
 def waits_as_preview(decision: ClaimDecision) -> bool:
     """Return True if a RecordSet waits for a quota, and its item publishes nothing."""
-    verdict, item = decision.verdict, decision.place.item if decision.place is not None else None
-    waits = verdict is not None and (verdict is AWAITS_COMPARISON or verdict.reason == Reason.QUOTA_EXCEEDED)
-    return waits and item is not None and is_preview(item.adoption)
+    item = decision.place.item if decision.place is not None else None
+    return item is not None and is_preview(item.adoption) and is_quota_verdict(decision.verdict)
 
 
 def store_totals(name: NameState) -> None:
@@ -85,36 +70,65 @@ def with_totals(name: NameState, item: RecordSetItem) -> RecordSetItem:
 
 
 def _find_needed(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> tuple[Limit, ...]:
+    """Return the limits in which an item needs a free place."""
     quotas = name.snapshot.quotas
     needed = quotas.find_limits(item)
-    if needed and (place := newest_place(facts)) and place.item:
-        if is_preview(place.item.adoption) and item.adoption is not None and place.reason in _EXISTS:
+    if not needed:
+        return ()
+
+    place = newest_place(facts)
+    if place is not None and place.item is not None:
+        if takes_over_record(name.snapshot, place, item):
             return ()
-        needed = tuple(one for one in needed if one not in quotas.find_limits(place.item))
+        counted = quotas.find_limits(place.item)
+        needed = tuple(limit for limit in needed if limit not in counted)
     if not needed or any(move.copy is facts for move in name.moves):
         return ()
-    olds, others = _find_predecessors(name, facts)
-    inherited = quotas.find_limits(olds[others]) if others < len(olds) else ()
+
+    predecessors, used_up = _find_predecessors(name, facts)
+    if used_up < len(predecessors):
+        inherited = quotas.find_limits(predecessors[used_up])
+        needed = tuple(limit for limit in needed if limit not in inherited)
+    if all(old.acme_tokens for old in predecessors):
+        return needed
     # A name must keep working if it gets more record sets or another namespace. But teams could repeat that for ever.
-    may_exceed = any(not old.acme_tokens for old in olds)
-    needed = tuple(one for one in needed if one not in inherited)
-    return tuple(one for one in needed if not may_exceed or quotas.used.get(one, 0) >= one.most + MAX_EXCESS)
+    return tuple(limit for limit in needed if quotas.used.get(limit, 0) >= limit.most + MAX_EXCESS)
 
 
 def _find_predecessors(name: NameState, facts: ClaimFacts) -> tuple[list[RecordSetItem], int]:
     """Return the items that a RecordSet replaces, and how many are unpublished or have another successor already."""
-    key, places = facts.claim.key, newest_places(name.group.items)
-    olds, successors = [], set()
-    for place in (places[one.key] for one in name.owners if one.leaving and one.successor_namespace == key.namespace):
-        may_answer = place.may_have_record or place.reason == Reason.PASSIVE  # both clusters must admit the same
-        if (old := place.item) is None or place.is_clean or not may_answer or is_preview(old.adoption):
+    key = facts.claim.key
+    places = newest_places(name.group.items)
+    predecessors = []
+    all_successors = set[ObjectKey]()
+    unpublished = 0
+    for owner in name.owners:
+        if not owner.leaving or owner.successor_namespace != key.namespace:
             continue
-        find = own_successors if old.key.namespace == key.namespace else foreign_successors
-        if gets_delay(name.snapshot, old) and not (old.is_delayed or old.is_leaving or old.kept):
-            old = transitions.delay(old, Delay(name.snapshot.now, name.snapshot.now))  # fewer members replace it then
-        if key in (found := {new.claim.key for new in find(name, old)}):
-            olds.append(old)
-            successors |= found
-    entered = sum(one.key in successors and not one.leaving for one in name.owners_but(key))
-    unmarked = (places[old.key] for old in olds if not places[old.key].is_marked)
-    return olds, entered + sum(place.reason != Reason.PASSIVE for place in unmarked)
+        place = places[owner.key]
+        old = _read_replaceable(name, place)
+        if old is None:
+            continue
+        find_successors = own_successors if old.key.namespace == key.namespace else foreign_successors
+        successors = {new.claim.key for new in find_successors(name, old)}
+        if key not in successors:
+            continue
+        predecessors.append(old)
+        all_successors |= successors
+        if not place.is_marked and place.reason != Reason.PASSIVE:
+            unpublished += 1
+
+    entered = sum(owner.key in all_successors and not owner.leaving for owner in name.owners_but(key))
+    return predecessors, entered + unpublished
+
+
+def _read_replaceable(name: NameState, place: PlacedItem) -> RecordSetItem | None:
+    """Return a leaving item as its successors will find it, or None if it has no record to replace."""
+    old = place.item
+    may_answer = place.may_have_record or place.reason == Reason.PASSIVE  # both clusters must admit the same
+    if old is None or place.is_clean or not may_answer or is_preview(old.adoption):
+        return None
+    has_left = old.is_delayed or old.is_leaving or old.kept
+    if gets_delay(name.snapshot, old) and not has_left:
+        return transitions.delay(old, Delay(name.snapshot.now, name.snapshot.now))  # fewer members replace it then
+    return old

@@ -149,6 +149,8 @@ class Item:
     """True if the item is only compared with the provider."""
     passive: bool = field(default=False, kw_only=True)
     """True if the item is a preview only because of the ledger's role."""
+    over_quota: bool = field(default=False, kw_only=True)
+    """True if the item is a preview only because a quota is full."""
     allowed: bool = True
     leaving: bool = False
     revoked: bool = field(default=False, kw_only=True)

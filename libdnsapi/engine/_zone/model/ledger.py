@@ -232,6 +232,7 @@ def _item(
         marker=common.marker,
         adoption_permitted=bool(item.adoption_permitted),
         preview=is_preview(item.adoption),
+        over_quota=bool(item.over_quota),
         allowed=item.is_allowed,
         leaving=item.is_leaving,
         revoked=item.is_revoked,

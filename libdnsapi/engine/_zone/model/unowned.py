@@ -1,7 +1,7 @@
 """The record sets that no item owns. Pure."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from heapq import nsmallest
 
@@ -10,6 +10,7 @@ from libdnsapi.api._followers import MAX_EXAMPLES
 from libdnsapi.api.dns._following import UnmanagedRecords
 from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
 from libdnsapi.api.printable import printable
+from libdnsapi.dns._unmanaged_filter import build_filter
 from libdnsapi.engine.adapter import RecordSet
 
 
@@ -19,11 +20,19 @@ class Unowned:
 
     domain: str
     by_name: Mapping[str, tuple[RecordSet, ...]]
+    ledger_uid: str = field(default="", kw_only=True)
 
     def __iter__(self) -> Iterator[RecordSet]:
         """Yield all record sets."""
         for at_name in self.by_name.values():
             yield from at_name
+
+    @cached_property
+    def stored_filter(self) -> str:
+        """The form from which core learns whether a name may have one."""
+        keys = (record_set.key for record_set in self)
+        relative = ((relative_name(key.name, self.domain), str(key.type), key.set_identifier) for key in keys)
+        return build_filter(self.ledger_uid, relative)
 
     @cached_property
     def report(self) -> UnmanagedRecords:

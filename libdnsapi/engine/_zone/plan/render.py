@@ -38,6 +38,7 @@ def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime
         **_markers(unit, plan),
         **_shared(unit, plan),
         **_about_others(unit, plan),
+        **_render_unmanaged_filter(unit, plan),
     }
     status["recordSets"] = item_statuses(
         unit.spec.record_sets, old.record_sets, plan.items, now, plan.state.pending_record_set_changes
@@ -182,6 +183,16 @@ def _about_others(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
     found: JsonObject = {name: report.to_json() for name, report in reports.items() if report}
     count = old.unmanaged_record_sets if plan.zone.unmanaged is None else plan.zone.unmanaged.count
     return found if count is None else found | {"unmanagedRecordSets": count}
+
+
+def _render_unmanaged_filter(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
+    """Return the filter while core asks for it. A plan that could not count the unmanaged records keeps the old one."""
+    if not unit.spec.zone.wants_unmanaged_filter:
+        return {}
+    if plan.zone.unmanaged is not None and plan.unowned is not None:
+        return {"unmanagedFilter": plan.unowned.stored_filter}
+    old = unit.status.zone.unmanaged_filter if unit.status.zone is not None else None
+    return {"unmanagedFilter": old} if old else {}
 
 
 def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:

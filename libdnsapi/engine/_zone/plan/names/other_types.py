@@ -27,13 +27,14 @@ from libdnsapi.engine.adapter import RecordSet
 
 ADVICE = " The Zone's owner can remove the other types at this name with `{} --replace-other-types`."
 _FAMILIES = frozenset({"A", "AAAA"})
-_ON_COURSE = {Reason.PROGRAMMED, Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED}
+_ON_COURSE = {Reason.PROGRAMMED, Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.WOULD_CREATE}
 
 
 def find_other_types(state: RecordState, context: ZoneContext) -> dict[RecordSet, OtherType]:
     """Return the record sets that can be removed for an item. There are none if it could not be published anyway."""
     item, others = state.item, [each for each in state.seen if each.key.type != state.item.type]
-    if not others or state.leaves or item.is_challenge or (item.preview and not item.passive):
+    is_only_compared = item.preview and not (item.passive or item.over_quota)
+    if not others or state.leaves or item.is_challenge or is_only_compared:
         return {}
     if context.partial or not context.adoption.allowed or not (item.allowed or item.is_unconfirmed):
         return {}

@@ -33,7 +33,8 @@ def find_unowned(
             changed[name] = found
     if known is not None and not changed:
         return known
-    return Unowned(domain, {name: found for name, found in {**old, **changed}.items() if found})
+    by_name = {name: found for name, found in {**old, **changed}.items() if found}
+    return Unowned(domain, by_name, ledger_uid=snapshot.unit.metadata.uid)
 
 
 def _is_bookkeeping(found: RecordSet, domain: str) -> bool:
