@@ -45,6 +45,9 @@ class RestoreJudge:
         """Today's RecordSets that were deleted after the restore."""
         self._old_tokens, self._is_confirmed = {"", *old.objects.confirmed}, False
         self._active_record, self._may_activate = old.roles.key, False
+        self._offered: dict[str, tuple[Key, Content]] = {}
+        """For each token of a takeover: what the provider had when it was first offered."""
+        self._confirmed: set[tuple[Key, Content]] = set()
         self._findings: list[tuple[str, str]] = []
 
     def restored_by_tool(self, claim: Document) -> None:
@@ -90,7 +93,8 @@ class RestoreJudge:
                 continue
             before, after = at(write.before, key), at(write.after, key)
             removed, added = set(before) - set(after), set(after) - set(before)
-            is_takeover = key in self._may_overwrite and content(after) in self._wanted[key]
+            may_overwrite = key in self._may_overwrite or (key, content(before)) in self._confirmed
+            is_takeover = may_overwrite and content(after) in self._wanted[key]
             if (
                 any(each.id not in self._ours for each in removed)
                 and not is_takeover
@@ -112,6 +116,9 @@ class RestoreJudge:
             self._is_confirmed |= token not in self._old_tokens
             confirmed = _annotation(document, "confirm-adoptions").split(",")
             self._may_activate = document.get("status", {}).get("activePassive", {}).get("token") in confirmed
+            self._confirmed = {self._offered[token] for token in confirmed if token in self._offered}
+        if kind in {"ZoneUnit", "ZoneUnitSlice"}:
+            self._note_offers(document)
         if kind != "RecordSet":
             return
         name, self.last_write = _name(document), self.objects.now
@@ -122,6 +129,12 @@ class RestoreJudge:
             self._deleted.add(key_of(document["spec"]))
         if _is_programmed(document) and not _is_programmed(before) and not self._repeats_the_snapshot(document):
             self._check_status(document)
+
+    def _note_offers(self, ledger: Document) -> None:
+        for entry in ledger.get("status", {}).get("recordSets", ()):
+            if "adoptable" in entry and (claim := self._today.get(_owner(entry))):
+                key = key_of(claim["spec"])
+                self._offered.setdefault(entry["adoptable"]["token"], (key, content(at(self._records, key))))
 
     def _repeats_the_snapshot(self, claim: Document) -> bool:
         """Return True for a result that the snapshot's ledger had, and its RecordSet had yet to get."""
