@@ -89,10 +89,17 @@ class CoreReconciler:
         """Remember who still needs room in a quota, and queue only as many names as there is room for."""
         if (counts := self._gatherer.count_quotas(snapshot.key)) is None:
             return
-        edits = (action for action in decided.actions if isinstance(action, EditLedger))
-        stored = {item.key for edit in edits for item in edit.upserts}.difference(failed.concerned if failed else ())
-        left = {one: granted for one, granted in decided.requests.items() if not (granted and one.key in stored)}
-        counts.remember((group.name for group in snapshot.groups), left)
+        stored = set[ObjectKey]()
+        for action in decided.actions:
+            if isinstance(action, EditLedger):
+                stored.update(item.key for item in action.upserts)
+        stored.difference_update(failed.concerned if failed else ())
+        waiting = {}
+        for request, is_granted in decided.requests.items():
+            if not (is_granted and request.key in stored):
+                waiting[request] = is_granted
+        counts.remember((group.name for group in snapshot.groups), waiting)
+
         may_take_over = counts.note_takeover_facts(read_takeover_facts(snapshot))
         if names := [*counts.list_next_names(), *may_take_over]:
             self._dirty.mark(snapshot.key, names)

@@ -1,7 +1,7 @@
 """Says which new records a Zone's quotas refuse, and what an edit of the quotas does."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -107,29 +107,46 @@ class _Room:
 
     def _read(self) -> tuple[list[Document], list[Document]]:
         """Find the limits. Return the counted records, and the RecordSets that wait for room, the oldest first."""
-        around, teams = self._around, {namespace for namespace, _ in self._changes}
-        stored = [one for one in around.all_record_sets(teams or self._key[:1]) if claims.zone_of(one) == self._key]
-        refused = [one for one in stored if claims.read_quota_refusal(one) and not claims.has_tokens(one)]
+        around = self._around
+        teams = {namespace for namespace, _ in self._changes}
+        visible = around.all_record_sets(teams or self._key[:1])
+        stored = [claim for claim in visible if claims.zone_of(claim) == self._key]
+        refused = [claim for claim in stored if claims.read_quota_refusal(claim) and not claims.has_tokens(claim)]
+        refusals = {claim["metadata"]["namespace"]: claims.read_quota_refusal(claim) for claim in refused}
         ledger = around.ledger(self._key)
-        unknown = (team for team in teams if not ledger or self._select_quotas(team) is None)
-        found = (grant for team in unknown for grant in around.grants(team))
-        granted = {one["metadata"]["namespace"]: one for one in found if grants.zone_of(one["spec"]) == self._key}
-        counted = quotas.list_counted(ledger) if ledger else quotas.list_visible(stored, granted.values())
+        granted = self._read_grants(team for team in teams if not ledger or self._select_quotas(team) is None)
+
         if not around.is_online:
-            counted = [one.stored for one in self._changes.values() if one.stored and holds.has_record(one, around)]
-        sizes = Counter(one["metadata"]["namespace"] for one in counted)
-        said = {one["metadata"]["namespace"]: claims.read_quota_refusal(one) for one in refused}
+            changes = self._changes.values()
+            counted = [change.stored for change in changes if change.stored and holds.has_record(change, around)]
+        elif ledger:
+            counted = quotas.list_counted(ledger)
+        else:
+            counted = quotas.list_visible(stored, granted.values())
+        sizes = Counter(claim["metadata"]["namespace"] for claim in counted)
+
         # Items name the totals that count them, so the labels of other namespaces matter only if those can change.
-        for team in {*teams, *said, *(one for one in sizes if self._edit or not ledger or around.has_manifest(one))}:
+        changing = [team for team in sizes if self._edit or not ledger or around.has_manifest(team)]
+        for team in {*teams, *refusals, *changing}:
             selected = self._select_quotas(team)
             if selected is not None:
                 self._limits[team] = list_limits(selected, team)
             elif team in granted and (limits := _read_granted_limits(granted[team])):
                 self._limits[team] = limits
             is_exact = selected is not None and (ledger or self._edit)
-            if team in said and not is_exact and all(sizes[team] < one.most for one in self._limits.get(team, ())):
-                self._unseen[team] = said[team]
-        return counted, sorted(refused, key=lambda one: one["metadata"].get("creationTimestamp", ""))
+            seems_to_have_room = all(sizes[team] < limit.most for limit in self._limits.get(team, ()))
+            if team in refusals and seems_to_have_room and not is_exact:
+                self._unseen[team] = refusals[team]
+        return counted, sorted(refused, key=lambda claim: claim["metadata"].get("creationTimestamp", ""))
+
+    def _read_grants(self, teams: Iterable[str]) -> dict[str, Document]:
+        """Return this Zone's grant for each of these namespaces that has one."""
+        granted = {}
+        for team in teams:
+            for grant in self._around.grants(team):
+                if grants.zone_of(grant["spec"]) == self._key:
+                    granted[team] = grant
+        return granted
 
     def _select_quotas(self, namespace: str) -> list[Quota] | None:
         """Return a namespace's quotas, or None if the Zone or a label is unknown."""

@@ -16,6 +16,7 @@ from kubectl_dns.restores.takeovers import Takeover, is_over_quota, summary_of, 
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, ExitCode, RequestError
+from libdnsapi.api._roles import Role
 from libdnsapi.api.states import CONDITIONS, State, summarise
 from libdnsapi.dns._unmanaged_filter import may_meet_record
 from libdnsapi.dns.exclusions import dns_excludes
@@ -86,6 +87,7 @@ def survey_quotas(
     without_record = Counter[ZoneKey]()
     for ledger in limited:
         status = zone_status(ledger)
+        is_passive = status.get("activePassive", {}).get("role") == Role.PASSIVE  # `activate` reports its conflicts
         awaits_filter = bool(status.get("unmanagedRecordSets")) and "unmanagedFilter" not in status
         if awaits_filter and (refused[ledger.key] or not sees_all):
             pending.add(ledger.key)
@@ -100,7 +102,7 @@ def survey_quotas(
             state = summary_of(item, entry).state
             if state is State.PENDING:
                 pending.add(ledger.key)
-            elif state is State.CONFLICT and "adoptable" not in entry:
+            elif state is State.CONFLICT and "adoptable" not in entry and not is_passive:
                 blocked.add(ledger.key)
     return QuotaSurvey(frozenset(pending), frozenset(blocked), without_record)
 

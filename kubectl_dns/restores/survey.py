@@ -3,9 +3,10 @@
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, ledgers
+from kubectl_dns.objects import claims, ledgers, roles
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.restores import takeovers
@@ -13,8 +14,10 @@ from kubectl_dns.restores.other_types import sort_other_types
 from kubectl_dns.restores.over_quota import QuotaSurvey, survey_quotas
 from kubectl_dns.restores.takeovers import Takeover, summary_of
 from kubectl_dns.terminal import output
+from libdnsapi.api._roles import Role
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
+from libdnsapi.dns.patterns import matches_fully
 
 PAUSE_SECONDS = 2.0
 _ZONE_IS_LATE = {Reason.ZONE_NOT_RESOLVED, Reason.ZONE_NOT_ACCEPTED}
@@ -58,7 +61,7 @@ def _look(cluster: Cluster, namespace: str, *, replaces: bool) -> Survey:
     zones = {claims.key_of(one): one for one in listed if "deletionTimestamp" not in one["metadata"]}
     found = [one for one in ledgers.read(cluster, namespace) if one.key in zones]
     record_sets, sees_all = claims.widest(cluster, "recordsets", namespace)
-    published = [ledger.select(lambda *pair: summary_of(*pair).state is not State.PASSIVE) for ledger in found]
+    published = [ledger.select(partial(_is_published, zones[ledger.key])) for ledger in found]
     replacing, staying = sort_other_types(cluster, zones, published, replaces=replaces)
     offers = [one for one in takeovers.in_ledgers(published, record_sets, replacing) if not one.is_preview]
     states = {key: summarise(zone, CONDITIONS["Zone"]) for key, zone in zones.items()}
@@ -69,9 +72,18 @@ def _look(cluster: Cluster, namespace: str, *, replaces: bool) -> Survey:
     quotas = survey_quotas(zones, [one for one in found if one.key in live], record_sets, sees_all=sees_all)
     uncompared |= quotas.pending
     obstacles = {key: [f"{states[key].state}: {states[key].message}"] for key in zones.keys() - live - offered}
-    obstacles |= {one.key: said for one in found if one.key in live and (said := [*_conflicts(one)])}
+    obstacles |= {one.key: said for one in published if one.key in live and (said := [*_conflicts(one)])}
     with_roles = frozenset(key for key, zone in zones.items() if "activePassive" in zone["spec"])
     return Survey(offers, frozenset(uncompared), obstacles, sees_all, staying, with_roles, quotas)
+
+
+def _is_published(zone: Document, item: Document, entry: Document) -> bool:
+    """Return False for an item that only an activation can publish. The preview of a refused one shows no role."""
+    if not takeovers.is_over_quota(item):
+        return summary_of(item, entry).state is not State.PASSIVE
+    if roles.read_role(zone).get("role") != Role.PASSIVE:
+        return True
+    return matches_fully(zone["spec"].get("activePassive", {}).get("ownNames", ""), item["name"])
 
 
 def _is_under_way(said: Summary) -> bool:

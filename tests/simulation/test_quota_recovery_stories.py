@@ -9,9 +9,10 @@ from kubectl_dns.client.cluster import ClusterAnswer
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from tests.simulation.actors.contents import MORE_NAMES
 from tests.simulation.followers.simulation import PairSimulation
-from tests.simulation.helpers import answers, publish
+from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Cluster, Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 from tests.simulation.test_quota_stories import list_refused
@@ -41,7 +42,12 @@ def leave_records(cluster: Cluster, *names: str) -> None:
 
 
 def list_items(cluster: Cluster) -> list[str]:
-    return [item["name"] for item in cluster.world.api.read(ZONE_UNITS, cluster.world.key)["spec"]["recordSets"]]
+    api = cluster.world.api
+    names = []
+    for kind in (ZONE_UNITS, ZONE_UNIT_SLICES):
+        for key in api.keys(kind):
+            names += [item["name"] for item in api.read(kind, key)["spec"].get("recordSets", ())]
+    return names
 
 
 @pytest.mark.parametrize(
@@ -78,6 +84,7 @@ def test_activate_takes_over_each_name_that_has_a_record() -> None:
             s.green.tenants.create("team-a", name, "A", series=2)
         s.time.wait(90)
 
+        assert Terminal(s.green.world).run("restore", "--dry-run").out == ""
         s.green.recoveries.activate()
 
         assert "3 of 3 live" in s.green.recoveries.output
@@ -189,3 +196,38 @@ def test_a_restore_is_not_done_while_the_follower_has_the_old_record() -> None:
         s.recoveries.restore()
 
         assert answers(s) == answers(s.follower) == OURS, s.recoveries.output
+
+
+@pytest.mark.repetition
+def test_each_member_that_has_a_record_is_taken_over() -> None:
+    with Simulation("route53") as s:
+        s.quotas.limit(each=0)
+        s.time.wait(30)
+        for member in ("blue", "green"):
+            s.stranger.write_member("put", "www", "A", member, weight=1)
+        leave_records(s, "any", "apex")
+        for member in ("blue", "green", "red"):
+            s.tenants.join(f"team-a/www-a-{member}", weight=1)
+        publish(s, "any", "apex")
+        assert sorted(list_items(s)) == ["*", "@", "www", "www"]
+        terminal = Terminal(s.world)
+
+        code = terminal.run("restore", "--dry-run").err.partition("--confirm ")[2].split()[0]
+
+        assert "Took over 4 of 4" in terminal.run("restore", f"--confirm={code}").err
+        assert list_refused(s) == ["www-a-red"]
+
+
+@pytest.mark.repetition
+def test_an_adoption_passes_with_a_providers_controller_that_reports_no_filter() -> None:
+    without_filter = patch("libdnsapi.engine._zone.plan.render._render_unmanaged_filter", return_value={})
+    with without_filter, Simulation("route53") as s:
+        s.quotas.limit(each=0)
+        leave_records(s, "api", "www")
+        s.tenants.adopt("team-a", "www", "A")
+        publish(s, "api")
+        assert status(s).startswith("Programmed")
+
+        done = Terminal(s.world).run("restore", "--yes", "--timeout=10s")
+
+        assert (done.status, "not fully compared" in done.err) == (4, True)

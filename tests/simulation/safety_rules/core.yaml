@@ -491,8 +491,8 @@
   provider: quotas
 - rule: Only a confirmed takeover passes a full quota
   function: core.plan.ownership.quota_previews:_is_confirmed
-  old: part.found and part.token in confirmed
-  new: part.found
+  old: offer.found and offer.token in confirmed
+  new: offer.found
   provider: quotas
   story: test_activate_takes_over_each_name_that_has_a_record
 - rule: A refused RecordSet gets an item only where a record exists

@@ -123,4 +123,6 @@ def _is_confirmed(snapshot: UnitSnapshot, place: PlacedItem) -> bool:
     if offer is None:
         return False
     confirmed = read_takeover_facts(snapshot).confirmed
-    return any(part.found and part.token in confirmed for part in (offer, *(offer.other_types or ())))
+    if offer.found and offer.token in confirmed:
+        return True
+    return any(other.token in confirmed for other in offer.other_types or ())
