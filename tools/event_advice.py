@@ -69,6 +69,11 @@ WARNINGS: dict[str, Advice] = {
         "relative one.",
         "Correct what the message names. Name and type cannot be edited: create another object.",
     ),
+    WarningReason.NAMES_IN_USE: Advice(
+        "A placeholder in the Zone's rules covers a wildcard's hosts, or a record that is not the team's own. A team "
+        "that is named like such a host can change or end its answers.",
+        "[Reserve those names](../how-to/team-recipes.md#reserve-names), or give the teams an unused parent name.",
+    ),
     WarningReason.HIDDEN_BY_DELEGATION: Advice(
         "The name is below a delegation or a DNAME, so resolvers look for it elsewhere.",
         "Create the record in the other zone, or remove the delegation or DNAME.",

@@ -9,6 +9,7 @@ from core_controller.payloads import Payloads
 from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
 from core_controller.zoneunit.delegations import parent_claims, parent_zones, same_domain, twins_of
 from core_controller.zoneunit.entries import LedgerEntries
+from core_controller.zoneunit.names_in_use import NamesInUse
 from core_controller.zoneunit.neighbours import VisibleZone
 from core_controller.zoneunit.pacing.limits import AT_ONCE
 from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
@@ -22,6 +23,7 @@ from core_controller.zoneunit.snapshot import (
     ClaimFacts,
     LedgerLimits,
     NameGroup,
+    NameInUse,
     OwnerState,
     PublishedClaim,
     UnitSnapshot,
@@ -59,6 +61,7 @@ class CoreGatherer:
         self._newest = newest
         self._payloads = payloads
         self._limits = limits
+        self._names_in_use: dict[ObjectKey, NamesInUse] = {}
 
     def all_names(self, key: ObjectKey) -> tuple[str, ...]:
         """Return every owner name that a claim asks for or a ledger object has, for a full pass."""
@@ -120,6 +123,7 @@ class CoreGatherer:
             twins=twins,
             quotas=counts.gather(groups) if (counts := self.count_quotas(key)) else QuotaFacts(),
             unaddressed_servers=self._find_unaddressed(twins, key.name),
+            names_in_use=self._find_names_in_use(key, zone, unit, groups),
             zones_above=tuple(above for above, _ in parent_zones(self._caches, zone)) if zone is not None else (),
             limits=self._limits,
             other_zones=self._other_zones(groups),
@@ -130,6 +134,34 @@ class CoreGatherer:
             followers=tuple(filter(None, map(self._caches.zones.fitting, self._caches.followers_of(key)))),
             progress=self._caches.comparisons.progress(zone) if zone and leader else None,
         )
+
+    def _find_names_in_use(
+        self, key: ObjectKey, zone: Zone | None, unit: ZoneUnit | None, groups: Iterable[NameGroup]
+    ) -> tuple[NameInUse, ...]:
+        known = self._names_in_use.pop(key, None)
+        if zone is None:
+            return ()
+        if known is None or not known.is_for(zone):
+            known = self._read_names_in_use(zone)
+        self._names_in_use[key] = known
+        if not known.has_patterns:
+            return ()
+        for group in groups:
+            known.note_items(group.name, (placed.item for placed in group.items if placed.item is not None))
+        return known.list_first(unit.status.zone if unit is not None else None)
+
+    def _read_names_in_use(self, zone: Zone) -> NamesInUse:
+        """Read the whole ledger at once. A large Zone needs many passes, and its warning must not come and go."""
+        found = NamesInUse(zone, self._caches.namespaces)
+        if not found.has_patterns:
+            return found
+        by_name: dict[str, list[RecordSetItem]] = {}
+        for usage in self._caches.usages.of(zone.key):
+            for item in self._read_items(usage.ref):
+                by_name.setdefault(item.name, []).append(item)
+        for name, items in by_name.items():
+            found.note_items(name, items)
+        return found
 
     def _find_unaddressed(self, twins: Twins, follower: str) -> tuple[str, ...]:
         if not ((own := twins.zones.get(follower)) and twins.wants(own) and (leader := twins.zones.get(own.leader))):

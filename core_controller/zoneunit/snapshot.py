@@ -3,7 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from enum import Enum
+from enum import Enum, IntEnum
+from typing import NamedTuple
 
 from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.quota_room import QuotaFacts
@@ -246,6 +247,22 @@ class CopyProgress:
     """Why nothing is copied or compared."""
 
 
+class NameUse(IntEnum):
+    """What uses a name. A warning names the lowest first."""
+
+    WILDCARD = 0
+    """A wildcard in the place of a placeholder, whoever has it."""
+    MANAGED = 1
+    UNMANAGED = 2
+
+
+class NameInUse(NamedTuple):
+    """A name that is in use, and that a placeholder in the Zone's rules gives to another team."""
+
+    use: NameUse
+    name: str
+
+
 @dataclass(frozen=True, slots=True)
 class UnitSnapshot:
     """Everything that one pass may use about one unit."""
@@ -301,6 +318,8 @@ class UnitSnapshot:
     """True if a successor has gone while the CRD of RecordSets is being removed."""
     unaddressed_servers: tuple[str, ...] = ()
     """Under Together: the name servers of both Zones that need an address in the leader, and have none."""
+    names_in_use: tuple[NameInUse, ...] = ()
+    """The first few of the whole Zone, whatever names this pass decides about."""
 
     @property
     def twin(self) -> Twin | None:

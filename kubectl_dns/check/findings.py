@@ -41,6 +41,7 @@ def findings(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator
     yield from signing(cluster, namespace)
     yield from following(cluster, namespace)
     yield from protection(cluster, namespace)
+    yield from names_in_use(cluster, namespace)
     yield from records(cluster, namespace, ask=ask)
 
 
@@ -156,6 +157,13 @@ def protection(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     ]:
         message = f"{output.count(len(names), 'Zone has', 'Zones have')} no spec.protection: {some(names)}"
         yield Finding("protection", ExplanationResult.INFO, message, "reference/protection.md")
+
+
+def names_in_use(cluster: Cluster, namespace: str) -> Iterator[Finding]:
+    """Yield a warning for each Zone whose placeholders give away names that others use."""
+    for zone in claims.widest(cluster, "zones", namespace)[0]:
+        if message := zone_facts.warnings(zone).get(WarningReason.NAMES_IN_USE):
+            yield Finding("team-names", ExplanationResult.WAIT, f"{zone_facts.title(zone)}: {message}")
 
 
 def _held(found: Sequence[Document]) -> Finding | None:

@@ -56,7 +56,8 @@ def _provider_options(function: F) -> F:
 @click.option(
     "--subdomains",
     metavar="NAME",
-    help="Give each namespace with the label DOMAIN/dns=true its own subdomain, NAMESPACE.NAME.DOMAIN.",
+    help="Give each namespace with the label DOMAIN/dns=true its own subdomain, NAMESPACE.NAME.DOMAIN. "
+    "With @, it is NAMESPACE.DOMAIN.",
 )
 @click.option(
     "--all-namespaces",

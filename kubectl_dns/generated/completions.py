@@ -241,7 +241,7 @@ init|--provider|route53,cloudflare,rfc2136,google,azure,bridge|One of route53, c
 init|--zone-id|text|Use the existing zone with this id. Without it, a cloud gets a new zone.
 init|--secret|text|The name of the Secret with the credentials. Default: the controller's own credentials where the provider has such, else the Zone's name with -credentials.
 init|--owner|text|Let a team publish these names, such as 'team-a=*.apps,www'. Without NAMES, it gets NAMESPACE.DOMAIN and the names below that. Can be given several times.
-init|--subdomains|text|Give each namespace with the label DOMAIN/dns=true its own subdomain, NAMESPACE.NAME.DOMAIN.
+init|--subdomains|text|Give each namespace with the label DOMAIN/dns=true its own subdomain, NAMESPACE.NAME.DOMAIN. With @, it is NAMESPACE.DOMAIN.
 init|--all-namespaces||Let every namespace publish A, AAAA and CNAME records, except at DOMAIN itself, wildcards and names with an underscore. The first to ask gets a name.
 init|--pipeline||Add a pipeline that publishes Ingresses, routes, Services and DNSEndpoints.
 init|--dnssec||Have the provider sign the zone. At a DNS server, only watch its signing.

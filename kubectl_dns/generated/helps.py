@@ -491,7 +491,8 @@ Options:
                                   Can be given several times.
   --subdomains NAME               Give each namespace with the label
                                   DOMAIN/dns=true its own subdomain,
-                                  NAMESPACE.NAME.DOMAIN.
+                                  NAMESPACE.NAME.DOMAIN. With @, it is
+                                  NAMESPACE.DOMAIN.
   --all-namespaces                Let every namespace publish A, AAAA and
                                   CNAME records, except at DOMAIN itself,
                                   wildcards and names with an underscore. The

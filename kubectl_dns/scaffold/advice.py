@@ -59,17 +59,28 @@ def _describe_publishers(request: ZoneRequest) -> Iterator[str]:
         yield f"Only {request.namespace} may publish. To admit teams, add --owner NAMESPACE or --all-namespaces."
 
     if request.subdomains:
-        yield (
-            f"Each namespace with the label {teams.name_label(request.domain)}=true may publish at and below "
-            f"NAMESPACE.{request.subdomains}.{request.domain}. Whoever may create or label a namespace chooses its "
-            f"names. To limit each team, add spec.quotas: see {manual.page('how-to/many-teams.md')}."
-        )
+        yield from _describe_subdomains(request, request.subdomains)
     yield from _describe_owners(request)
 
     if request.admits_all_namespaces:
         yield "Every namespace may publish A, AAAA and CNAME, but no apex, wildcard or name with an underscore."
         if request.owners:
             yield "WARNING: rules add up, so every namespace can also take an owner's unused host names."
+
+
+def _describe_subdomains(request: ZoneRequest, parent: str) -> Iterator[str]:
+    yield (
+        f"Each namespace with the label {teams.name_label(request.domain)}=true may publish at and below "
+        f"NAMESPACE.{fqdn(parent, request.domain)}. Whoever may create or label a namespace chooses its "
+        f"names. To limit each team, add spec.quotas: see {manual.page('how-to/many-teams.md')}."
+    )
+    if parent == APEX:
+        yield "WARNING: a namespace called www or mail gets that name, so use @ only in a zone that is just for teams."
+    # `init` reads neither the cluster nor the provider, so the Zone's status has to warn of existing records.
+    wildcard = "*" if parent == APEX else f"*.{parent}"
+    for team in request.owners:
+        if any(fnmatchcase(wildcard, pattern) for pattern in team.patterns):
+            yield f"WARNING: rules add up, so {team.namespace} can also publish in every team's subdomain."
 
 
 def _describe_owners(request: ZoneRequest) -> Iterator[str]:

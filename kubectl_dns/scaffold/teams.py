@@ -9,12 +9,11 @@ from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api._labels import key_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES
-from libdnsapi.dns.names import domain_name_problem, record_name_problem
+from libdnsapi.dns._team_names import NAME_LABEL
+from libdnsapi.dns.names import APEX, domain_name_problem, record_name_problem
 
 TYPES = ("A", "AAAA", "CNAME", "TXT", "MX", "SRV", "CAA", "HTTPS")
 """Enough for web sites, mail and certificates. NS and DS are missing, because a delegation escapes the Zone's rules."""
-_NAME_LABEL = "kubernetes.io/metadata.name"
-"""Every namespace has this label, and only the API server can set it."""
 
 
 def read_owner(text: str, domain: str) -> ImportOwner:
@@ -30,14 +29,16 @@ def build_owner_rule(team: ImportOwner) -> Document:
     """Return the entry of `allowedRecordSets` for one --owner."""
     patterns = (name.replace(".", r"\.").replace("*", ".*") for name in team.patterns)
     return {
-        "namespaces": {"selector": {"matchLabels": {_NAME_LABEL: team.namespace}}},
+        "namespaces": {"selector": {"matchLabels": {NAME_LABEL: team.namespace}}},
         "records": [{"name": {"pattern": "|".join(patterns)}, "types": [*TYPES]}],
     }
 
 
 def build_subdomain_rule(parent: str, domain: str) -> Document:
     """Return the rule that gives each labelled namespace its own subdomain below a name."""
-    pattern = r"(.+\.)?{namespace}\." + parent.replace(".", r"\.")
+    pattern = r"(.+\.)?{namespace}"
+    if parent != APEX:
+        pattern += f".{parent}".replace(".", r"\.")
     return {
         "namespaces": {"selector": {"matchLabels": {name_label(domain): "true"}}},
         "records": [{"name": {"pattern": pattern}, "types": [*TYPES]}],
@@ -50,7 +51,7 @@ def build_open_rule() -> Document:
     The apex, wildcards and names with an underscore are left out, because they decide about mail and certificates.
     """
     # Admission refuses an empty selector, since it is too easily written by mistake.
-    every_namespace = {"matchExpressions": [{"key": _NAME_LABEL, "operator": "Exists"}]}
+    every_namespace = {"matchExpressions": [{"key": NAME_LABEL, "operator": "Exists"}]}
     return {
         "namespaces": {"selector": every_namespace},
         "records": [{"name": {"pattern": ORDINARY_NAMES}, "types": [*DEFAULT_TYPES]}],
@@ -66,7 +67,8 @@ def check_subdomains(parent: str, domain: str) -> Iterator[str]:
     """Yield the mistakes in --subdomains. A wrong domain is reported elsewhere."""
     if domain_name_problem(domain):
         return
-    if is_subdomain(parent, domain) or domain_name_problem(f"x.{parent}.{domain}"):
-        yield "--subdomains must be a lower-case name without the zone's domain, such as apps"
+    is_relative_name = not (is_subdomain(parent, domain) or domain_name_problem(f"x.{parent}.{domain}"))
+    if parent != APEX and not is_relative_name:
+        yield "--subdomains must be a lower-case name without the zone's domain, such as apps, or @ for the domain"
     if key_problem(name_label(domain)):
         yield f"--subdomains cannot be used here, because no label can be called {name_label(domain)}"

@@ -260,6 +260,7 @@ class WarningReason(StrEnum):
     RECORD_SETS_MISSING = "RecordSetsMissing"
     ANNOTATION_WITHOUT_EFFECT = "AnnotationWithoutEffect"
     LIKELY_MISTAKE = "LikelyMistake"
+    NAMES_IN_USE = "NamesInUse"
     HIDDEN_BY_DELEGATION = "HiddenByDelegation"
     BELONGS_TO_OTHER_ZONE = "BelongsToOtherZone"
     DELEGATION_OUTDATED = "DelegationOutdated"

@@ -202,6 +202,14 @@ spec:
                     required:
                     - group
                     type: object
+                  teamPatterns:
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 16
+                    type: array
+                    description: 'While there are unmanaged records: the Zone''s patterns with placeholders, for
+                      status.zone.unmanagedTeamNames.'
                   wantsUnmanagedFilter:
                     type: boolean
                     description: 'True: the Zone has quotas and unmanaged records, so status.zone.unmanagedFilter
@@ -1265,6 +1273,14 @@ spec:
                     type: string
                     description: A Bloom filter of those record sets, in base64. Core uses it to find what a refused
                       claim could take over.
+                  unmanagedTeamNames:
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 50
+                    type: array
+                    description: The first 50 relative names of those record sets that spec.zone.teamPatterns cover.
+                      Core warns of them.
                   apexServers:
                     description: Present since spec.zone.additionalNameServers was first set, or a leader or follower
                       lost a name server.

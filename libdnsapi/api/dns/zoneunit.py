@@ -13,6 +13,7 @@ from libdnsapi.api.dns._dnssec import DNSSEC, SigningReport
 from libdnsapi.api.dns._following import MAX_SERVERS, ApexServers, ServerName, UnmanagedRecords, ZoneAnswers
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns._protection import Protection
+from libdnsapi.api.dns._team_limits import MAX_TEAM_NAMES, MAX_TEAM_PATTERNS
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordContent, RecordType, ResolvedNSBody, ResolvedRdataBody
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, StatusWarning
@@ -57,6 +58,10 @@ class ZoneTarget(WireModel):
     """For core: the names of the Zones that serve together, the leader first. A follower stays until it has left."""
     active_passive: ActivePassive | None = None
     """The Zone's spec.activePassive."""
+    team_patterns: tuple[Annotated[str, Field(max_length=1024)], ...] | None = Field(
+        default=None, max_length=MAX_TEAM_PATTERNS
+    )
+    """While there are unmanaged records: the Zone's patterns with placeholders, for status.zone.unmanagedTeamNames."""
     wants_unmanaged_filter: bool | None = None
     """True: the Zone has quotas and unmanaged records, so status.zone.unmanagedFilter is wanted."""
 
@@ -230,6 +235,10 @@ class ZoneTargetStatus(WireModel):
     """How many record sets no item owns, once the whole zone was read; core copies it to the Zone."""
     unmanaged_filter: str | None = Field(default=None, max_length=MAX_FILTER_LENGTH)
     """A Bloom filter of those record sets, in base64. Core uses it to find what a refused claim could take over."""
+    unmanaged_team_names: tuple[Annotated[str, Field(max_length=253)], ...] | None = Field(
+        default=None, max_length=MAX_TEAM_NAMES
+    )
+    """The first 50 relative names of those record sets that spec.zone.teamPatterns cover. Core warns of them."""
     apex_servers: ApexServers | None = None
     """Present since spec.zone.additionalNameServers was first set, or a leader or follower lost a name server."""
     active_passive: ActivePassiveStatus | None = None

@@ -374,9 +374,27 @@ def test_subdomains_prints_the_rule_of_the_guide_after_those_of_owners() -> None
     assert "spec.quotas" in init(f"{AWS} --subdomains apps").err
 
 
-@pytest.mark.parametrize("name", ["", "@", "*.apps", "Apps", "apps.", "apps.example.com", "a|b"])
+@pytest.mark.parametrize("name", ["", "@.apps", "*.apps", "Apps", "apps.", "apps.example.com", "a|b"])
 def test_subdomains_needs_a_plain_relative_name(name: str) -> None:
     assert "--subdomains must be" in init(f"{AWS} --subdomains='{name}'").err
+
+
+def test_subdomains_can_lie_directly_below_the_domain() -> None:
+    (rule,) = printed(f"{AWS} --subdomains @")["Zone"]["spec"]["allowedRecordSets"]
+    said = " ".join(init(f"{AWS} --subdomains @").err.split())
+
+    assert rule["records"][0]["name"]["pattern"] == r"(.+\.)?{namespace}"
+    assert "below NAMESPACE.example.com." in said
+    assert "WARNING: a namespace called www or mail" in said
+
+
+@pytest.mark.parametrize(
+    ("owner", "warns"), [("web=*.apps", True), ("web=*", True), ("web", False), ("web=apps", False)]
+)
+def test_an_owner_of_the_wildcard_beside_subdomains_gets_a_warning(owner: str, *, warns: bool) -> None:
+    said = " ".join(init(f"{AWS} --subdomains apps --owner '{owner}'").err.split())
+
+    assert ("web can also publish in every team's subdomain" in said) is warns
 
 
 def test_two_hundred_owners_fit_and_too_many_are_refused_in_plain_words() -> None:

@@ -77,6 +77,33 @@ def test_no_record_can_be_named_like_a_placeholder_without_a_value() -> None:
         assert record_name_problem(name, type_)
 
 
+PARTS_OF_LABELS = (
+    r"[a-z0-9]+-{namespace}\.apps",
+    r"(.+\.)?{namespace}-dev\.apps",
+    r"a-\d+-{namespace}-1\.apps",
+    r"a{namespace}\.apps",
+)
+
+
+@pytest.mark.parametrize("pattern", [r"(.+\.)?{namespace}", *PARTS_OF_LABELS])
+def test_a_pattern_without_a_warning_gives_no_name_to_two_namespaces(pattern: str) -> None:
+    found = build_zone(pattern)
+    teams = ("a", "1", "dev", "a-a", "a-1", "1-a", "1-1", "a-dev", "aa")
+    names = [
+        "aa.apps",
+        "a-a-1.apps",
+        "a-1-1-1-1.apps",
+        "a-1-a-1-1.apps",
+        "a-dev-dev.apps",
+        "a-dev.a-a-dev.apps",
+        "a-a.a",
+    ]
+
+    holders = [[team for team in teams if allows(found, team, name)] for name in names]
+
+    assert max(map(len, holders)) == 1
+
+
 SAID = {
     "": (
         OWN,
@@ -85,6 +112,9 @@ SAID = {
         r"(?i)(?:[a-z]{1,9}[.])*{namespace}[.](dev|prod)\.my-apps",
         r"(www\.|){namespace}\.{label:team}\.apps",
         r"\p{Latin}{2}\x{61}",
+        r"(.+\.)?{namespace}",
+        f"{{label:team}}|{OWN}",
+        *PARTS_OF_LABELS,
     ),
     "names of another": (
         r".*-{namespace}\.apps",
@@ -97,9 +127,26 @@ SAID = {
         r"{namespace}\..+",
         r"{namespace}(\.a)?\.apps",
         r"{namespace}{label:team}\.apps",
+        r"[a-z0-9-]+-{namespace}\.apps",
+        r"[a-z0-9]+{namespace}\.apps",
+        r"[a-z0-9]+-?{namespace}\.apps",
+        r"([a-z0-9]+-)?{namespace}\.apps",
+        r"[a-z]+-[a-z]+{namespace}\.apps",
+        r"{namespace}(-dev)?\.apps",
+        r"{namespace}(|-dev)\.apps",
+        r"{namespace}-(dev|a-dev)\.apps",
+        r"{namespace}-.+\.apps",
+        r"{namespace}\.apps|{namespace}-dev\.apps",
+        r"{namespace}-{label:team}\.apps",
     ),
-    "below the apex": (r"(.+\.)?{namespace}", f"{{label:team}}|{OWN}"),
-    "matches no name": ("{team}", "{Namespace}", "{{ namespace }}", "{label:}", "{label:a//b}"),
+    "matches no name": (
+        "{team}",
+        "{Namespace}",
+        "{{ namespace }}",
+        "{label:}",
+        "{label:a//b}",
+        r"(.+\.)?${namespace}\.apps",
+    ),
     "must not have a placeholder": (
         "[{namespace}]",
         "[^]{label:team}]",

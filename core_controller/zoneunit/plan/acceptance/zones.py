@@ -24,6 +24,7 @@ from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns._active_passive import check_active_passive
 from libdnsapi.dns._followers import follows_problems, leader_problems
+from libdnsapi.dns._team_names import list_team_patterns
 from libdnsapi.dns.names import domain_name_problem, is_subdomain
 from libdnsapi.dns.problems import Problem
 
@@ -70,6 +71,7 @@ def zone_target(snapshot: UnitSnapshot, zone: Zone) -> ZoneTarget:
         dnssec=allowed_signing(snapshot, zone),
         followed=bool(snapshot.followers) or None,
         follows=zone.spec.follows is not None or None,
+        team_patterns=_ask_for_team_names(snapshot, zone) or None,
         wants_unmanaged_filter=_needs_unmanaged_filter(snapshot, zone) or None,
     )
     return with_servers(snapshot, target)
@@ -79,6 +81,12 @@ def _needs_unmanaged_filter(snapshot: UnitSnapshot, zone: Zone) -> bool:
     """Return True if a quota could refuse a RecordSet whose record exists."""
     reported = snapshot.unit.status.zone if snapshot.unit is not None else None
     return bool(zone.spec.quotas and reported is not None and reported.unmanaged_record_sets)
+
+
+def _ask_for_team_names(snapshot: UnitSnapshot, zone: Zone) -> tuple[str, ...]:
+    """Return the patterns that the provider's controller must compare with the unmanaged records, if there are any."""
+    reported = snapshot.unit.status.zone if snapshot.unit is not None else None
+    return list_team_patterns(zone.spec) if reported is not None and reported.unmanaged_record_sets else ()
 
 
 def _reference_is_legal(check: ZoneCheck) -> Verdict | None:

@@ -14,6 +14,7 @@ from core_controller.zoneunit.plan.ownership.addresses import shared_name_advice
 from core_controller.zoneunit.plan.ownership.orphans import orphan_advice
 from core_controller.zoneunit.plan.ownership.restores import restore_advice
 from core_controller.zoneunit.plan.status.following import following, not_copied_advice, unsigned_advice
+from core_controller.zoneunit.plan.status.names_in_use import names_in_use_advice
 from core_controller.zoneunit.plan.status.projection import zone_result
 from core_controller.zoneunit.plan.status.protection_advice import kept_advice, takeover_advice
 from core_controller.zoneunit.plan.status.same_values import SharedRecord, shared_record_advice
@@ -112,6 +113,7 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
         *_zone_advice(zone, found),
         *delegation_advice(snapshot, zone, found),
         *unsigned_advice(snapshot),
+        *names_in_use_advice(snapshot, zone),
     )
     advice = chain(outage_advice(snapshot), about_ledger, signing_advice(zone, found, snapshot.zones_above), about_zone)
     return found.model_copy(update={"warnings": _as_warnings(advice)})

@@ -8,10 +8,15 @@ from heapq import nsmallest
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api._followers import MAX_EXAMPLES
 from libdnsapi.api.dns._following import UnmanagedRecords
+from libdnsapi.api.dns._team_limits import MAX_TEAM_NAMES
 from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
 from libdnsapi.api.printable import printable
+from libdnsapi.dns._team_names import read_team_pattern
 from libdnsapi.dns._unmanaged_filter import build_filter
 from libdnsapi.engine.adapter import RecordSet
+
+_LONGEST_NAME = 253
+"""What the status can hold. A provider may list a longer text, because it escapes odd characters."""
 
 
 @dataclass(frozen=True)
@@ -41,3 +46,26 @@ class Unowned:
         titles = (f"{relative_name(key.name, self.domain)} {key.type} {key.set_identifier}".rstrip() for key in keys)
         examples = tuple(printable(title)[:WARNING_MAX_LENGTH] for title in nsmallest(MAX_EXAMPLES, titles))
         return UnmanagedRecords(count=len(keys), examples=examples or None)
+
+    def list_team_names(self, patterns: tuple[str, ...]) -> tuple[str, ...]:
+        """Return the first relative names that patterns with placeholders cover. Wildcards in their place go first."""
+        if patterns not in self._team_names:
+            self._team_names[patterns] = self._find_team_names(patterns)
+        return self._team_names[patterns]
+
+    @cached_property
+    def _team_names(self) -> dict[tuple[str, ...], tuple[str, ...]]:
+        """The results so far, so that a change of another record does not cost a look at all of these."""
+        return {}
+
+    def _find_team_names(self, texts: tuple[str, ...]) -> tuple[str, ...]:
+        patterns = [read_team_pattern(text) for text in texts]
+        wildcards = []
+        others = []
+        for full_name in self.by_name:
+            name = printable(relative_name(full_name, self.domain))[:_LONGEST_NAME]
+            if any(pattern.list_keys_beside(name) for pattern in patterns):
+                wildcards.append(name)
+            elif any(pattern.read_team(name) for pattern in patterns):
+                others.append(name)
+        return (*sorted(wildcards), *nsmallest(MAX_TEAM_NAMES, others))[:MAX_TEAM_NAMES]

@@ -38,6 +38,7 @@ def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime
         **_markers(unit, plan),
         **_shared(unit, plan),
         **_about_others(unit, plan),
+        **_render_team_names(unit, plan),
         **_render_unmanaged_filter(unit, plan),
     }
     status["recordSets"] = item_statuses(
@@ -193,6 +194,17 @@ def _render_unmanaged_filter(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
         return {"unmanagedFilter": plan.unowned.stored_filter}
     old = unit.status.zone.unmanaged_filter if unit.status.zone is not None else None
     return {"unmanagedFilter": old} if old else {}
+
+
+def _render_team_names(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
+    """Return the unmanaged names that core asks for. A plan that could not count those records keeps the old ones."""
+    patterns = unit.spec.zone.team_patterns
+    if not patterns:
+        return {}
+    names = unit.status.zone.unmanaged_team_names if unit.status.zone is not None else None
+    if plan.zone.unmanaged is not None and plan.unowned is not None:
+        names = plan.unowned.list_team_names(patterns)
+    return {"unmanagedTeamNames": list[JsonValue](names)} if names else {}
 
 
 def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
