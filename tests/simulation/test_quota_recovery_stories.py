@@ -80,6 +80,7 @@ def test_activate_takes_over_each_name_that_has_a_record() -> None:
         s.time.wait(5)
         s.green.roles.join()
         s.green.quotas.limit(total=1)
+        s.time.wait(60)
         for name in ("api", "mail", "shop", "www"):
             s.green.tenants.create("team-a", name, "A", series=2)
         s.time.wait(90)
