@@ -107,6 +107,7 @@ class Assembly:
             settings.target_from_poll,
             self._source_queue.add,
             lambda name: ObjectKey("", name) in self._namespaces,
+            settings.references,
         )
         self._sources = SourceWatches(
             evaluations=self.evaluations,

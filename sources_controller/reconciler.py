@@ -1,5 +1,6 @@
 """Reconciles one source object: evaluates it, times its holds and queues its host names."""
 
+from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -12,7 +13,7 @@ from libdnsapi._sources.objects.adapters import Adapter
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import UNREADABLE, HostKey, Lack, SourceEvaluation, SourceHold, SourceKey
 from libdnsapi._sources.objects.evaluations import Evaluations
-from libdnsapi._sources.objects.readings import ALL_COMPATIBLE, DEFAULT, Reading
+from libdnsapi._sources.objects.readings import DEFAULT, Reading
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import UndecodableError
@@ -61,7 +62,7 @@ class SourceReconciler:
         self._uids: dict[SourceKey, str] = {}
         self._keeps_addresses = keeps_addresses
         self._grace = Grace[SourceKey, SourceHold](clock, grace)
-        self._lost = {reading: LostNames(naming) for reading in (DEFAULT, *ALL_COMPATIBLE)}
+        self._lost: defaultdict[Reading, LostNames] = defaultdict(lambda: LostNames(naming))
 
     async def reconcile(self, key: SourceKey) -> Result:
         """Evaluate an object and queue its host names, including those that it published before."""

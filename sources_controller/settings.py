@@ -62,10 +62,12 @@ class SourcesSettings(BaseModel):
     """
     target_from_poll: Duration = Field(default=timedelta(minutes=1), gt=timedelta())
     """How often to read references that cannot be watched."""
+    references: tuple[str, ...] = ()
+    """Kinds, as resource.group, of which target-from shows all fields to other namespaces at compatibility level 3."""
     pipeline_namespace: str = ""
     """Namespace for the Zones, classes and identities of ClusterDNSProviders. Default: the pod's."""
 
-    @field_validator("source", "target_net_filter", "exclude_target_net", mode="before")
+    @field_validator("source", "target_net_filter", "exclude_target_net", "references", mode="before")
     @classmethod
     def _split(cls, value: object) -> object:
         """Split each item at commas, as pflag does."""

@@ -163,7 +163,7 @@ SOURCES: dict[str, Advice] = {
         "Correct the chart value `sources.settings.fqdnTemplate`, or name hosts by annotation.",
     ),
     "TargetFromUnresolved": Advice(
-        f"The object that `target-from` names does not exist, or the sources may not read it. {_KEPT}",
+        f"The object that `target-from` names does not exist, or it or a field of it may not be read. {_KEPT}",
         "Correct the annotation, or add the kind to the chart's `sources.references`.",
     ),
     "GatewayNotFound": Advice(

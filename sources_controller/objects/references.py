@@ -6,7 +6,7 @@ polled one by one. An unreadable object is reported, and the published records s
 
 import asyncio
 import contextlib
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
 from datetime import timedelta
 
@@ -57,8 +57,10 @@ class References:
         poll: timedelta,
         changed: Callable[[SourceKey], None],
         has_namespace: Callable[[str], bool],
+        granted_kinds: Collection[str] = (),
     ) -> None:
         """Start with no target-from references. `changed` is called with the objects whose references changed."""
+        self._granted_kinds = granted_kinds
         self._manager = manager
         self._tasks = tasks
         self._poll = poll
@@ -111,6 +113,10 @@ class References:
         place = ReferencePlace(resource, key.namespace)
         self._note(source, place, key)
         return self._view(place, key)
+
+    def shows_all_fields(self, reference: Reference) -> bool:
+        """Return True if the chart's `sources.references` lists the kind, for its own API group or for all."""
+        return reference.kind_name in self._granted_kinds or f"{reference.resource}.*" in self._granted_kinds
 
     def _note(self, source: SourceKey, place: ReferencePlace | None, key: ObjectKey) -> None:
         self._targets.setdefault(source, set()).add((place, key))

@@ -90,6 +90,15 @@ def test_the_sources_get_their_options(render: Render) -> None:
     assert sources.source == ("gateway-httproute", "gateway-grpcroute", "service", "crd")
     assert sources.gateway_address_grace.total_seconds() == 600
     assert sources.pipeline_namespace == "dns-system"
+    assert sources.references == ("gateways.networking.istio.io",)
+
+
+def test_the_sources_know_each_kind_that_the_references_grant(render: Render) -> None:
+    references = [{"apiGroups": ["", "*"], "resources": ["services", "nodes"]}]
+    documents = render({"sources": {"enabled": True, "references": references}})
+    sources: Any = SERVICES["sources"](_cli_parse_args=arguments(documents, "sources"))
+
+    assert sources.references == ("services", "nodes", "services.*", "nodes.*")
 
 
 @pytest.mark.parametrize("component", ["core", "route53"])

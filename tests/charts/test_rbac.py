@@ -6,7 +6,11 @@ import pytest
 
 from core_controller.settings import CoreSettings
 from e2e.kube import Document
+from libdnsapi._sources.objects.endpoints import SourceHold
+from libdnsapi._sources.objects.public_fields import KINDS_OF_OWN_WORK
+from libdnsapi._sources.objects.target_from import parse_reference
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS, ProviderRow
+from sources_controller.settings import KNOWN_SOURCES
 from tests.charts.conftest import Render, RenderError
 from tests.charts.values import VALUES, arguments, named, of_kind, switched, workload
 from tools.kinds import KINDS
@@ -331,3 +335,18 @@ def test_nobody_gets_everything_of_anything(render: Render) -> None:
     for role in of_kind(render(VALUES["everything set"]), "Role", "ClusterRole"):
         for rule in role["rules"]:
             assert "*" not in [*rule["apiGroups"], *rule["resources"], *rule["verbs"]]
+
+
+def test_target_from_refuses_or_limits_each_kind_that_the_sources_may_read_for_their_own_work(render: Render) -> None:
+    settings = {"source": [*KNOWN_SOURCES], "traefikEnableLegacy": True}
+    sources = {"enabled": True, "managed": {"enabled": True}, "settings": settings}
+    documents = render({"sources": sources, "acme": {"enabled": True}})
+    readable = set()
+    for role in (*of_kind(documents, "ClusterRole"), *of_kind(documents, "Role")):
+        if role["metadata"]["name"].startswith("dnsapi-sources"):
+            for rule in (rule for rule in role["rules"] if {"get", "list"} & {*rule["verbs"]}):
+                readable |= {f"{resource}.{rule['apiGroups'][0]}".rstrip(".") for resource in rule["resources"]}
+
+    refused = {kind for kind in readable if isinstance(parse_reference(f"{kind}/name#x"), SourceHold)}
+
+    assert readable - refused == KINDS_OF_OWN_WORK

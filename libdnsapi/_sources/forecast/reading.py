@@ -199,6 +199,12 @@ class SourceObjects:
             return Unseen.NOT_SYNCED
         return found[0] if found else Gone()
 
+    def shows_all_fields(self, reference: Reference) -> bool:
+        """Assume the chart's default. No command can read its values, so only the sources' Events can tell."""
+        del reference
+        self._refusals.add("grant in sources.references")
+        return False
+
     def _all_adapters(self) -> Iterator[Adapter[Any]]:
         for adapters in self.adapters.values():
             yield from adapters

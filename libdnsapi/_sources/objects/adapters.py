@@ -11,9 +11,10 @@ from libdnsapi._sources.objects.annotations import Annotations, spelled_out
 from libdnsapi._sources.objects.claimant import Claimant, Rules, template_data
 from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets, legal_hostnames
 from libdnsapi._sources.objects.metadata import SourceMetadata
+from libdnsapi._sources.objects.public_fields import KINDS_OF_OWN_WORK, read_field
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
-from libdnsapi._sources.objects.target_from import Reference, View, declared_targets
-from libdnsapi._sources.objects.variants import with_variants
+from libdnsapi._sources.objects.target_from import Limited, Reference, View, declared_targets, resolve
+from libdnsapi._sources.objects.variants import with_hidden_fields, with_variants
 from libdnsapi._sources.objects.watches import Watch
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
@@ -37,6 +38,9 @@ class References(Protocol):
     def look(self, source: SourceKey, namespace: str, reference: Reference) -> View:
         """Return the state of the object that a reference in this namespace names."""
 
+    def shows_all_fields(self, reference: Reference) -> bool:
+        """Return True if the operator lets every team read the objects of a reference's kind."""
+
 
 class Claimants:
     """Builds the evaluation input that all kinds of source objects share, such as annotations and annotated targets."""
@@ -47,6 +51,8 @@ class Claimants:
         self._references = references
         self._labels, self._annotations = filters
         self._takes_solvers = any(one.key == SOLVER_LABEL for one in self._labels.match_expressions)
+        self.needs_private_fields = False
+        """True if, since `begin`, a template has used a field that compatibility level 3 hides."""
 
     def admits(self, source: KubernetesObject) -> bool:
         """Return True if an object passes the filters and is not being deleted."""
@@ -97,7 +103,7 @@ class Claimants:
         """Return the targets from annotations. References without a namespace use `namespace`."""
         return declared_targets(
             annotations,
-            lambda reference: self._references.look(key, namespace, reference),
+            lambda reference: self._look(key, namespace, reference, reading),
             namespace=namespace,
             legacy_ingress=legacy_ingress,
             wide=reading.is_compatible,
@@ -106,6 +112,22 @@ class Claimants:
     def begin(self, key: SourceKey) -> None:
         """Begin an evaluation. Afterwards only the references that it uses stay watched."""
         self._references.begin(key)
+        self.needs_private_fields = False
+
+    def _look(self, key: SourceKey, namespace: str, reference: Reference, reading: Reading) -> View:
+        """Return the object of a reference, as far as an annotation in this namespace may see it."""
+        view = self._references.look(key, namespace, reference)
+        if not isinstance(view, dict) or reference.kind_name not in KINDS_OF_OWN_WORK:
+            return view
+        if read_field(view, "metadata", "namespace") == namespace:
+            return view
+        # Most templates use only the addresses, and then one evaluation serves all levels.
+        limited = Limited(view)
+        is_same = resolve(reference, limited, namespace) == resolve(reference, view, namespace)
+        if is_same or self._references.shows_all_fields(reference):
+            return view
+        self.needs_private_fields = True
+        return limited if reading.hides_fields else view
 
     @property
     def _templated(self) -> bool:
@@ -182,4 +204,5 @@ class Adapter(Generic[T]):
         if self._claimants.skips_solver(found):
             asked = read(DEFAULT)
             return SourceEvaluation(source, metadata=asked.metadata).omitting(asked.names, Difference.ACME_SOLVERS)
-        return with_variants(read)
+        evaluation = with_variants(read)
+        return with_hidden_fields(evaluation, read) if self._claimants.needs_private_fields else evaluation

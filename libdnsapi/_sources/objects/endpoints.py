@@ -10,7 +10,7 @@ from typing import Self
 from libdnsapi._sources.objects.annotations import Annotations, SourceFinding, Subject, ttl_seconds, yes_or_no
 from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareWish
 from libdnsapi._sources.objects.metadata import SourceMetadata
-from libdnsapi._sources.objects.readings import COMPATIBLE, Reading
+from libdnsapi._sources.objects.readings import Reading
 from libdnsapi._sources.objects.routing_wish import ANNOTATION, SIMPLE, RoutingWish
 from libdnsapi._sources.objects.underscores import ALLOWED_WITH, narrow_problem
 from libdnsapi.api.dns.bodies import RecordType
@@ -258,10 +258,13 @@ class SourceEvaluation:
 
     def under(self, reading: Reading) -> "SourceEvaluation":
         """Return a source object's evaluation for pipelines with these `spec.compatibility` settings."""
-        if not self.variants or not reading.is_compatible:
+        if not self.variants:
             return self
         variants = dict(self.variants)
-        return variants.get(reading, variants[COMPATIBLE])
+        for fallback in reading.list_fallbacks():
+            if fallback in variants:
+                return variants[fallback]
+        return self
 
     @property
     def versions(self) -> tuple["SourceEvaluation", ...]:

@@ -12,7 +12,14 @@ from functools import lru_cache
 
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.endpoints import Lack, SourceHold, Targets, sort_targets
+from libdnsapi._sources.objects.public_fields import (
+    LOAD_BALANCER_PATHS,
+    is_public_field,
+    keep_public_fields,
+    read_field,
+)
 from libdnsapi._sources.templates import LimitError, ParseError, TemplateError, TextTemplate, parse
+from libdnsapi._sources.templates.errors import MissingKeyError
 from libdnsapi._sources.templates.values import as_value
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
@@ -32,12 +39,6 @@ _RESOURCE = re.compile(r"[a-z][a-z0-9]*")
 _NAME = re.compile(r"[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?")
 _GRAMMAR = "<resource>[.<group>]/[<namespace>/]<name>#<template>"
 _PARSED = 4096
-_ADDRESSES = {
-    "services": ("loadBalancer", "ingress"),
-    "ingresses.networking.k8s.io": ("loadBalancer", "ingress"),
-    "gateways.gateway.networking.k8s.io": ("addresses",),
-}
-"""The kinds that have a load balancer, and where their status has its addresses."""
 _INGRESS_TEMPLATE = (
     '{{ range .status.loadBalancer.ingress }}{{ with index . "ip" }}{{ . }},{{ else }}'
     '{{ with index . "hostname" }}{{ . }},{{ end }}{{ end }}{{ end }}'
@@ -82,7 +83,14 @@ class Misused:
     hold: SourceHold
 
 
-View = JsonObject | Gone | Unseen | Misused
+@dataclass(frozen=True, slots=True)
+class Limited:
+    """The template may see only the name and the addresses of this object."""
+
+    document: JsonObject
+
+
+View = JsonObject | Limited | Gone | Unseen | Misused
 """The state of the referenced object."""
 
 
@@ -152,25 +160,41 @@ def resolve(reference: Reference, view: View, namespace: str = "") -> Targets | 
             return _empty(f"{shown} does not exist")
         case Misused():
             return view.hold
+        case Limited(document=document):
+            return _note_missing_address(reference, document, _render_public_fields(reference, document, shown))
         case _:
-            found = _render(reference, view, shown)
-            if isinstance(found, SourceHold) and found.expires and _lacks_address(reference, view):
-                return replace(found, lack=Lack.ADDRESS)
-            return found
+            return _note_missing_address(reference, view, _render(reference, view, shown))
+
+
+def _note_missing_address(
+    reference: Reference, document: JsonObject, found: Targets | SourceHold
+) -> Targets | SourceHold:
+    if isinstance(found, SourceHold) and found.expires and _lacks_address(reference, document):
+        return replace(found, lack=Lack.ADDRESS)
+    return found
 
 
 def _lacks_address(reference: Reference, document: JsonObject) -> bool:
     """Return True if a referenced object has a load balancer, and its status reports no address."""
-    if reference.kind_name == "services" and _at(document, "spec", "type") != "LoadBalancer":
+    if reference.kind_name == "services" and read_field(document, "spec", "type") != "LoadBalancer":
         return False
-    path = _ADDRESSES.get(reference.kind_name)
-    return path is not None and not _at(document, "status", *path)
+    path = LOAD_BALANCER_PATHS.get(reference.kind_name)
+    return path is not None and not read_field(document, *path)
 
 
-def _at(value: object, *path: str) -> object:
-    for name in path:
-        value = value.get(name) if isinstance(value, dict) else None
-    return value
+def _render_public_fields(reference: Reference, document: JsonObject, shown: str) -> Targets | SourceHold:
+    """Render the template without the hidden fields. Not even the kind of failure may depend on them."""
+    public = keep_public_fields(reference.kind_name, document)
+    try:
+        reference.template.render(as_value(public))
+    except MissingKeyError as error:
+        # A hidden field is not known to be empty, so the records must not go after the grace time.
+        if not is_public_field(reference.kind_name, error.key):
+            problem = f"target-from shows only the name and addresses of {shown}; published records are kept"
+            return SourceHold(UNRESOLVED, f"{problem}. For more, add its kind to the chart's `sources.references`")
+    except TemplateError:
+        pass  # the same as in any other object
+    return _render(reference, public, shown)
 
 
 def _render(reference: Reference, document: JsonObject, shown: str) -> Targets | SourceHold:

@@ -27,3 +27,12 @@ def with_variants(evaluate: Callable[[Reading], SourceEvaluation]) -> SourceEval
         # So these names get the grace time if somebody removes the field.
         found = replace(found, withheld=(*found.withheld, *(replace(one, withheld=_NOT_ASKED_FOR) for one in more)))
     return replace(found, variants=((COMPATIBLE, compatible), *others))
+
+
+def with_hidden_fields(found: SourceEvaluation, evaluate: Callable[[Reading], SourceEvaluation]) -> SourceEvaluation:
+    """Add the variants in which target-from does not see the private fields of other namespaces' objects."""
+    hidden = with_variants(lambda reading: evaluate(replace(reading, hides_fields=True)))
+    variants = [*found.variants, (replace(DEFAULT, hides_fields=True), replace(hidden, variants=()))]
+    for reading, variant in hidden.variants:
+        variants.append((replace(reading, hides_fields=True), variant))
+    return replace(found, variants=tuple(variants))

@@ -17,7 +17,7 @@ from libdnsapi._sources.objects.endpoints import (
     sort_targets,
 )
 from libdnsapi._sources.objects.metadata import SourceMetadata
-from libdnsapi._sources.objects.readings import DEFAULT, Reading
+from libdnsapi._sources.objects.readings import DEFAULT, WITHOUT_PIPELINE, Reading
 from libdnsapi._sources.pipelines.object_filter import RunningSources
 from libdnsapi._sources.pipelines.regex_filter import RegexFilter
 from libdnsapi._sources.pipelines.selection import PipelineSelection, selection_of
@@ -311,7 +311,7 @@ def _readings(pipelines: Collection[Pipeline], names: Collection[str]) -> list[R
     found = {one.reading for one in pipelines}
     if len(found) > 1:
         found = {one.reading for one in pipelines if any(map(one.covers, names))} or found
-    return sorted(found) or [DEFAULT]
+    return sorted(found) or [WITHOUT_PIPELINE]
 
 
 def pipeline_of(

@@ -20,5 +20,14 @@ class EvaluationError(TemplateError):
     """The template does not fit the data: a missing key, a wrong type."""
 
 
+class MissingKeyError(EvaluationError):
+    """The template names a field that the data lacks."""
+
+    def __init__(self, key: str, line: int = 0, column: int = 0) -> None:
+        """Store the field's name, which is a part of the template."""
+        super().__init__(f'map has no entry for key "{key}"', line, column)
+        self.key = key
+
+
 class LimitError(EvaluationError):
     """The evaluation took too many steps, or made too large a value."""

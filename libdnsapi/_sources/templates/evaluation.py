@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable
 from enum import Enum
 
 from libdnsapi._sources.templates import functions
-from libdnsapi._sources.templates.errors import EvaluationError, LimitError
+from libdnsapi._sources.templates.errors import EvaluationError, LimitError, MissingKeyError
 from libdnsapi._sources.templates.formatting import shown
 from libdnsapi._sources.templates.nodes import (
     Break,
@@ -221,7 +221,7 @@ class Rendering:
                 if name in value:
                     return value[name]
                 if self._missing is MissingKey.ERROR:
-                    raise self._error(offset, f'map has no entry for key "{name}"')
+                    raise MissingKeyError(name, *self._locate(offset))
                 return NOTHING
             case Nothing():
                 if self._missing is MissingKey.ERROR:

@@ -76,8 +76,9 @@ dnsEndpoints:
   # all existing DNSEndpoints. An ExternalDNS that reads DNSEndpoints would publish them without the Zone's rules.
   enabled: false
 
-# Additional kinds that the annotation target-from may read, as rules of a ClusterRole without verbs: {apiGroups:
-# [networking.istio.io], resources: [gateways]}. Secrets are never allowed.
+# Kinds that the annotation target-from may read, as rules of a ClusterRole without verbs: {apiGroups:
+# [networking.istio.io], resources: [gateways]}. Every team can then publish each field of these objects, in any
+# namespace. Secrets are never allowed.
 references: []
 
 # Settings of the controller. Each is the command line flag with the same name, as in ExternalDNS. null: the

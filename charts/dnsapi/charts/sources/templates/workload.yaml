@@ -9,6 +9,13 @@
 {{- if not .Values.settings.pipelineNamespace }}
 - --pipeline-namespace={{ .Release.Namespace }}
 {{- end }}
+{{- range $rule := .Values.references }}
+{{- range $group := $rule.apiGroups }}
+{{- range $resource := $rule.resources }}
+- {{ printf "--references=%s.%s" $resource $group | trimSuffix "." | quote }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- if include "sources.controllers" . }}
 {{ include "dnsapi.workload" (dict "root" . "args" (include "sources.args" .)) }}
