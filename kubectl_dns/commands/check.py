@@ -6,7 +6,7 @@ from dataclasses import asdict
 
 import click
 
-from kubectl_dns.check import findings, pods, requirements, selectors, solver, tokens
+from kubectl_dns.check import findings, pipelines, pods, requirements, selectors, solver, tokens
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import ConnectionOptions, connected, namespace_of, seconds
@@ -77,6 +77,7 @@ def _looked(cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | N
         return
     yield from findings.findings(cluster, namespace, ask=ask)
     yield from selectors.findings(cluster)
+    yield from pipelines.findings(cluster)
     yield from solver.findings(cluster)
     yield from tokens.findings(cluster)
     yield from pods.findings(cluster)

@@ -48,7 +48,7 @@ _OTHER_ADDRESS_PATHS: Mapping[str, tuple[str, ...]] = {
     "services": ("spec", "externalIPs"),
     "nodes": ("status", "addresses"),
 }
-_NAME_PATHS = (("apiVersion",), ("kind",), ("metadata", "namespace"), ("metadata", "name"))
+_NAME_PATHS: tuple[tuple[str, ...], ...] = (("apiVersion",), ("kind",), ("metadata", "namespace"), ("metadata", "name"))
 _ADDRESS_FIELDS = frozenset({"ip", "hostname", "type", "value", "address"})
 """The fields of one entry in a list of addresses. Others, such as the ports, stay hidden."""
 
