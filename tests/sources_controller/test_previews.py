@@ -109,3 +109,16 @@ def test_only_a_refused_preview_waits_and_only_for_an_owner_whose_pipeline_is_sw
     planned = plan_host(HostSnapshot(HOST, (OLD,), table(TAKES, theirs), (mine,), preview_owners=(owner,)))
 
     assert (kinds(planned.actions), planned.awaits_switch) == ([] if waits else [Update], waits)
+
+
+@pytest.mark.parametrize("forged", [{"metadata": {"name": "by-hand"}}, {"spec": {"name": "elsewhere"}}])
+def test_no_preview_waits_for_a_record_set_that_a_team_has_only_marked_as_its_owner(forged: dict) -> None:
+    owner = made_by(PREVIEW, conditions=[condition("Accepted", "True", "Accepted")]).to_json()
+    owner["metadata"] |= {"namespace": "other", **forged.get("metadata", {})}
+    owner["spec"] |= forged.get("spec", {})
+    mine = made_by(PREVIEW, conditions=[condition("Accepted", "False", "Any")])
+    owners = (type(mine).model_validate(owner),)
+
+    assert kinds(plan_host(HostSnapshot(HOST, (OLD,), table(TAKES), (mine,), preview_owners=owners)).actions) == [
+        Update
+    ]

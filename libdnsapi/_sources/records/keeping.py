@@ -77,7 +77,8 @@ def _heirs(
 
 def _needs_place(new: RecordSet, old: RecordSet, pipeline: Pipeline) -> bool:
     """Return True if only a conflict with the old RecordSet blocks the new one. Core checks for conflicts last."""
-    if new.metadata.deleting or new.zone_key != old.zone_key:
+    # A team can write any host name into the annotations. Core's verdict is about the name in the spec.
+    if new.metadata.deleting or (new.zone_key, new.spec.name) != (old.zone_key, old.spec.name):
         return False
     if pipeline.lets_coexist(old.spec.provider, new.spec.type, old.spec.type):
         return False

@@ -92,9 +92,11 @@ def is_preview_owner(record_set: RecordSet) -> bool:
 def _waiting_for_owner(snapshot: HostSnapshot) -> set[ObjectKey]:
     """Return the previews that must not end yet, because their name's owner in another namespace is being switched."""
     others = (one for one in snapshot.preview_owners if one.key.namespace != snapshot.host.namespace)
-    zones = {one.zone_key for one in others if _is_switched(one, snapshot.table)}
-    previews = (one for one in snapshot.existing if one.zone_key in zones and is_preview(one.spec.adoption))
-    return {one.key for one in previews if not is_preview_owner(one)}
+    # Nobody ever ends a preview that a team has only marked as ours, and its annotations can name any host.
+    owners = (one for one in others if has_own_name(one) and _is_switched(one, snapshot.table))
+    places = {(owner.zone_key, owner.spec.name) for owner in owners}
+    previews = (one for one in snapshot.existing if is_preview(one.spec.adoption) and not is_preview_owner(one))
+    return {preview.key for preview in previews if (preview.zone_key, preview.spec.name) in places}
 
 
 def _is_switched(record_set: RecordSet, table: PipelineTable) -> bool:
