@@ -40,6 +40,10 @@ WARNINGS: dict[str, Advice] = {
         "of the sources wait.",
         _REPAIR_WEBHOOK,
     ),
+    WarningReason.RECORDS_LEFT_BEHIND: Advice(
+        "Deleted namespaces have left records. Either their pipeline cannot be found, or they fill a disposable quota.",
+        "Delete them with `kubectl dns confirm ZONE --only NAMESPACE`.",
+    ),
     WarningReason.RECORDS_KEPT: Advice(
         "`kubectl dns keep` has reserved records for their namespaces. They are not repaired.",
         "Apply their manifests again.",

@@ -16,7 +16,7 @@ def count_unclaimed(ledger: ZoneUnit | ZoneUnitSlice) -> Counter[str]:
     for item in ledger.spec.record_sets:
         if not (item.kept or item.orphaned) or item.is_delayed:
             continue
-        if not (item.acme_tokens or is_preview(item.adoption)):
+        if not (item.acme_tokens or item.undecided or is_preview(item.adoption)):
             counts[item.record_set_namespace] += 1
     return counts
 

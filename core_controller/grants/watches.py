@@ -6,6 +6,7 @@ from datetime import timedelta
 from itertools import chain
 
 from core_controller.grants.deletions import Deletion, deletions_in, shown
+from core_controller.grants.kept_records import count_kept, list_kept_names
 from core_controller.grants.left_overs import count_earlier_deletions, count_unclaimed
 from core_controller.grants.plan import LedgerFacts, Offer, ZoneFacts, facts_of, grant_name, grant_of, offer_of
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
@@ -28,6 +29,7 @@ class _Ledger:
     deletions: dict[LedgerRef, Mapping[str, tuple[Deletion, ...]]] = field(default_factory=dict)
     unclaimed: dict[LedgerRef, Mapping[str, int]] = field(default_factory=dict)
     """How many records of each namespace stay without a RecordSet."""
+    kept_names: dict[LedgerRef, str] = field(default_factory=dict)
 
     def has(self, namespace: str) -> bool:
         """Return True if records of a namespace wait."""
@@ -64,8 +66,10 @@ class WantedGrants:
         if offered is None:
             return None if deletions is None else grant_of(facts.zone, [], deletions)
 
+        zone, records = offered
         unclaimed = sum(counts.get(key.namespace, 0) for counts in ledger.unclaimed.values())
-        return grant_of(*offered, deletions, unclaimed + count_earlier_deletions(waiting, created))
+        left_over = unclaimed + count_earlier_deletions(waiting, created)
+        return grant_of(zone, records, deletions, left_over, kept=count_kept(ledger.kept_names.values(), records))
 
     def uid_of(self, namespace: str) -> str | None:
         """Return the uid of the namespace that `get` answers for."""
@@ -113,14 +117,24 @@ class WantedGrants:
     def _note(self, name: str, ref: LedgerRef, found: ZoneUnit | ZoneUnitSlice | None) -> None:
         ledger = self._ledgers.setdefault(name, _Ledger())
         self._note_unclaimed(name, ref, {} if found is None else count_unclaimed(found))
+        self._note_kept(name, ref, "" if found is None else list_kept_names(found))
         old, new = ledger.deletions.pop(ref, {}), {} if found is None else deletions_in(found)
         if new:
             ledger.deletions[ref] = new
-        elif ledger.facts is None and not ledger.deletions and not ledger.unclaimed:
+        elif ledger.facts is None and not (ledger.deletions or ledger.unclaimed or ledger.kept_names):
             del self._ledgers[name]
         for namespace in sorted(old.keys() | new.keys()):
             if old.get(namespace) != new.get(namespace):
                 self._enqueue(ObjectKey(namespace, name), COLLECT_DELETIONS)
+
+    def _note_kept(self, name: str, ref: LedgerRef, new: str) -> None:
+        kept_names = self._ledgers[name].kept_names
+        old = kept_names.pop(ref, "")
+        if new:
+            kept_names[ref] = new
+        # Only the patterns say whose names these are. A grant whose count stays the same is not written.
+        for namespace in self._namespaces if old != new else ():
+            self._enqueue(ObjectKey(namespace, name), COLLECT_DELETIONS)
 
     def _note_unclaimed(self, name: str, ref: LedgerRef, new: Mapping[str, int]) -> None:
         unclaimed = self._ledgers[name].unclaimed

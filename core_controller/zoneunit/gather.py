@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from core_controller.payloads import Payloads
+from core_controller.zoneunit.acme_copies import repeats_own_wildcard
 from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
 from core_controller.zoneunit.delegations import parent_claims, parent_zones, same_domain, twins_of
 from core_controller.zoneunit.entries import LedgerEntries
@@ -232,6 +233,7 @@ class CoreGatherer:
             namespace_deleted_at=namespace.metadata.deletion_timestamp if namespace is not None else None,
             child=self._child(claim, zone),
             has_lost_zone=view is not None and view.has_lost_zone(claim),
+            repeats_own_wildcard=view is not None and repeats_own_wildcard(claim, view),
             has_wrong_ds=view is not None and view.has_wrong_ds(claim),
             is_disposable=None if zone is None or labels is None else is_disposable(zone, claim.key.namespace, labels),
             comes_back=claim.key.namespace in delayed,

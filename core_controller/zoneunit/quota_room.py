@@ -38,6 +38,8 @@ class QuotaFacts:
 
     def find_limits(self, item: RecordSetItem) -> tuple[Limit, ...]:
         """Return the limits that count an item. Today's labels decide, so a new quota counts old items at once."""
+        if item.undecided:
+            return ()  # other teams must not wait for the owner's decision
         limits = () if is_preview(item.adoption) else self.namespaces.get(item.record_set_namespace)
         if limits is None:
             return tuple(limit for limit in self.totals if limit.name in (item.quotas or ()))

@@ -15,6 +15,7 @@ from core_controller.zoneunit.plan.deletion.due import find_due_items, find_endi
 from core_controller.zoneunit.plan.deletion.outages import reports_outage
 from core_controller.zoneunit.plan.ownership.quota_previews import read_takeover_facts
 from core_controller.zoneunit.plan.removed_kinds import without_removed
+from core_controller.zoneunit.policy_marks import with_policy_marks
 from core_controller.zoneunit.refusals import LedgerRefusedError, PartlyFailedError
 from core_controller.zoneunit.removed_kinds import with_removals
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
@@ -125,6 +126,7 @@ class CoreReconciler:
             snapshot = replace(await self._gatherer.snapshot(key, names, self._clock.now()), compared=compared)
         webhook = replace(webhook or self._probe.known, unanswered=unanswered, resumed_at=self._resumed_at())
         snapshot = replace(snapshot, webhook=replace(webhook, namespaces=dict(self._namespaces.unreachable)))
+        snapshot = await with_policy_marks(self._client, snapshot)
         return await with_removals(self._client, snapshot), len(allowed) < len(due)
 
     def _set_timers(self, snapshot: UnitSnapshot) -> None:

@@ -67,6 +67,14 @@ class OwnerState(Enum):
     """The claim's finalizer came too late, or the claim with that key has another name or type, which are immutable."""
 
 
+class PolicyMark(Enum):
+    """Whether the annotation is true by which a RecordSet says that its pipeline never deletes."""
+
+    CONFIRMED = "confirmed"
+    REFUTED = "refuted"
+    UNKNOWN = "unknown"
+
+
 @dataclass(frozen=True, slots=True)
 class ChildZone:
     """The Zone that a claim's `fromZone` refers to."""
@@ -123,6 +131,8 @@ class ClaimFacts:
     is_disposable: bool | None = None
     """Whether its namespace is disposable now, or for a copy its original. None if that or the Zone is missing."""
     namespace_deleted_at: datetime | None = None
+    repeats_own_wildcard: bool = False
+    """The claim has the label of a wildcard's copy, and is one."""
 
     @property
     def own_places(self) -> tuple[PlacedItem, ...]:
@@ -194,6 +204,10 @@ class ObjectUsage:
     delays: DelayedItems = field(default_factory=DelayedItems)
     has_reserved: bool = False
     """True if the ledger object has records that the Zone's owner has kept for their namespaces."""
+    has_undecided: bool = False
+    """True if it has records of deleted namespaces that no pipeline is known to keep."""
+    has_kept_disposables: bool = False
+    """True if it has records of deleted namespaces that take room in a disposable total."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -314,6 +328,8 @@ class UnitSnapshot:
     """The other Zones of this domain, in any namespace."""
     twins: Twins = field(default_factory=Twins)
     quotas: QuotaFacts = field(default_factory=QuotaFacts)
+    policy_marks: Mapping[ObjectKey, PolicyMark] = field(default_factory=dict)
+    """For each claim that asks to outlive its namespace."""
     lacks_record_sets: bool = False
     """True if a successor has gone while the CRD of RecordSets is being removed."""
     unaddressed_servers: tuple[str, ...] = ()

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 import orjson
 
 from core_controller.zoneunit.snapshot import DelayedItems, ObjectUsage
-from libdnsapi.api._lifecycle import delay_in
+from libdnsapi.api._lifecycle import ItemState, delay_in, state_of
 from libdnsapi.api.dns._protection import WaitingDeletions
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -89,7 +89,13 @@ def _room(ref: LedgerRef, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> O
         has_unconfirmed=any(map(_waits_for_operator, ledger.spec.record_sets)),
         delays=_delays(ledger),
         has_reserved=any(item.reserved and not item.is_leaving for item in ledger.spec.record_sets),
+        has_undecided=any(item.undecided and not item.is_leaving for item in ledger.spec.record_sets),
+        has_kept_disposables=any(map(_fills_disposable_total, ledger.spec.record_sets)),
     )
+
+
+def _fills_disposable_total(item: RecordSetItem) -> bool:
+    return state_of(item) is ItemState.KEPT and bool(item.disposable and item.quotas)
 
 
 def _delays(ledger: ZoneUnit | ZoneUnitSlice) -> DelayedItems:

@@ -22,7 +22,7 @@ from kubectl_dns.inputs.options import (
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.listings import records
 from kubectl_dns.listings.filters import RecordFilter, matches
-from kubectl_dns.objects import inventory, members, roles
+from kubectl_dns.objects import grants, inventory, members, roles
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.problems import QUOTA_REMEDY
@@ -191,7 +191,9 @@ def _say_gaps(found: records.RecordList, *, is_search: bool) -> None:
         output.say(f"Not shown: {output.count(number, 'copy', 'copies')}. To list them, add --zone {'/'.join(key)}.")
     if found.doubt and (is_search or not found.items or found.expects_waiting):
         output.say(found.doubt)
-    if found.lacks_kept and is_search:
+    if found.hidden_kept:
+        output.say(f"Not shown: {grants.describe_kept_records(found.hidden_kept)}")
+    elif found.lacks_kept and is_search:
         output.say(records.KEPT_UNSEEN)
 
 

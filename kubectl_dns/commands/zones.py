@@ -101,6 +101,7 @@ def _tables(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:
 def _say_limits(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:
     lines = [(zone.key, text) for zone in listed for text in zone.quota.lines]
     lines += ((grant.key, text) for grant in granted for text in grant.quota.lines)
+    lines += ((grant.key, text) for grant in granted for text in grant.notes)
     lines += ((grant.key, f"{text}.") for grant in granted for text in grants.describe_missing_labels(grant.spec))
     lines += ((grant.key, text) for grant in granted if (text := roles.explain_passive(grants.as_zone(grant.spec))))
     for key, text in lines:

@@ -6,12 +6,13 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from hashlib import sha256
+from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.keeping import release, selection
 from kubectl_dns.objects import claims, ledgers, unclaimed, waiting
 from kubectl_dns.objects.choices import NEEDS_LEDGER, Only
-from kubectl_dns.objects.claimed_record import UNGUARDED
+from kubectl_dns.objects.claimed_record import KEPT, UNCLAIMED, UNGUARDED
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.terminal.commands import spell_dns
@@ -28,9 +29,18 @@ RECENT = timedelta(hours=1)
 """A younger entry stays even if it seems unused, because core may have applied it between two lists."""
 
 
+class _Candidate(NamedTuple):
+    """A deletion or a kept record that can be chosen."""
+
+    id: str
+    item_key: tuple[str, str]
+    """It differs from the key of `claim` if a new RecordSet has needed that."""
+    claim: Document
+
+
 @dataclass(frozen=True, slots=True)
 class Part:
-    """Deletions as RecordSets, by their id. `at` is a time that no item and no earlier request has."""
+    """Deletions and kept records as RecordSets, by their id. `at` is a time that no item or earlier request has."""
 
     confirmed: Mapping[str, Document]
     released: Mapping[str, Document]
@@ -46,20 +56,33 @@ class Part:
 
 def read_part(cluster: Cluster, zone: Document, only: Only, token: str, *, releases: bool) -> Part:
     """Return the chosen deletions and the released ones. With a token, later deletions are left out."""
-    ledger, annotations = _read_ledger(cluster, zone), ledgers.annotations(zone)
-    every, earlier = dict(_list_deletions(cluster, ledger)), chosen.read_choices(annotations)
-    until = re.fullmatch(r"\w+-([0-9a-f]+)", token)
-    shown = {id_: one for id_, one in every.items() if not until or _count_microseconds(one) <= int(until[1], 16)}
-    confirmed = {id_: one for id_, one in shown.items() if only.covers(one)}
+    ledger = _read_ledger(cluster, zone)
+    deletions = list(_list_deletions(cluster, ledger))
+    shown = deletions
+    if until := re.fullmatch(r"\w+-([0-9a-f]+)", token):
+        shown = [deletion for deletion in deletions if _count_microseconds(deletion.claim) <= int(until[1], 16)]
+
+    confirmed = [candidate for candidate in (*shown, *_list_kept_records(ledger)) if only.covers(candidate.claim)]
     if (only.namespaces or only.names) and not confirmed:  # a misspelt choice must not release everything
         hint = "A token works once, and restored deletions cannot be chosen. To list all deletions, leave out --only."
-        raise CommandError("no held or waiting deletion matches --only", hint, code=ExitCode.NO)
-    rest = shown.keys() - confirmed.keys() if releases and ledger.holds_deletions else set()
-    released = {id_: shown[id_] for id_ in rest if not shown[id_].get(UNGUARDED)}
-    held = unclaimed.find_held(ledger) - {claims.key_of(one) for one in (confirmed | released).values()}
-    ended = ended_waits(annotations.get(END_DELAY_ANNOTATION, "")).values()
-    newest = max((cluster.now(), *map(waiting.since, every.values()), *earlier, *ended))
-    return Part(confirmed, released, len(held), newest + timedelta(milliseconds=1))
+        raise CommandError("no held or waiting deletion or kept record matches --only", hint, code=ExitCode.NO)
+
+    released = []
+    if releases and ledger.holds_deletions:
+        rest = [deletion for deletion in shown if not only.covers(deletion.claim)]
+        released = [deletion for deletion in rest if not deletion.claim.get(UNGUARDED)]
+    still_held = unclaimed.find_held(ledger) - {candidate.item_key for candidate in (*confirmed, *released)}
+
+    annotations = ledgers.annotations(zone)
+    used_times = [cluster.now(), *chosen.read_choices(annotations)]
+    used_times += ended_waits(annotations.get(END_DELAY_ANNOTATION, "")).values()
+    used_times += [waiting.since(deletion.claim) for deletion in deletions]
+    return Part(
+        confirmed={candidate.id: candidate.claim for candidate in confirmed},
+        released={candidate.id: candidate.claim for candidate in released},
+        still_held=len(still_held),
+        at=max(used_times) + timedelta(milliseconds=1),
+    )
 
 
 def submit_part(cluster: Cluster, key: ZoneKey, part: Part) -> None:
@@ -78,7 +101,7 @@ def advance_request(cluster: Cluster, key: ZoneKey, part: Part) -> int:
     """Put the next ids into the annotation, and remove what is used up. Return how many deletions are left."""
     zone = cluster.get("zones", key[1], key[0])
     ledger, old = _read_ledger(cluster, zone), chosen.read_choices(ledgers.annotations(zone))
-    pending = frozenset(id_ for id_, _ in _list_deletions(cluster, ledger))
+    pending = frozenset(candidate.id for candidate in (*_list_deletions(cluster, ledger), *_list_kept_records(ledger)))
     left = [sorted(pending.intersection(ids)) for ids in (part.confirmed, part.released)]
     others = pending.difference(*left)
     new = {at: chosen.Choice(*(ids & others for ids in choice)) for at, choice in old.items()}
@@ -101,21 +124,34 @@ def _read_ledger(cluster: Cluster, zone: Document) -> Ledger:
     return ledger
 
 
-def _list_deletions(cluster: Cluster, ledger: Ledger) -> Iterator[tuple[str, Document]]:
-    """Yield the held or waiting deletions that can be chosen, each with its id."""
+def _list_deletions(cluster: Cluster, ledger: Ledger) -> Iterator[_Candidate]:
+    """Yield the held or waiting deletions that can be chosen."""
     held, undelayed = unclaimed.find_held(ledger), set()
     for item, entry in ledger.pairs():
         key, state = ledgers.owner(item), state_of(item)
         waits = state is ItemState.DELAYED or (state is ItemState.DELETING and key in held)
         if waits and can_be_chosen(item) and not entry.get("deletionCompleted"):
             if delay := delay_in(item):
-                yield chosen.identify_deletion(key, delay.since), waiting.of_item(ledger, item, entry)
+                yield _Candidate(chosen.identify_deletion(key, delay.since), key, waiting.of_item(ledger, item, entry))
             else:
                 undelayed.add(key)
-    for one in selection.listed_in(cluster, ledger.key) if undelayed else ():
-        if claims.key_of(one) in undelayed and "deletionTimestamp" in one["metadata"]:
-            yield chosen.identify_deletion(claims.key_of(one), one["metadata"]["uid"]), one
+    for claim in selection.listed_in(cluster, ledger.key) if undelayed else ():
+        key = claims.key_of(claim)
+        if key in undelayed and "deletionTimestamp" in claim["metadata"]:
+            yield _Candidate(chosen.identify_deletion(key, claim["metadata"]["uid"]), key, claim)
+
+
+def _list_kept_records(ledger: Ledger) -> Iterator[_Candidate]:
+    """Yield the records that have outlived their namespace. Those that the owner has reserved are not among them."""
+    for item, _ in ledger.pairs():
+        if state_of(item) is ItemState.KEPT and can_be_chosen(item):
+            key = ledgers.owner(item)
+            origin = chosen.identify_kept_origin(item.get("recordSetUID"))
+            yield _Candidate(chosen.identify_deletion(key, origin), key, ledger.as_claim(item) | {UNCLAIMED: KEPT})
 
 
 def _count_microseconds(claim: Document) -> int:
+    """Return when a deletion began. A kept record has no such time, so the token's digest alone covers it."""
+    if claim.get(UNCLAIMED) == KEPT:
+        return 0
     return round(waiting.since(claim).timestamp() * 1e6)

@@ -10,7 +10,7 @@ from kubectl_dns.confirmation.parts import Part
 from kubectl_dns.keeping import selection, unsaved
 from kubectl_dns.objects import claims, followers, ledgers, waiting, zone_facts
 from kubectl_dns.objects.choices import count_namespaces, list_namespaces
-from kubectl_dns.objects.claimed_record import DUE_AT, ClaimedRecord
+from kubectl_dns.objects.claimed_record import DUE_AT, KEPT, UNCLAIMED, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.output import count
@@ -54,6 +54,8 @@ def review_part(zone: Document, part: Part) -> Confirmation:
     """Describe what confirming a part of a Zone's deletions does."""
     going = Deletions(len(part.confirmed), part.token, None, [*part.confirmed.values()])
     notes = [*_notes(going, zone), *unsaved.warning([*going.record_sets, *part.released.values()], zone, "confirming")]
+    if kept := list_namespaces(claim for claim in going.record_sets if claim.get(UNCLAIMED) == KEPT):
+        notes.append(f"Confirming also deletes the records that were kept after their namespace ended: {kept}.")
     if part.released:
         released = list_namespaces(part.released.values())
         notes.append(f"To be released, and deleted after the Zone's delay (at least five minutes): {released}.")

@@ -889,6 +889,8 @@ Usage: kubectl dns confirm [OPTIONS] [NAMESPACE/]ZONE [NAME]
   With --only, the other deletions stay held. With --release-rest, they wait
   the Zone's delay again, at least five minutes, and then go. The token of
   these forms stays valid while others delete, and later deletions stay held.
+  --only also deletes the chosen records that a pipeline has kept after their
+  namespace ended.
 
   The list shows the values of the RecordSets. Unless the Zone is protected, a
   record that somebody has edited at the provider is deleted too.

@@ -41,6 +41,8 @@ class RecordList:
     """The Zone that the user has chosen. Its namespace is "" if any was meant."""
     used: Collection[ZoneKey] = ()
     """The Zones that the namespace's RecordSets refer to."""
+    hidden_kept: int = 0
+    """How many kept records among the namespace's names the user may not see."""
 
 
 def read(
@@ -74,6 +76,7 @@ def read(
         doubt=left.doubt,
         expects_waiting=bool(left.omitted) or any(map(zone_facts.waiting_deletions, zones.values())),
         lacks_kept=left.has_grants,
+        hidden_kept=left.hidden_kept,
         zone=wanted,
         used={one.zone for one in records if one.is_published},
     )

@@ -43,6 +43,12 @@ class Grant:
     spec: Document
     quota: quotas.QuotaUse
 
+    @property
+    def notes(self) -> list[str]:
+        """What the team should know about its names."""
+        kept = self.spec.get("keptRecordSets")
+        return [grants.describe_kept_records(kept)] if kept else []
+
 
 @dataclass(frozen=True, slots=True)
 class ListedZone:

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from kubectl_dns.terminal.output import count
 from libdnsapi.api._roles import Role
 
 if TYPE_CHECKING:
@@ -77,3 +78,9 @@ def describe_missing_labels(grant: "Document") -> list[str]:
         f"{{label:{key}}} matches nothing until the namespace has that label, with a lower-case DNS label as its value"
         for key in sorted(set(re.findall(r"\{label:([\w./-]+)\}", patterns)))
     ]
+
+
+def describe_kept_records(number: int) -> str:
+    """Return the text about a grant's `keptRecordSets`. The team learns no names, which were another team's."""
+    kept = count(number, "kept record")
+    return f"{kept} among your names, without a RecordSet. The Zone's owner can list and delete them."

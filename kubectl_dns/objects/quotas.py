@@ -24,7 +24,8 @@ class QuotaUse:
 
 def list_counted(ledger: Ledger) -> list[Document]:
     """Return the items that quotas count, as RecordSets. Challenges have their own allowance."""
-    found = (ledger.as_claim(item) for item, _ in ledger.pairs() if not item.get("acmeTokens"))
+    items = (item for item, _ in ledger.pairs() if not (item.get("acmeTokens") or item.get("undecided")))
+    found = map(ledger.as_claim, items)
     return [one for one in found if not claims.is_preview(one)]
 
 

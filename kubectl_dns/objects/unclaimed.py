@@ -34,6 +34,8 @@ class Visible:
     """True if ZoneGrants stand in for the ledgers. They have the waiting records, but no kept or orphaned ones."""
     omitted: dict[ZoneKey, int] = field(default_factory=dict)
     """How many older deletions the ZoneGrants of each Zone leave out."""
+    hidden_kept: int = 0
+    """How many kept records the ZoneGrants count among the namespace's names."""
 
     @property
     def doubt(self) -> str:
@@ -56,7 +58,9 @@ def visible(cluster: Cluster, namespace: str, home: str = "") -> Visible:
     listed = of_grants(cluster, namespace)
     found += [one for one in listed.records if claims.zone_of(one) not in known]
     omitted = {zone: number for zone, number in listed.omitted.items() if zone not in known}
-    return Visible(found, has_ledgers=False, has_grants=listed.has_grants, omitted=omitted)
+    return Visible(
+        found, has_ledgers=False, has_grants=listed.has_grants, omitted=omitted, hidden_kept=listed.hidden_kept
+    )
 
 
 def of_grants(cluster: Cluster, namespace: str) -> Visible:
@@ -66,7 +70,8 @@ def of_grants(cluster: Cluster, namespace: str) -> Visible:
         if number := (spec.get("deletions") or {}).get("omitted"):
             omitted[grants.zone_of(spec)] = omitted.get(grants.zone_of(spec), 0) + number
     records = [claim for one in found or () for claim in waiting.of_grant(one)]
-    return Visible(records, has_ledgers=False, has_grants=found is not None, omitted=omitted)
+    kept = sum(grant["spec"].get("keptRecordSets", 0) for grant in found or ())
+    return Visible(records, has_ledgers=False, has_grants=found is not None, omitted=omitted, hidden_kept=kept)
 
 
 def ways_back(records: Iterable[ClaimedRecord]) -> list[str]:

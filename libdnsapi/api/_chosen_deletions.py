@@ -30,6 +30,11 @@ def identify_deletion(key: Iterable[str], origin: datetime | str) -> str:
     return urlsafe_b64encode(sha256("/".join((*key, text)).encode()).digest()[:6]).decode()
 
 
+def identify_kept_origin(record_set_uid: str | None) -> str:
+    """Return the `origin` of a kept record. Earlier releases stored no uid, but one that is kept again has it."""
+    return record_set_uid or "kept"
+
+
 def read_choices(annotations: Mapping[str, str]) -> Mapping[datetime, Choice]:
     """Return the valid entries of the annotation by their time."""
     return _parse_choices(annotations.get(CHOSEN_DELETIONS_ANNOTATION, ""))

@@ -127,6 +127,7 @@ def end_revocation(item: Item) -> Item:
 def delay(item: Item, wait: Delay) -> Item:
     """Begin the delay of a deletion, or begin it again."""
     plain = _with(item, replaced_by=None, kept=None, orphaned=None, returned=None)
+    plain = plain.model_copy(update={"undecided": None})
     return _with(plain, allowed=False, waiting_since=wait.since, deletion_due_at=wait.due_at)
 
 
@@ -168,9 +169,9 @@ def cancel_delay(item: Item) -> Item:
 # Kept, Reserved and Orphaned
 
 
-def keep(item: Item) -> Item:
-    """Let the record outlive its namespace."""
-    return _with(item, kept=True, allowed=False)
+def keep(item: Item, *, is_undecided: bool = False) -> Item:
+    """Let the record outlive its namespace. It is undecided if no pipeline has confirmed that."""
+    return _with(item, kept=True, allowed=False).model_copy(update={"undecided": is_undecided or None})
 
 
 def reserve(item: Item) -> Item:

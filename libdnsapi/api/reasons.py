@@ -254,6 +254,7 @@ class WarningReason(StrEnum):
     RESTORE_UNFINISHED = "RestoreUnfinished"
     WEBHOOK_UNREACHABLE = "WebhookUnreachable"
     RECORDS_KEPT = "RecordsKept"
+    RECORDS_LEFT_BEHIND = "RecordsLeftBehind"
     TAKEOVER_PENDING = "TakeoverPending"
     SAME_VALUES = "SameValues"
     SAME_VALUES_PENDING = "SameValuesPending"

@@ -1,4 +1,4 @@
-"""Warns of an entry of `spec.quotas` whose higher limit has no effect, because every entry applies. Pure.
+"""Warns of entries of `spec.quotas` that do not work as meant, such as a limit that a lower one overrules. Pure.
 
 It reads only selectors, never namespaces, so it misses entries that overlap merely by today's labels.
 """
@@ -42,6 +42,16 @@ _Selection = Mapping[str, _Values]
 def warn_of_zone_quotas(spec: ZoneSpec) -> Iterator[str]:
     """Yield the warnings about a Zone's quotas."""
     return warn_of_idle_limits(spec.quotas, (rule.namespaces for rule in spec.allowed_record_sets or ()))
+
+
+def warn_of_kept_records(quotas: Sequence[Quota] | None) -> Iterator[str]:
+    """Yield a warning for each entry that a pipeline would fill for good, if it never deletes."""
+    for quota in quotas or ():
+        if quota.disposable and quota.total is not None:
+            yield (
+                f'The records of deleted namespaces stay, and fill the disposable quota "{quota.name}" for good. '
+                "Use the policy sync."
+            )
 
 
 def warn_of_idle_limits(quotas: Sequence[Quota] | None, admitted: Iterable[AllowedNamespaces]) -> Iterator[str]:

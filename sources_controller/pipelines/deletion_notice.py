@@ -1,6 +1,6 @@
 """The Event about a deleted pipeline: its records stay, and how to delete them."""
 
-from libdnsapi._sources.pipelines.model import PipelineObject
+from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL

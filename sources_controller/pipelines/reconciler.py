@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from libdnsapi._sources.patches import replacing
+from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi._sources.pipelines.followers import without_followers
 from libdnsapi._sources.pipelines.inheritance import label_of
 from libdnsapi._sources.pipelines.managed import (
@@ -16,7 +17,7 @@ from libdnsapi._sources.pipelines.managed import (
     spec_problem,
     zone_name,
 )
-from libdnsapi._sources.pipelines.model import Pipeline, PipelineObject
+from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.pipelines.new_ids import corrections, stands_for
 from libdnsapi._sources.pipelines.odd_zones import stopped_zones
 from libdnsapi._sources.pipelines.status import PipelineState, status_of

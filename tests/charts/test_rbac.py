@@ -53,6 +53,8 @@ EXPECTED: dict[str, set[Right]] = {
         (DNS, "zoneunitslices", "create delete get list update watch"),
         (DNS, "zoneunits/finalizers", "update"),
         (LEASES, "leases/=dnsapi-core", "list"),
+        (EXTERNALDNS, "dnsproviders", "list"),
+        (EXTERNALDNS, "clusterdnsproviders", "list"),
         *GRANTS,
         *FOLLOWERS,
         EVENTS,

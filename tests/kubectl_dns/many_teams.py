@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from core_controller.grants.deletions import deletions_in, shown
+from core_controller.grants.kept_records import count_kept, list_kept_names
 from core_controller.grants.plan import grant_of, offer_of
 from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.terminal.errors import RequestError
@@ -40,10 +41,12 @@ class SharedCluster(LiveCluster):
         api, kinds = self._world.api, ((ZONE_UNITS, ZoneUnit), (ZONE_UNIT_SLICES, ZoneUnitSlice))
         offer = offer_of(Zone.model_validate(api.read(ZONES, ZONE)))
         team = ObjectMeta.model_validate(api.read(NAMESPACES, ObjectKey("", self.team))["metadata"])
-        ledgers = (model.model_validate(api.read(kind, key)) for kind, model in kinds for key in api.keys(kind))
+        ledgers = [model.model_validate(api.read(kind, key)) for kind, model in kinds for key in api.keys(kind)]
         waiting = [one for ledger in ledgers for one in deletions_in(ledger).get(self.team, ())]
         zone = offer.describe_zone(team)
-        spec = grant_of(zone, offer.to(team), shown(waiting, zone.provider, team.creation_timestamp, held=False))
+        deletions = shown(waiting, zone.provider, team.creation_timestamp, held=False)
+        kept = count_kept(map(list_kept_names, ledgers), offer.to(team))
+        spec = grant_of(zone, offer.to(team), deletions, kept=kept)
         return {"kind": "ZoneGrant", "metadata": {"namespace": self.team, "name": "grant"}, "spec": spec.to_json()}
 
 

@@ -7,6 +7,11 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, POLICY_ANNOTATION
+from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from libdnsapi.testing.faults import Fault, refused
+from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.sources.simulation import SourcesSimulation
 
 WEB, NEXT, MOVED = "Ingress/team-a/web", "Ingress/team-a/next", "Ingress/team-b/web"
@@ -154,3 +159,85 @@ def test_a_name_that_gets_an_undelegated_zone_answers_all_the_time() -> None:
         s.pipeline.add_zones()
         s.time.wait(400)
         assert s.answer("www.sub") == ANSWERS["one"]
+
+
+def list_zone_warnings(s: SourcesSimulation) -> list[str]:
+    (zone,) = (s.world.api.read(ZONES, key) for key in s.world.api.keys(ZONES))
+    return [warning["reason"] for warning in zone["status"].get("warnings", ())]
+
+
+def test_a_forged_policy_keeps_no_record() -> None:
+    with published("sync") as s:
+        s.teams.copy_record_set()
+        forged = {"metadata": {"labels": None, "annotations": {POLICY_ANNOTATION: "upsert-only"}}}
+        s.world.patch(RECORD_SETS, ObjectKey("team-a", "copy"), forged)
+        s.time.wait(30)
+        assert s.answer("copy") == ANSWERS["one"]
+        s.teams.delete_namespace("team-a")
+        s.time.wait(60)
+        s.world.judge.check_end()
+        assert (s.answer("copy"), list_zone_warnings(s)) == ([], [])
+
+
+@pytest.mark.repetition
+def test_a_record_stays_while_core_may_not_read_the_pipelines() -> None:
+    with published() as s:
+        s.world.api.fail(Fault(refused(403, "Forbidden"), "list", CLUSTER_DNS_PROVIDERS, times=100))
+        s.teams.delete_namespace("team-a")
+        assert (after(s, 60), list_zone_warnings(s)) == ((ANSWERS["one"], []), ["RecordsLeftBehind"])
+
+
+def test_a_record_stays_for_its_owner_while_its_pipeline_is_in_doubt() -> None:
+    with published() as s:
+        s.pipeline.delete()
+        s.teams.delete_namespace("team-a")
+        assert (after(s, 60), list_zone_warnings(s)) == ((ANSWERS["one"], []), ["RecordsLeftBehind"])
+        s.kept_records.remove("team-a")
+        s.time.wait(60)
+        assert (s.answer("www"), list_zone_warnings(s)) == ([], [])
+
+
+@pytest.mark.repetition
+def test_the_owner_keeps_a_record_in_doubt_with_allow_retain() -> None:
+    with published() as s:
+        s.pipeline.delete()
+        s.teams.delete_namespace("team-a")
+        s.time.wait(60)
+        for value in ("true", None):
+            s.world.annotate(ZONES, *s.world.api.keys(ZONES), "allow-retain", value)
+            assert (after(s, 10), list_zone_warnings(s)) == ((ANSWERS["one"], []), [])
+
+
+def test_a_choice_removes_one_namespaces_kept_records_and_works_once() -> None:
+    with published() as s:
+        s.teams.apply(MOVED, hosts="api")
+        s.time.wait(30)
+        s.teams.delete_namespace("team-a")
+        s.teams.delete_namespace("team-b")
+        s.time.wait(30)
+        s.kept_records.remove("team-a")
+        s.time.wait(60)
+        assert (s.answer("www"), s.answer("api")) == ([], ANSWERS["one"])
+
+        s.teams.apply(WEB)
+        s.time.wait(30)
+        s.teams.delete_namespace("team-a")
+        assert after(s, 60) == (ANSWERS["one"], [])
+
+
+def test_a_team_that_forges_a_host_name_ends_no_record_there() -> None:
+    with published(namespaceHandover=True) as s:
+        (zone,) = s.world.api.keys(ZONES)
+        s.teams.delete(WEB)
+        only_team_a = allow() | {"namespaces": {"selector": {"matchLabels": {"first": "yes"}}}}
+        s.world.patch(NAMESPACES, ObjectKey("", "team-a"), {"metadata": {"labels": {"first": "yes"}}})
+        s.world.patch(ZONES, zone, {"spec": {"allowedRecordSets": [only_team_a, allow("own")]}})
+        s.teams.apply(MOVED, hosts="www own")
+        s.time.wait(30)
+        # A second RecordSet at the team's own name is in conflict. Its annotations say that it is for www.
+        made = (s.world.api.read(RECORD_SETS, key) for key in s.world.api.keys(RECORD_SETS))
+        model = next(one for one in made if one["spec"]["name"] == "own")
+        metadata = {field: model["metadata"][field] for field in ("labels", "annotations")}
+        metadata["annotations"] |= {HOSTNAME_ANNOTATION: "www.example.com"}
+        s.world.put(RECORD_SETS, ObjectKey("team-b", "copy"), {"metadata": metadata, "spec": model["spec"]})
+        assert after(s, 400)[0] == ANSWERS["one"]

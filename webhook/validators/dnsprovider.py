@@ -16,7 +16,7 @@ from libdnsapi.api.reasons import ReasonTable
 from libdnsapi.contract._pipeline_config import idle_settings
 from libdnsapi.contract._specs.pipelines import OWNER, pipeline_problems
 from libdnsapi.dns._placeholders import parse_pattern
-from libdnsapi.dns._quota_advice import warn_of_idle_limits
+from libdnsapi.dns._quota_advice import warn_of_idle_limits, warn_of_kept_records
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
 from webhook.documents import text_at
@@ -95,6 +95,8 @@ def _list_grant_advice(spec: ClusterDNSProviderSpec) -> Iterator[str]:
         if spec.allowed_records is not None and (names := spec.allowed_records.name) is not None:
             yield from (f"spec.allowedRecords.name.pattern {text}" for text in parse_pattern(names.pattern).advice)
         yield from warn_of_idle_limits(spec.quotas, [spec.allowed_namespaces] if spec.allowed_namespaces else [])
+        if spec.never_deletes:
+            yield from (f"spec.policy: {text}" for text in warn_of_kept_records(spec.quotas))
         return
     for name, grant in {"allowedNamespaces": spec.allowed_namespaces, "allowedRecords": spec.allowed_records}.items():
         if grant is not None:

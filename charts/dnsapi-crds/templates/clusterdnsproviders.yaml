@@ -542,7 +542,9 @@ spec:
                       that Cloudflare refuses.
 
                       3: also publishes a CNAME beside other records where the provider allows it, and no new wildcard
-                      of `spec.tls`.'
+                      of `spec.tls`.
+
+                      It also hides all but the name and addresses of other namespaces'' objects from `target-from`.'
                     maximum: 3
                     minimum: 1
                     type: integer

@@ -173,6 +173,12 @@ spec:
 
                   They are kept, or were deleted by an earlier namespace of this name.'
                 format: int64
+              keptRecordSets:
+                minimum: 1
+                type: integer
+                description: How many records without a RecordSet are kept at names that this namespace may use;
+                  absent if none.
+                format: int64
               deletions:
                 description: The namespace's deleted records that still wait; absent if there are none.
                 properties:

@@ -301,6 +301,10 @@ spec:
                       type: boolean
                       description: 'True: the claim ended with its namespace, or the item is reserved. The record
                         stays until it is replaced.'
+                    undecided:
+                      type: boolean
+                      description: 'With kept: the claim''s pipeline could not be found. No quota counts the record
+                        until the Zone''s owner decides.'
                     reserved:
                       type: boolean
                       description: 'True: the owner of a protected Zone has kept the record set. Only a claim of
@@ -356,7 +360,7 @@ spec:
                     recordSetUID:
                       maxLength: 128
                       type: string
-                      description: 'With deletionDueAt: the deleted claim''s uid, by which the annotation keep-records
+                      description: 'With deletionDueAt or kept: the deleted claim''s uid, by which the Zone''s annotations
                         can name it.'
                     skipsDelay:
                       enum:

@@ -15,6 +15,7 @@ from core_controller.zoneunit.plan.deletion.handovers import (
     offer_due_records,
     offer_pipeline_records,
 )
+from core_controller.zoneunit.plan.deletion.kept_records import decide_kept_records
 from core_controller.zoneunit.plan.deletion.releases import release_without_item
 from core_controller.zoneunit.plan.deletion.reservations import reserve_delayed_items
 from core_controller.zoneunit.plan.deletion.withdrawals import decide_withdrawal
@@ -116,6 +117,7 @@ STEPS: tuple[Callable[[NameState], None], ...] = (
     _find_owners,
     # Which of them make way for a successor?
     offer_pipeline_records,
+    decide_kept_records,
     reserve_delayed_items,
     offer_due_records,
     # What happens to each RecordSet?

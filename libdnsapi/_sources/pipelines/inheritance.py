@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from libdnsapi._sources.pipelines.accounts.account import FoundZone
-from libdnsapi._sources.pipelines.model import PROVIDERS, PipelineObject, former_pipelines
+from libdnsapi._sources.pipelines.chosen_zones import PROVIDERS, PipelineObject, former_pipelines
 from libdnsapi._sources.pipelines.visibility import managed_visibility
 from libdnsapi.api._roles import Role
 from libdnsapi.api.dns.zone import Zone

@@ -10,7 +10,8 @@ from pydantic import JsonValue
 
 from libdnsapi._sources.pipelines.accounts.account import FoundZone
 from libdnsapi._sources.pipelines.accounts.table import ACCOUNT_TYPES
-from libdnsapi._sources.pipelines.model import PROVIDERS, Pipeline, PipelineObject
+from libdnsapi._sources.pipelines.chosen_zones import PROVIDERS, PipelineObject
+from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.pipelines.visibility import PRIVATE_CLASS_SUFFIX, Visibility, is_private, managed_visibility
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import ZONES, Zone

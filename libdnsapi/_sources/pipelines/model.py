@@ -18,6 +18,7 @@ from libdnsapi._sources.objects.endpoints import (
 )
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.readings import DEFAULT, WITHOUT_PIPELINE, Reading
+from libdnsapi._sources.pipelines.chosen_zones import PipelineObject, chooses_zone, find_named_zones, fits_type
 from libdnsapi._sources.pipelines.object_filter import RunningSources
 from libdnsapi._sources.pipelines.regex_filter import RegexFilter
 from libdnsapi._sources.pipelines.selection import PipelineSelection, selection_of
@@ -28,7 +29,7 @@ from libdnsapi._sources.pipelines.visibility import (
     wanted_visibilities,
 )
 from libdnsapi._sources.pipelines.zone_ids import ZoneIDFilter
-from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.bodies import RecordType
@@ -37,13 +38,9 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import (
     DEFAULT_TTL,
-    ClusterDNSProvider,
-    DNSProvider,
     PipelineDefaults,
-    ZoneSelection,
     pipeline_resource,
 )
-from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.dns._hostnames import WILDCARD, canonical, domains_around
@@ -51,11 +48,8 @@ from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.exclusions import allows_beside_cname
 from libdnsapi.dns.names import is_subdomain
 
-PipelineObject = DNSProvider | ClusterDNSProvider
 Policy = Literal["sync", "upsert-only", "create-only"]
 Labels = Mapping[str, str]
-PROVIDERS = {type_: row.group for type_, row in PIPELINE_PROVIDERS.items()}
-"""The provider whose Zones each type of pipeline uses. Other types use any Zone."""
 ROUTING_POLICIES = "aws-routing-policies"
 COEXISTENCE_LEVEL = 3
 """The compatibility level from which a CNAME is published beside the types that its provider allows."""
@@ -336,8 +330,8 @@ def pipeline_of(
     taken = (zone for zone in every if _takes(source, zone, namespaces, home))
     targets = (_target(source, zone, servers) for zone in taken if ids.admits(zone.spec.adoption, _provider_data(zone)))
     fitting = [zone for zone in targets if zone.visibility in (*visibilities, None)]
-    skipped = {zone.key for zone in fitting if zone.leader is not None} - _named(source)
-    foreign = (zone for zone in every if not _fits_type(source, zone) and zone.key in _named(source))
+    skipped = {zone.key for zone in fitting if zone.leader is not None} - find_named_zones(source)
+    foreign = (zone for zone in every if not fits_type(source, zone) and zone.key in find_named_zones(source))
     return Pipeline(
         key=source.key,
         owner_id=spec.owner_id(source.key),
@@ -372,34 +366,7 @@ def pipeline_of(
 
 
 def _takes(source: PipelineObject, zone: Zone, namespaces: Mapping[str, Labels], home: str) -> bool:
-    if zone.metadata.deleting or not _fits_type(source, zone):
-        return False
-    if source.spec.zones is None:
-        made_for, made_in = hashed(pipeline_name(source.key)), source.metadata.namespace or home
-        return zone.metadata.labels.get(PIPELINE_LABEL) == made_for and zone.metadata.namespace == made_in
-    return _selects(source, source.spec.zones, zone) and _may_use(source, zone, namespaces)
-
-
-def _fits_type(source: PipelineObject, zone: Zone) -> bool:
-    return zone.spec.provider.name == PROVIDERS.get(source.spec.type, zone.spec.provider.name)
-
-
-def _named(source: PipelineObject) -> set[ObjectKey]:
-    refs = source.spec.zones.refs if source.spec.zones is not None else None
-    return {ref.key(source.metadata.namespace) for ref in refs or ()}
-
-
-def _selects(source: PipelineObject, selection: ZoneSelection, zone: Zone) -> bool:
-    if zone.key in _named(source):
-        return True
-    labels = zone.metadata.labels
-    earlier = (labels | {PIPELINE_LABEL: label} for label in former_pipelines(zone))
-    return selection.selector is not None and any(map(selection.selector.matches, (labels, *earlier)))
-
-
-def former_pipelines(zone: Zone) -> list[str]:
-    """Return the labels of the pipelines that had a Zone before. Other pipelines may still select it by them."""
-    return [one for one in zone.metadata.annotations.get(FORMER_PIPELINES_ANNOTATION, "").split(",") if one]
+    return not zone.metadata.deleting and chooses_zone(source, zone, home) and _may_use(source, zone, namespaces)
 
 
 def _may_use(source: PipelineObject, zone: Zone, namespaces: Mapping[str, Labels]) -> bool:

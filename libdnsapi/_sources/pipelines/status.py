@@ -6,9 +6,10 @@ from datetime import datetime
 
 from libdnsapi._sources.pipelines.accounts.account import FoundZone
 from libdnsapi._sources.pipelines.accounts.table import ACCOUNT_TYPES
+from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi._sources.pipelines.inheritance import has_conflict
 from libdnsapi._sources.pipelines.managed import spec_problem
-from libdnsapi._sources.pipelines.model import Pipeline, PipelineObject
+from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.pipelines.status_notes import held, left_out, refused, skipped, without_address, without_records
 from libdnsapi._sources.pipelines.visibility import ZONE_TYPE
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, find_condition, with_verdict

@@ -4,8 +4,9 @@ from collections.abc import Iterable
 
 from libdnsapi._sources.pipelines.accounts.account import FoundZone
 from libdnsapi._sources.pipelines.accounts.table import ACCOUNT_TYPES
+from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi._sources.pipelines.managed import found_zones, is_wanted
-from libdnsapi._sources.pipelines.model import Pipeline, PipelineObject
+from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.pipelines.odd_zones import is_odd
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.identity import Identity

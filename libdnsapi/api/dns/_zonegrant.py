@@ -84,6 +84,8 @@ class ZoneGrantSpec(WireModel):
 
     They are kept, or were deleted by an earlier namespace of this name.
     """
+    kept_record_sets: int | None = Field(default=None, ge=1)
+    """How many records without a RecordSet are kept at names that this namespace may use; absent if none."""
     deletions: GrantDeletions | None = None
     """The namespace's deleted records that still wait; absent if there are none."""
     passive: ActivePassive | None = None

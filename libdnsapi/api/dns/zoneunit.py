@@ -111,6 +111,8 @@ class RecordSetItem(RecordContent):
     """The claim that takes over from a deleted one. Without deletionDueAt, only if it is in another ledger object."""
     kept: bool | None = None
     """True: the claim ended with its namespace, or the item is reserved. The record stays until it is replaced."""
+    undecided: bool | None = None
+    """With kept: the claim's pipeline could not be found. No quota counts the record until the Zone's owner decides."""
     reserved: bool | None = None
     """True: the owner of a protected Zone has kept the record set. Only a claim of this namespace can replace it."""
     yields_to: str | None = Field(default=None, min_length=1, max_length=63)
@@ -128,7 +130,7 @@ class RecordSetItem(RecordContent):
     waiting_since: datetime | None = None
     """With deletionDueAt: when the delay began."""
     record_set_uid: str | None = Field(default=None, alias="recordSetUID", max_length=128)
-    """With deletionDueAt: the deleted claim's uid, by which the annotation keep-records can name it."""
+    """With deletionDueAt or kept: the deleted claim's uid, by which the Zone's annotations can name it."""
     skips_delay: Literal["Immediate", "Withdrawal"] | None = None
     """Why a deletion has no delay. Immediate: the claim's policy, or no protection. Withdrawal: the child zone ends."""
     moved_from: str | None = Field(default=None, min_length=1, max_length=253)

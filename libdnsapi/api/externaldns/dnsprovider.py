@@ -403,6 +403,11 @@ class PipelineSpec(WireModel):
         """True if the controller creates the pipeline's Zones itself."""
         return self.zones is None
 
+    @property
+    def never_deletes(self) -> bool:
+        """True for the policies upsert-only and create-only."""
+        return self.policy not in (None, "sync")
+
     def owner_id(self, key: ObjectKey) -> str:
         """Return the pipeline's owner id: the one in its spec, otherwise its key."""
         named = self.registry.txt_owner_id if self.registry is not None else None

@@ -1,8 +1,9 @@
-"""`check` warns while a pipeline lets target-from read other namespaces."""
+"""`check` warns while a pipeline lets target-from read other namespaces, or fills a quota for good."""
 
 import pytest
 
 from kubectl_dns.check import pipelines
+from tests.core_controller.zoneunit.objects import zone
 from tests.kubectl_dns.check.test_check import Listed
 
 
@@ -27,3 +28,27 @@ def test_a_pipeline_below_level_3_is_named(objects: dict, named: str | None) -> 
     ]
 
     assert found == ([("wait", f"{named}. Set spec.compatibility.level: 3 there")] if named else [])
+
+
+@pytest.mark.parametrize(
+    ("policy", "zone_name", "quota", "warns"),
+    [
+        ("upsert-only", "z", {"total": 4, "disposable": True}, True),
+        ("create-only", "z", {"total": 4, "disposable": True}, True),
+        ("sync", "z", {"total": 4, "disposable": True}, False),
+        ("upsert-only", "other", {"total": 4, "disposable": True}, False),
+        ("upsert-only", "z", {"total": 4}, False),
+        ("upsert-only", "z", {"perNamespace": 4, "disposable": True}, False),
+    ],
+)
+def test_a_pipeline_that_never_deletes_is_named_beside_a_disposable_total(
+    policy: str, zone_name: str, quota: dict, warns: bool
+) -> None:
+    keeping = pipeline(3)
+    keeping["spec"] |= {"type": "dns-api", "policy": policy, "zones": {"refs": [{"namespace": "dns", "name": "z"}]}}
+    limited = {"metadata": {"namespace": "dns", "name": zone_name}, "spec": zone()[1]["spec"]}
+    limited["spec"]["quotas"] = [{"name": "previews", "namespaces": {"selector": {"matchLabels": {"a": "b"}}}, **quota}]
+
+    found = pipelines.findings(Listed({"clusterdnsproviders": [keeping], "zones": [limited]}))
+
+    assert ['quota "previews"' in finding.message for finding in found] == ([True] if warns else [])

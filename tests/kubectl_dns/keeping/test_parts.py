@@ -8,12 +8,14 @@ import pytest
 from kubectl_dns.confirmation import parts
 from kubectl_dns.keeping import release, waiting
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION, identify_deletion, read_choices
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
+from libdnsapi.ledger._zone_size import short_hash
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
-from tests.kubectl_dns.protected import HOLD, HOLDING, SINCE, ledger
+from tests.kubectl_dns.protected import HOLD, HOLDING, MOVED, PROTECTED, RESERVED, SINCE, ledger
 
 CONFIRM = ("confirm", "dns/public")
 
@@ -109,3 +111,23 @@ def test_explain_advises_a_part_unless_the_zone_is_deleted(is_deleted: bool, mon
     MemoryCluster(monkeypatch, zone, ledger(held=True))
     said = called("explain", "www.example.com", "-n=team-a", "--no-dns", "-o=json").out
     assert ("kubectl dns confirm dns/public --only team-a" in said) is not is_deleted
+
+
+@pytest.mark.parametrize(("only", "still_held"), [("*", None), ("shop", "1 deletion")])
+def test_a_deletion_whose_name_was_used_again_is_counted_once(
+    only: str, still_held: str | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    held = ledger(MOVED, *make_items("shop", 2), held=True)
+    keys = (ObjectKey(item["recordSetNamespace"], item["recordSetName"]) for item in held["spec"]["recordSets"])
+    held["status"]["provider"] = {"state": {"deletionGuard": {"held": [*map(short_hash, keys)]}}}
+    MemoryCluster(monkeypatch, HOLDING, held)
+
+    said = called(*CONFIRM, f"--only={only}", "--dry-run").err
+
+    assert said.partition("Still held afterwards: ")[2].partition(".")[0] == (still_held or "")
+
+
+def test_a_record_that_the_owner_has_reserved_cannot_be_chosen(monkeypatch: pytest.MonkeyPatch) -> None:
+    MemoryCluster(monkeypatch, PROTECTED, RESERVED)
+
+    assert called(*CONFIRM, "--only=*", "--dry-run").status == 1

@@ -148,6 +148,17 @@ class PipelinesAuthor(SourcesAuthor):
         super().__init__(seed)
         self.options["policy"] = self.one("sync", *POLICIES)
 
+    def steps(self, wishes: Wishes) -> Iterator[Step]:
+        """At last the owner cleans up after a team, perhaps while a new team wants the same names."""
+        yield from super().steps(wishes)
+        namespace = self.one(*NAMESPACES)
+        yield step("teams.delete_namespace", namespace)
+        yield step("time.wait", self.one(6, 60))
+        yield from (self.one(*self._faults)() for _ in range(self.one(0, 1)))
+        yield step("kept_records.remove", namespace)
+        yield step("time.wait", self.one(*PAUSES))
+        yield self._new_app()
+
     def _opening(self) -> Iterator[Step]:
         yield step("pipeline.apply", namespaceHandover=self.one(None, True, True))
         yield from super()._opening()

@@ -54,6 +54,8 @@ class SourcesJudge:
         """When a record, or the spec of a RecordSet, last changed."""
         self.strangers: set[Record] = set()
         self._outlived: set[Record] = set()
+        self._to_remove: set[Record] = set()
+        """The records that have outlived their namespace, and whose deletion the Zone's owner has confirmed."""
         self._findings: list[Finding] = []
 
     @property
@@ -84,6 +86,12 @@ class SourcesJudge:
         is_same = len({one["metadata"]["uid"] for each in moments for one in each.pipelines}) == 1
         made.by_hand |= not (is_same and all(_would_make(each, made) for each in moments))
 
+    def note_removal(self, key: Key) -> None:
+        """The Zone's owner wants a kept record deleted. From now on, it must not stay without a RecordSet."""
+        chosen = {record for record in self._outlived if record.key == key}
+        self._outlived -= chosen
+        self._to_remove |= chosen
+
     def object_changed(self, kind: str, event: str, document: Document) -> None:
         made, is_gone = self.published.made.get(document["metadata"]["uid"]), event == "DELETED"
         old = made and made.document
@@ -95,6 +103,7 @@ class SourcesJudge:
                 self._check_change(made)
         if made and is_gone and made.with_namespace and self._had_policy_to_keep():
             self._outlived.update(at(self.zones[made.domain].records, made.key))
+            self._to_remove -= self._outlived
 
     def written(self, zone: Zone, write: Write) -> None:
         before, after = set(write.before.values()), set(write.after.values())
@@ -106,7 +115,7 @@ class SourcesJudge:
         for record in sorted(before - after):
             if record in self.strangers:
                 self.broken("Strangers are safe", f"a stranger's record was changed or deleted: {record}")
-            elif not _replaces(write, record):
+            elif not _replaces(write, record) and record not in self._to_remove:
                 self._check_deletion(record, zone.domain, write.sent_at)
             for family in FAMILIES:
                 self._check_loss(record, family, earlier, write)

@@ -7,6 +7,7 @@ from tests.simulation.judge.objects import COMPARISON, condition
 from tests.simulation.judge.resolver import resolve
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.admins import Pipeline, Platform
+from tests.simulation.sources.kept_records import KeptRecordsOwner
 from tests.simulation.sources.rebuilds import Operator
 from tests.simulation.sources.teams import Teams
 from tests.simulation.sources.wishes import GRACE
@@ -45,6 +46,7 @@ class SourcesSimulation(Simulation):
         self.platform, self.teams = Platform(world), Teams(world)
         self.pipeline = Pipeline(world, pipeline, policy, protected=protected)
         self.provider, self.machine, self.stranger = FaultyProvider(world), Machine(world), Neighbour(world)
+        self.kept_records = KeptRecordsOwner(world)
         self.operator = Operator(world, self.time, (self.platform, self.pipeline, self.teams))
         self.recoveries = Recoveries(world)
 

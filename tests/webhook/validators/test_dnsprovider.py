@@ -456,3 +456,13 @@ def test_a_managed_webhook_pipeline_names_its_instance_and_witnesses(
     for kind in (dns_provider, cluster_dns_provider):
         problems = _told(kind(spec__type="webhook", spec__config=present, spec__credentialsRef=secret))
         assert [told in one for one in problems] == [True] * bool(told)
+
+
+@pytest.mark.parametrize(("policy", "warns"), [("upsert-only", True), ("create-only", True), ("sync", False)])
+def test_a_pipeline_that_never_deletes_is_warned_of_its_disposable_total(policy: str, warns: bool) -> None:
+    previews = {"name": "previews", "namespaces": {"selector": {"matchLabels": {"a": "b"}}}, "total": 4}
+    document = cluster_dns_provider(spec__policy=policy, spec__quotas=[previews | {"disposable": True}])
+
+    warnings = _check(creation(document)).warnings
+
+    assert ['fill the disposable quota "previews"' in warning for warning in warnings] == ([True] if warns else [])

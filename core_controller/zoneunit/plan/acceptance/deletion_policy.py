@@ -7,7 +7,7 @@ owns a retained record set: no policy and no quota applies to it, and only the o
 from collections.abc import Iterable
 from enum import Enum
 
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PolicyMark, UnitSnapshot
 from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
@@ -54,11 +54,21 @@ def outcome_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> Outcome |
     return Outcome.RETAINED if claim.metadata.namespace == key.namespace else _permission(key, zone)
 
 
-def outlives_namespace(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
-    """Return True if a claim of a pipeline that never deletes ends with its namespace, and is not retained anyway."""
+def asks_to_outlive_namespace(facts: ClaimFacts) -> bool:
+    """Return True if a claim ends with its namespace, and says that its pipeline never deletes."""
     meta = facts.claim.metadata
     ends = meta.deleting and facts.namespace_deleting and POLICY_ANNOTATION in meta.annotations
-    if not ends or _was_deleted_by_hand(facts):
+    return ends and not _was_deleted_by_hand(facts)
+
+
+def outlives_namespace(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
+    """Return True if a claim of a pipeline that never deletes ends with its namespace, and is not retained anyway."""
+    if not asks_to_outlive_namespace(facts):
+        return False
+
+    # A team can write the annotation itself. But a record that is kept already stays, whatever becomes of the pipeline.
+    is_kept = any(place.item and place.item.kept for place in facts.own_places)
+    if snapshot.policy_marks.get(facts.claim.key) is PolicyMark.REFUTED and not is_kept:
         return False
     return deletion_outcome(snapshot, facts.claim) is not Outcome.RETAINED
 

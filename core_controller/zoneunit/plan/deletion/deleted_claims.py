@@ -47,7 +47,7 @@ from core_controller.zoneunit.plan.ownership.successors import (
     provider_refuses,
 )
 from core_controller.zoneunit.plan.waits import waiting
-from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, PolicyMark, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._certificates import is_wildcard_copy
 from libdnsapi.api._lifecycle import successor_of
@@ -185,7 +185,9 @@ def _record_outlives_its_namespace(deletion: Deletion) -> ClaimDecision | None:
     is_awaited = any(owner.item.yields_to == item.key.namespace for owner in name.owners)
     if item.is_leaving or not (place.may_have_record or is_awaited):
         return None
-    return deletion.write(transitions.keep(item))
+    is_undecided = name.snapshot.policy_marks.get(item.key) is PolicyMark.UNKNOWN
+    kept = transitions.keep(item, is_undecided=is_undecided)
+    return deletion.write(kept.model_copy(update={"record_set_uid": facts.claim.metadata.uid}))
 
 
 def _record_moves(deletion: Deletion) -> ClaimDecision | None:

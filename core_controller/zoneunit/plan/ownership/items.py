@@ -42,7 +42,7 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
         quotas=place.item.quotas if (place := newest_place(facts)) and place.item else None,
         **content,
     )
-    return transitions.for_challenges(item) if _has_only_had_tokens(facts) else item
+    return transitions.for_challenges(item) if _has_only_had_tokens(facts, item) else item
 
 
 def _was_created_disposable(facts: ClaimFacts) -> bool:
@@ -51,11 +51,14 @@ def _was_created_disposable(facts: ClaimFacts) -> bool:
     return bool(facts.is_disposable) and not is_preview(facts.claim.spec.adoption)
 
 
-def _has_only_had_tokens(facts: ClaimFacts) -> bool:
+def _has_only_had_tokens(facts: ClaimFacts, wanted: RecordSetItem) -> bool:
     """Return True if a RecordSet has only ever served Challenges. No label or edit ends another record's protection."""
     spec, labels = facts.claim.spec, facts.claim.metadata.labels
     has_tokens = spec.txt is not None and is_token_set(labels, spec.txt.values)
-    if spec.adoption is not None or not (has_tokens or is_wildcard_copy(labels)):
+    # A copy follows its wildcard a moment later, and outlives it. So it is compared only when its content is new.
+    is_unchanged = any(place.item and has_same_content(place.item, wanted) for place in facts.own_places)
+    is_copy = facts.repeats_own_wildcard or (is_wildcard_copy(labels) and is_unchanged)
+    if spec.adoption is not None or not (has_tokens or is_copy):
         return False
     return all(place.item and place.item.acme_tokens for place in facts.own_places)
 

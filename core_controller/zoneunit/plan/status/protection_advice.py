@@ -8,12 +8,27 @@ from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.dns.advice import Advice
 
 
 def kept_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:
-    """Yield the warning for a Zone with reserved records. It has no count, which would cause more status writes."""
+    """Yield the warnings for a Zone with kept records. They have no count, which would cause more status writes."""
+    remove = f"`kubectl dns confirm {snapshot.key} --only NAMESPACE`"
+    if any(usage.has_undecided for usage in snapshot.usages):
+        yield Advice(
+            WarningReason.RECORDS_LEFT_BEHIND,
+            "Deleted namespaces have left records for a pipeline that dnsapi cannot find. `kubectl dns records -A` "
+            f"lists them as kept. Delete them with {remove}, or keep them by setting the Zone's annotation "
+            f"{ALLOW_RETAIN_ANNOTATION} for a moment.",
+        )
+    elif any(usage.has_kept_disposables for usage in snapshot.usages):
+        yield Advice(
+            WarningReason.RECORDS_LEFT_BEHIND,
+            "A pipeline that never deletes has kept records of deleted namespaces, and they fill a disposable quota. "
+            f"Delete them with {remove}, and give the pipeline the policy sync.",
+        )
     if any(usage.has_reserved for usage in snapshot.usages):
         yield Advice(
             WarningReason.RECORDS_KEPT,

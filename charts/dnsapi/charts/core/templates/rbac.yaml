@@ -14,6 +14,10 @@
 - apiGroups: [dns.appthrust.io]
   resources: [zones/status, recordsets/status]
   verbs: [patch]
+# A record outlives its namespace only if a pipeline that never deletes serves it.
+- apiGroups: [externaldns.k8s.io]
+  resources: [dnsproviders, clusterdnsproviders]
+  verbs: [list]
 # An object that is deleted with its CRD deletes nothing in DNS.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]

@@ -1,0 +1,74 @@
+"""Checks the annotation by which a RecordSet says that its pipeline never deletes.
+
+A team can write that annotation too, and after a restore a true one looks like a forged one. So only the pipelines
+themselves are evidence. They are listed when such a RecordSet ends with its namespace: that is rare, and no cache can
+be stale then.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+import structlog
+from pydantic import ValidationError
+
+from core_controller.zoneunit.plan.acceptance.deletion_policy import asks_to_outlive_namespace
+from core_controller.zoneunit.snapshot import PolicyMark, UnitSnapshot
+from libdnsapi._sources.pipelines.chosen_zones import PipelineObject, never_deletes_in, reads_namespace
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns._labels import pipeline_name
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS, ClusterDNSProvider, DNSProvider
+from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
+from libdnsapi.runtime.errors import KubernetesError, describe
+from libdnsapi.runtime.kubernetes import Kubernetes
+
+log = structlog.get_logger(__name__)
+
+
+async def with_policy_marks(client: Kubernetes, snapshot: UnitSnapshot) -> UnitSnapshot:
+    """Add to a snapshot what the pipelines say about its marked RecordSets. Most passes have none, and ask nothing."""
+    claims = []
+    for group in snapshot.groups:
+        claims += [facts.claim for facts in group.claims if asks_to_outlive_namespace(facts)]
+    if not claims:
+        return snapshot
+
+    pipelines = await _list_pipelines(client)
+    marks = {claim.key: judge_policy_mark(claim, snapshot.zone, pipelines) for claim in claims}
+    return replace(snapshot, policy_marks=marks)
+
+
+def judge_policy_mark(claim: RecordSet, zone: Zone | None, pipelines: Sequence[PipelineObject] | None) -> PolicyMark:
+    """Return whether a RecordSet's annotation `policy` counts. `pipelines` is None if they cannot be read."""
+    if zone is None:
+        return PolicyMark.UNKNOWN
+
+    # Whoever may retain records gains nothing by the annotation.
+    namespace = claim.key.namespace
+    if namespace == zone.key.namespace or is_true(zone.metadata.annotations.get(ALLOW_RETAIN_ANNOTATION)):
+        return PolicyMark.CONFIRMED
+    if pipelines is None:
+        return PolicyMark.UNKNOWN
+    if any(reads_namespace(pipeline, namespace) and never_deletes_in(pipeline, zone) for pipeline in pipelines):
+        return PolicyMark.CONFIRMED
+
+    # A pipeline can go before the RecordSets that it made, as a DNSProvider does with its namespace.
+    maker = claim.metadata.annotations.get(PIPELINE_ANNOTATION)
+    is_maker_missing = bool(maker) and all(pipeline_name(pipeline.key) != maker for pipeline in pipelines)
+    return PolicyMark.UNKNOWN if is_maker_missing else PolicyMark.REFUTED
+
+
+async def _list_pipelines(client: Kubernetes) -> list[PipelineObject] | None:
+    """Return all pipelines, or None. An error must not fail the pass, because other teams' names are in it."""
+    pipelines: list[PipelineObject] = []
+    try:
+        cluster_wide = await client.list_page(CLUSTER_DNS_PROVIDERS, limit=0)
+        pipelines += [ClusterDNSProvider.model_validate_json(found.raw) for found in cluster_wide.items]
+        namespaced = await client.list_page(DNS_PROVIDERS, limit=0)
+        pipelines += [DNSProvider.model_validate_json(found.raw) for found in namespaced.items]
+    except (KubernetesError, ValidationError) as error:
+        log.warning("pipelines cannot be read, so the records of deleted namespaces stay", error=describe(error))
+        return None
+    return pipelines

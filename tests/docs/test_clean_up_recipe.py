@@ -1,0 +1,69 @@
+"""The recipe for cleaning up after a team gives its room back, and prints what the page shows."""
+
+import json
+import re
+
+import pytest
+import yaml
+
+from e2e.pages import words
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
+from libdnsapi.api.meta import NAMESPACES
+from tests.apiserver.manifests import changed
+from tests.docs.test_many_teams_guide import GUIDE, make_records, translate
+from tests.docs.test_quota_recipe import ROOT, YAML
+from tests.kubectl_dns.many_teams import publish, share_zone
+from tests.simulation.world.terminal import Terminal
+from tests.simulation.world.world import ZONE
+
+RECIPE = (ROOT / "docs" / "how-to" / "team-recipes.md").read_text().partition("## Clean up after a team")[2]
+LABELS = {"example.com/dns": "true", "example.com/preview": "true"}
+
+
+@pytest.mark.slow
+def test_the_owner_deletes_the_kept_records_of_previews(monkeypatch: pytest.MonkeyPatch) -> None:
+    rule, _, _, (previews,) = map(yaml.safe_load, YAML.findall(GUIDE)[:4])
+    of_team, of_owner = re.findall(r"\$ kubectl dns (.*?)\n(.*?)```", RECIPE, re.DOTALL)[:2]
+    pipeline = {"type": "dns-api", "policy": "upsert-only", "zones": {"refs": [ZONE._asdict()]}}
+    with share_zone(monkeypatch) as (s, cluster):
+
+        def add_namespace(name: str) -> None:
+            created = s.world.clock.now().isoformat()
+            metadata = {"name": name, "labels": LABELS, "finalizers": ["kubernetes"], "creationTimestamp": created}
+            s.world.api.seed(NAMESPACES, {"metadata": metadata})
+
+        def type_example(command: str, shown: str, team: str = "") -> None:
+            cluster.team = team
+            done = cluster.run(*words(translate(command)))
+            assert translate(done.out + done.err) == translate(shown)
+
+        def list_states() -> dict[str, str]:
+            listed = json.loads(cluster.run("records", "--all-namespaces", "-o=json").out)
+            return {record["name"].removesuffix(".apps.example.com"): record["state"] for record in listed["items"]}
+
+        s.world.api.seed(CLUSTER_DNS_PROVIDERS, {"metadata": {"name": "previews"}, "spec": pipeline})
+        s.world.patch(ZONES, ZONE, {"spec": rule["spec"] | {"quotas": [previews | {"total": 2}]}})
+        add_namespace("pr-17")
+        generated = make_records("pr-17", "api", "www")
+        publish(s, *(changed(one, metadata__annotations={POLICY_ANNOTATION: "upsert-only"}) for one in generated))
+        s.tenants.delete_namespace("pr-17")
+        s.time.wait(60)
+        add_namespace("pr-17")
+        add_namespace("pr-18")
+        publish(s, *make_records("pr-18", "www"))
+        assert list_states() == {"api.pr-17": "Live", "www.pr-17": "Live", "www.pr-18": "Refused"}
+        assert "RecordsLeftBehind" in cluster.run("zones", "--all-namespaces").out
+
+        type_example(*of_team, team="pr-17")
+        type_example(*of_owner)
+        command = words(translate(of_owner[0]))
+        token = json.loads(cluster.run(*command, "-o=json").out)["token"]
+        with monkeypatch.context() as writing:
+            writing.setattr(type(cluster), "request", Terminal.request)
+            assert cluster.run(*command[:-1], "--yes", f"--held={token}").status == 0
+        s.time.wait(60)
+
+        assert list_states() == {"www.pr-18": "Live"}
+        assert "RecordsLeftBehind" not in cluster.run("zones", "--all-namespaces").out
