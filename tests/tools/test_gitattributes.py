@@ -14,8 +14,8 @@ from tools.generated import ROOT
 
 pytestmark = pytest.mark.needs("git")
 
-NO_WHOLE_FILES = {"__init__", "generated", "dnssec_states", "lifecycle", "provider_lists", "versions"}
-"""Modules that mention `--check` and own no file. The last four write parts of hand-written files."""
+NO_WHOLE_FILES = {"__init__", "generated", "dnssec_states", "lifecycle", "provider_lists", "trust", "versions"}
+"""Modules that mention `--check` and own no file. The last five write parts of hand-written files."""
 
 
 @pytest.fixture(scope="module")
