@@ -9,6 +9,7 @@ from kubectl_dns.objects import claims, grants, waiting
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.terminal.output import count
+from libdnsapi.api._certificates import is_wildcard_copy
 
 LARGEST = 5
 _LEFT_OVER = "kept, or left by an earlier namespace of this name. Ask the Zone's owner to remove them."
@@ -31,9 +32,10 @@ def list_counted(ledger: Ledger) -> list[Document]:
 
 def list_visible(record_sets: Sequence[Document], granted: Iterable[Document]) -> list[Document]:
     """Return the counted records among a Zone's RecordSets and ZoneGrants."""
+    wildcards = [claim for claim in record_sets if claim["spec"]["name"].startswith("*") and not _has_copy_label(claim)]
     found = []
     for claim in record_sets:
-        if claims.has_name(claim) and not (claims.has_tokens(claim) or claims.has_no_ds(claim)):
+        if claims.has_name(claim) and not (_serves_challenge(claim, wildcards) or claims.has_no_ds(claim)):
             found.append(claim)
     for grant in granted:
         found += waiting.beside(record_sets, waiting.of_grant(grant))
@@ -43,6 +45,26 @@ def list_visible(record_sets: Sequence[Document], granted: Iterable[Document]) -
         left_over = {"metadata": grant["metadata"], "spec": {"name": ""}}
         found += repeat(left_over, grant["spec"].get("leftOverRecordSets", 0))
     return found
+
+
+def _serves_challenge(claim: Document, wildcards: Iterable[Document]) -> bool:
+    """Return True for tokens, and for a copy of one of these wildcards. A team can put that label on any RecordSet."""
+    if not _has_copy_label(claim):
+        return claims.has_tokens(claim)
+    return any(_repeats_wildcard(claim, wildcard) for wildcard in wildcards)
+
+
+def _has_copy_label(claim: Document) -> bool:
+    return is_wildcard_copy(claim["metadata"].get("labels") or {})
+
+
+def _repeats_wildcard(copy: Document, wildcard: Document) -> bool:
+    if copy["metadata"]["namespace"] != wildcard["metadata"]["namespace"]:
+        return False
+    new = copy["spec"]
+    original = wildcard["spec"]
+    is_below = new["name"].endswith(original["name"].removeprefix("*"))
+    return bool(is_below and new["type"] == original["type"] and claims.values(new) == claims.values(original))
 
 
 def describe_zone(zone: Document, ledger: Ledger | None) -> QuotaUse:

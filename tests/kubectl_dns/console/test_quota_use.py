@@ -2,6 +2,7 @@
 
 import pytest
 
+from libdnsapi.api._certificates import WILDCARD_COPY_LABEL
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.console.clients import Start
@@ -26,6 +27,16 @@ def test_a_recreated_namespace_counts_what_the_earlier_one_left(monkeypatch: pyt
 
     assert "team-a uses 5 of 5 record sets." in said
     assert "4 of them have no RecordSet" in said
+
+
+@pytest.mark.parametrize(("other", "used"), [("*", 1), ("*.elsewhere", 2), ("shop", 2)])
+def test_the_label_of_a_copy_counts_only_below_its_wildcard(
+    other: str, used: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    labelled = changed(claim("www"), metadata__labels={WILDCARD_COPY_LABEL: "true"})
+    TeamCluster(monkeypatch, changed(grant(), spec__recordSetLimit=5), labelled, claim("other", spec__name=other))
+
+    assert f"team-a uses {used} of 5 record sets." in called("zones", "-n=team-a").err
 
 
 def test_the_owner_sees_totals_and_the_largest_users(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
