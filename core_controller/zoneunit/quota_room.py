@@ -42,10 +42,16 @@ class QuotaFacts:
             return ()  # other teams must not wait for the owner's decision
         limits = () if is_preview(item.adoption) else self.namespaces.get(item.record_set_namespace)
         if limits is None:
-            return tuple(limit for limit in self.totals if limit.name in (item.quotas or ()))
+            return self._find_stored_totals(item)
         if limits and item.acme_tokens:
             return (Limit("challenges", item.record_set_namespace, MAX_CHALLENGE_RECORDS),)
+        if item.kept or item.orphaned or item.is_delayed:
+            # The labels may be those of a new namespace of the same name, which often starts without any.
+            return (*limits, *(total for total in self._find_stored_totals(item) if total not in limits))
         return limits
+
+    def _find_stored_totals(self, item: RecordSetItem) -> tuple[Limit, ...]:
+        return tuple(limit for limit in self.totals if limit.name in (item.quotas or ()))
 
 
 class QuotaRoom:

@@ -201,6 +201,9 @@ def _unclaimed(
     public = next((one.text for one in others if not one.place.private), "")
     private = [f"In {one.place}, {one.text}." for one in others if one.place.private and one.text]
     yield " ".join([f"No RecordSet asks for {name}" + (f": {public}." if public else f" {where}."), *private])
+    for place in availability.places_of(name, view.known):
+        if place.grant and (kept := place.grant.get("keptRecordSets")):
+            yield f"An old record may answer here. {place} has {grants.describe_kept_records(kept)}"
     yield from offers or [availability.nowhere(view.known)]
     yield from (doubt for one in others if one.heard is None and (doubt := view.inventory(one.place.zone).doubt))
     if unread := ", ".join(one.name for one in view.around.reader.unread):

@@ -10,7 +10,7 @@ from e2e.pages import words
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
-from libdnsapi.api.meta import NAMESPACES
+from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.apiserver.manifests import changed
 from tests.docs.test_many_teams_guide import GUIDE, make_records, translate
 from tests.docs.test_quota_recipe import ROOT, YAML
@@ -29,9 +29,9 @@ def test_the_owner_deletes_the_kept_records_of_previews(monkeypatch: pytest.Monk
     pipeline = {"type": "dns-api", "policy": "upsert-only", "zones": {"refs": [ZONE._asdict()]}}
     with share_zone(monkeypatch) as (s, cluster):
 
-        def add_namespace(name: str) -> None:
+        def add_namespace(name: str, labels: dict[str, str] = LABELS) -> None:
             created = s.world.clock.now().isoformat()
-            metadata = {"name": name, "labels": LABELS, "finalizers": ["kubernetes"], "creationTimestamp": created}
+            metadata = {"name": name, "labels": labels, "finalizers": ["kubernetes"], "creationTimestamp": created}
             s.world.api.seed(NAMESPACES, {"metadata": metadata})
 
         def type_example(command: str, shown: str, team: str = "") -> None:
@@ -50,13 +50,17 @@ def test_the_owner_deletes_the_kept_records_of_previews(monkeypatch: pytest.Monk
         publish(s, *(changed(one, metadata__annotations={POLICY_ANNOTATION: "upsert-only"}) for one in generated))
         s.tenants.delete_namespace("pr-17")
         s.time.wait(60)
-        add_namespace("pr-17")
+        add_namespace("pr-17", labels={})  # until it is labelled, no quota selects it
         add_namespace("pr-18")
         publish(s, *make_records("pr-18", "www"))
+        s.world.patch(NAMESPACES, ObjectKey("", "pr-17"), {"metadata": {"labels": LABELS}})
+        s.time.wait(60)
         assert list_states() == {"api.pr-17": "Live", "www.pr-17": "Live", "www.pr-18": "Refused"}
         assert "RecordsLeftBehind" in cluster.run("zones", "--all-namespaces").out
 
         type_example(*of_team, team="pr-17")
+        explained = cluster.run("explain", "api.pr-17.apps.example.com", "-n=pr-17", "--no-dns")
+        assert "2 kept records among your names" in explained.err
         type_example(*of_owner)
         command = words(translate(of_owner[0]))
         token = json.loads(cluster.run(*command, "-o=json").out)["token"]
