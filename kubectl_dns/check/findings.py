@@ -168,7 +168,13 @@ def names_in_use(cluster: Cluster, namespace: str) -> Iterator[Finding]:
 
 def _held(found: Sequence[Document]) -> Finding | None:
     """Return a warning about Zones that cannot be read, or whose changes or delegation wait for a person."""
-    said = _warned(found, WarningReason.NOT_DELEGATED, WarningReason.ZONE_EXPIRES, WarningReason.WEBHOOK_UNREACHABLE)
+    said = _warned(
+        found,
+        WarningReason.NOT_DELEGATED,
+        WarningReason.ZONE_EXPIRES,
+        WarningReason.WEBHOOK_UNREACHABLE,
+        WarningReason.RECORDS_LEFT_BEHIND,
+    )
     for zone in found:
         name = "/".join(claims.key_of(zone))
         if count := zone_facts.held_deletions(zone):

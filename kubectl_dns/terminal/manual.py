@@ -11,12 +11,14 @@ TITLES = {
     "how-to/restore.md": "Back up and restore",
     "how-to/rollback.md": "Roll back",
     "how-to/sources.md": "Routes, Services and Ingresses",
+    "how-to/team-recipes.md": "Recipes for many teams",
     "how-to/migrate.md": "Migrate",
     "how-to/upgrade.md": "Upgrade",
     "how-to/zones.md": "Zones",
     "reference/followers.md": "Followers",
     "reference/missing.md": "Missing zones and CRDs",
     "reference/protection.md": "Protected Zones",
+    "reference/sources.md": "Annotations and rules of the sources",
     "troubleshooting.md": "Troubleshooting",
 }
 """The titles in the manual's navigation."""

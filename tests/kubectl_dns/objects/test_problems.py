@@ -188,7 +188,7 @@ def test_reconcile_says_why_the_provider_cannot_be_read(
 
 def test_hints_name_pages_that_the_manual_has() -> None:
     sources = "".join(one.read_text() for one in (ROOT / "kubectl_dns").rglob("*.py"))
-    pages = set(re.findall(r"""["'](?!docs/)([\w/-]+\.md)["']""", sources))
+    pages = set(re.findall(r"""["'](?!docs/)([\w/-]+\.md)["'#]""", sources))
     for row in BUILT_IN:
         pages |= {
             *map(InstalledProvider(row.group, ()).page, ("Absent", "Unavailable" if row.has_instances else "Denied"))

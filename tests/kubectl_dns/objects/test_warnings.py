@@ -87,9 +87,10 @@ def test_check_warns_of_a_zone_that_is_not_delegated(monkeypatch: pytest.MonkeyP
     assert (found.result, found.message) == ("wait", "dns/shop has the warning NotDelegated")
 
 
-def test_check_warns_of_a_zone_that_waits_for_the_webhook(monkeypatch: pytest.MonkeyPatch) -> None:
-    found = findings.zones(MemoryCluster(monkeypatch, zone("public", warnings=warnings("WebhookUnreachable"))))
-    assert (found.result, found.message) == ("wait", "dns/public has the warning WebhookUnreachable")
+@pytest.mark.parametrize("reason", ["WebhookUnreachable", "RecordsLeftBehind"])
+def test_check_warns_of_a_zone_that_waits_for_a_person(reason: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    found = findings.zones(MemoryCluster(monkeypatch, zone("public", warnings=warnings(reason))))
+    assert (found.result, found.message) == ("wait", f"dns/public has the warning {reason}")
 
 
 def test_check_names_the_repair_of_a_webhook_that_cannot_be_called(monkeypatch: pytest.MonkeyPatch) -> None:
