@@ -193,8 +193,8 @@ _OF_RECORD_SETS = (
         (f"{ACME}wildcard-copy",),
         Writer.CONTROLLER,
         "It counts only in a Zone with `keep-wildcard-answers`, on a RecordSet that repeats its own namespace's "
-        "wildcard.",
-        "Such records share the limit of 300.",
+        "wildcard when it is created or edited.",
+        "Such records share the limit of 300, and stay outside the quota if the wildcard changes later.",
     ),
     TrustRow(
         _RECORD_SET,
