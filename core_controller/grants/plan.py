@@ -87,7 +87,11 @@ def facts_of(unit: ZoneUnit) -> LedgerFacts:
 
 
 def grant_of(
-    zone: ZoneFacts, records: list[AllowedRecords], deletions: GrantDeletions | None, left_over: int = 0, kept: int = 0
+    zone: ZoneFacts,
+    records: list[AllowedRecords],
+    deletions: GrantDeletions | None,
+    left_over: int = 0,
+    kept_count: int = 0,
 ) -> ZoneGrantSpec:
     """Return the spec of a grant. A namespace learns of `left_over` records only if they take its room."""
     limit = zone.record_set_limit
@@ -102,7 +106,7 @@ def grant_of(
         record_set_limit=limit.most if limit else None,
         record_set_limit_entry=limit.entry if limit else None,
         left_over_record_sets=left_over if limit and left_over else None,
-        kept_record_sets=kept or None,
+        kept_record_sets=kept_count or None,
         deletions=deletions,
         passive=zone.passive,
     )

@@ -69,7 +69,8 @@ class WantedGrants:
         zone, records = offered
         unclaimed = sum(counts.get(key.namespace, 0) for counts in ledger.unclaimed.values())
         left_over = unclaimed + count_earlier_deletions(waiting, created)
-        return grant_of(zone, records, deletions, left_over, kept=count_kept(ledger.kept_names.values(), records))
+        kept_count = count_kept(ledger.kept_names.values(), records)
+        return grant_of(zone, records, deletions, left_over, kept_count)
 
     def uid_of(self, namespace: str) -> str | None:
         """Return the uid of the namespace that `get` answers for."""
