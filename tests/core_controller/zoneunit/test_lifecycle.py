@@ -106,11 +106,7 @@ async def test_an_item_takes_each_transition(base: UnitSnapshot, source: str | N
 def test_an_item_has_sixteen_state_fields() -> None:
     owner = {"record_set_namespace", "record_set_name", "record_set_uid", "observed_generation"}
     identity = owner | {"name", "type", "set_identifier"}
-    identity |= {
-        "disposable",
-        "quotas",
-        "over_quota",
-    }  # what the Zone says about the namespace; no state follows from it
+    identity |= {"disposable", "quotas", "over_quota", "undecided"}  # how quotas count it; no state follows from these
     assert RecordSetItem.model_fields.keys() - identity - {*CONTENT_FIELDS} == StateFields.__annotations__.keys()
     assert len(StateFields.__annotations__) == 16
 

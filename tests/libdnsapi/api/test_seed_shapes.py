@@ -146,6 +146,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "quotas",
         "disposable",
         "overQuota",
+        "undecided",
         "movedFrom",
         "recordSetUID",
         "returned",
