@@ -37,7 +37,8 @@ ON_THE_STACK |= frozenset(commands(first_zone.PAGE, "Check it as the team"))
 ON_THE_STACK |= frozenset(commands(HOW_TO / "dnsendpoints.md"))
 ON_THE_STACK |= frozenset(commands(HOW_TO / "many-teams.md", "Keep teams from hurting each other"))
 ON_THE_STACK |= frozenset(pasted(HOW_TO / "replace-a-cluster.md"))
-"""The end-to-end suite and the tests of the tutorial, of many teams and of two clusters type these."""
+ON_THE_STACK |= frozenset(pasted(HOW_TO / "team-recipes.md"))
+"""The end-to-end suite and the tests of the tutorial, of many teams, their recipes and of two clusters type these."""
 WITH_FOLLOWERS = {HOW_TO / "followers.md", HOW_TO / "change-providers.md"}
 """These pages need controllers. `e2e/followers/test_guides.py` types them, and compares the output."""
 NAMED_FILE = re.compile(r"```yaml\n(# (\S+\.yaml)\n.*?)```", re.DOTALL)
