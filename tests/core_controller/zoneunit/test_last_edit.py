@@ -93,12 +93,7 @@ async def test_a_creation_is_no_edit(served: World, observed: int) -> None:
     assert served.record_set(WWW).status.observed_generation == 1
 
 
-@pytest.mark.parametrize(
-    "patch",
-    [{"spec": {"adoption": {"enabled": True}}}, {"metadata": {"annotations": {"dns.appthrust.io/mistyped": "true"}}}],
-    ids=["an edit that leaves the content", "a new warning"],
-)
-async def test_the_false_edit_of_an_earlier_release_goes_with_the_next_write(served: World, patch: JsonObject) -> None:
+async def test_the_false_edit_of_an_earlier_release_goes_with_an_edit_that_leaves_the_content(served: World) -> None:
     schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
     served.put(provider({"recordSet": {"supportedTypes": ["A"], "schemas": {"adoption": schema}}}), record_set("www"))
     served.restart()
@@ -110,5 +105,5 @@ async def test_the_false_edit_of_an_earlier_release_goes_with_the_next_write(ser
     served.restart()
     assert (await edit(served), served.api.writes()) == ({}, before)
 
-    await served.edit(RECORD_SETS, WWW, patch)
+    await served.edit(RECORD_SETS, WWW, {"spec": {"adoption": {"enabled": True}}})
     assert await edit(served) is None

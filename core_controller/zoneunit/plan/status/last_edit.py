@@ -36,7 +36,7 @@ def find_last_edit(snapshot: UnitSnapshot, facts: ClaimFacts) -> LastEdit | None
     old, new = _read_content(item), _read_content(desired_item(facts))
     if old == new and isinstance(facts.conversion, Converted):
         ends_refused_edit = item.observed_generation != before.observed_generation
-        return LastEdit(time=time, old=old) if ends_refused_edit else drop_false_edit(before).last_edit
+        return LastEdit(time=time, old=old) if ends_refused_edit else _read_true_edit(before)
     is_same_version = snapshot.unit is not None and snapshot.unit.spec.provider == claim.spec.provider
     if ("options" in old and not is_same_version) or len(orjson.dumps(old)) > MAX_OLD_BYTES:
         return LastEdit(time=time)
@@ -44,11 +44,9 @@ def find_last_edit(snapshot: UnitSnapshot, facts: ClaimFacts) -> LastEdit | None
     return LastEdit(time=time, old=old, reverts=reverts or None)
 
 
-def drop_false_edit(status: RecordSetStatus) -> RecordSetStatus:
-    """Remove the `lastEdit` that 0.6.0 gave to each new RecordSet. That alone is not worth a write."""
-    if status.last_edit is None or status.observed_generation != 1:
-        return status
-    return status.model_copy(update={"last_edit": None})
+def _read_true_edit(status: RecordSetStatus) -> LastEdit | None:
+    """Return `lastEdit`, but not the one that 0.6.0 gave to each new RecordSet."""
+    return None if status.observed_generation == 1 else status.last_edit
 
 
 def _is_written_by_dnsapi(facts: ClaimFacts) -> bool:

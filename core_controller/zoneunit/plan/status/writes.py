@@ -6,7 +6,7 @@ from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, Dec
 from core_controller.zoneunit.plan.ownership.quotas import waits_as_preview
 from core_controller.zoneunit.plan.status.events import arrival_events, news, record_set_events, zone_events
 from core_controller.zoneunit.plan.status.following import following_events
-from core_controller.zoneunit.plan.status.last_edit import drop_false_edit, find_last_edit
+from core_controller.zoneunit.plan.status.last_edit import find_last_edit
 from core_controller.zoneunit.plan.status.notices import warning_events, with_notices, zone_with_notices
 from core_controller.zoneunit.plan.status.projection import (
     UNDER_WAY,
@@ -76,7 +76,6 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
     status = with_notices(snapshot, group, decision.facts, projected, shared)
     if status == claim.status:
         return None
-    status = drop_false_edit(status)
     owner = next((facts.claim for facts in group.claims if facts.claim.key == decision.owner), None)
     warnings = warning_events(reference_to(RECORD_SETS, claim), claim.status.warnings, status.warnings)
     is_last_chance = claim.metadata.deleting and bool(warnings)  # the warning is of no use once the record is gone
