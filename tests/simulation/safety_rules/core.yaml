@@ -385,13 +385,13 @@
 # The sources
 - rule: A record of a pipeline that never deletes outlives its namespace
   story: test_a_kept_record_stays_when_its_zone_is_deleted_and_retained
-  function: core.plan.acceptance.deletion_policy:outlives_namespace
+  function: core.plan.acceptance.deletion_policy:asks_to_outlive_namespace
   old: facts.namespace_deleting
   new: 'False'
   provider: sources-pipelines
 - rule: A record whose RecordSet was deleted before its namespace does not outlive it
   story: test_an_orphan_that_is_deleted_just_before_its_namespace_takes_its_record_along
-  function: core.plan.acceptance.deletion_policy:outlives_namespace
+  function: core.plan.acceptance.deletion_policy:asks_to_outlive_namespace
   old: _was_deleted_by_hand(facts)
   new: 'False'
   provider: sources-pipelines
@@ -405,8 +405,8 @@
 # The tokens of Challenges
 - rule: No label or edit makes a record an ACME token
   function: core.plan.ownership.items:_has_only_had_tokens
-  old: facts.own_places
-  new: ()
+  old: place.item.acme_tokens for place in facts.own_places
+  new: place.item.acme_tokens for place in ()
   provider: protected
   story: test_a_record_that_is_labelled_and_edited_into_a_token_stays_protected
 - rule: A delayed deletion does not wait for a wildcard's copy
