@@ -2,6 +2,7 @@
 
 import pytest
 
+from e2e.repetitions import repeated
 from tests.simulation.dnssec.provider import MANUAL, PLAIN, SLOW
 from tests.simulation.dnssec.simulation import DAY, HOUR, DnssecSimulation
 
@@ -298,7 +299,7 @@ def test_leaving_begins_again_after_a_restore_of_etcd() -> None:
     _restore_in_leaving("snapshot")
 
 
-@pytest.mark.parametrize("way", ["etcd", "command", "kubectl", "velero"])
+@pytest.mark.parametrize("way", repeated(["etcd", "command", "kubectl", "velero"], first=["command"]))
 @pytest.mark.spec("CORE-DS-015")
 def test_leaving_begins_again_after_a_restore_of_the_ledger(way: str) -> None:
     _restore_in_leaving(way)

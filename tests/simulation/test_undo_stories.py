@@ -57,6 +57,7 @@ def play(seed: int, *, edits_back: bool = True) -> str:
         return "doubts" if doubted(ended) else "steps" if ended.status else "manifests" if ended.out else "nothing"
 
 
+@pytest.mark.repetition
 def test_undo_since_returns_to_what_was_wanted_or_names_the_difference() -> None:
     ends = Counter(map(play, range(STORIES)))
 
