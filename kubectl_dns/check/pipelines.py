@@ -7,7 +7,6 @@ from kubectl_dns.client.cluster import DNS, Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
-from libdnsapi.api.externaldns._compatibility import PRIVATE_FIELDS_LEVEL, spell_level
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 
 _RESOURCES = ("clusterdnsproviders", "dnsproviders")
@@ -18,6 +17,9 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
     pipelines = []
     for resource in _RESOURCES:
         pipelines += _list_if_allowed(cluster, resource, f"{EXTERNALDNS_GROUP}/{EXTERNALDNS_VERSION}")
+    if not pipelines:
+        return
+
     yield from _find_low_levels(pipelines)
 
     keeping = [pipeline for pipeline in pipelines if pipeline["spec"].get("policy", "sync") != "sync"]
@@ -26,6 +28,9 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
 
 
 def _find_low_levels(pipelines: Sequence[Document]) -> Iterator[Finding]:
+    # This loads the models, which the command does not need to start.
+    from libdnsapi.api.externaldns._compatibility import PRIVATE_FIELDS_LEVEL, spell_level  # noqa: PLC0415
+
     titles = []
     for pipeline in pipelines:
         if pipeline["spec"].get("compatibility", {}).get("level", 0) < PRIVATE_FIELDS_LEVEL:
