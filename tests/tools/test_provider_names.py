@@ -46,6 +46,7 @@ REASONS = {
         "tools/limits.py",
         "tools/metrics.py",
         "tools/reference.py",
+        "tools/trust_rows.py",
     ),
     "Route 53's listings are a format to import, whatever the provider of the Zone.": ("kubectl_dns/imports/*.py",),
     "Zone files and octoDNS have forms for the options of single providers, and a backup has the id of a zone.": (
