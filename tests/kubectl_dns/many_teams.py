@@ -46,7 +46,7 @@ class SharedCluster(LiveCluster):
         zone = offer.describe_zone(team)
         deletions = shown(waiting, zone.provider, team.creation_timestamp, held=False)
         kept = count_kept(map(list_kept_names, ledgers), offer.to(team))
-        spec = grant_of(zone, offer.to(team), deletions, kept=kept)
+        spec = grant_of(zone, offer.to(team), deletions, kept_count=kept)
         return {"kind": "ZoneGrant", "metadata": {"namespace": self.team, "name": "grant"}, "spec": spec.to_json()}
 
 
