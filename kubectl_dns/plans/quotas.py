@@ -16,7 +16,7 @@ from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zone import Quota
 from libdnsapi.api.states import summarise
-from libdnsapi.dns._quotas import Limit, describe_full_limit, list_limits, select_quotas
+from libdnsapi.dns._quotas import Limit, describe_full_limit, list_limits, list_totals, select_quotas
 
 WAITS = "A quota is full, so it waits until deleted records are gone."
 ZONE_IS_FULL = "The zone is full at its provider, so a new record waits until there is room."
@@ -157,9 +157,16 @@ class _Room:
         return select_quotas(self._quotas, self._key[0], namespace, labels.known) if is_known else None
 
     def _find_limits(self, claim: Document) -> tuple[Limit, ...]:
-        if (namespace := claim["metadata"]["namespace"]) in self._limits:
-            return self._limits[namespace]
-        return list_limits([one for one in self._quotas if one.name in claim["spec"].get("quotas", ())], namespace)
+        namespace = claim["metadata"]["namespace"]
+        stored = [quota for quota in self._quotas if quota.name in claim["spec"].get("quotas", ())]
+        if namespace not in self._limits:
+            return list_limits(stored, namespace)
+
+        limits = self._limits[namespace]
+        if state_of(claim["spec"]) in {*_LEFT_OVER, ItemState.DELAYED}:
+            # As in core, a record without a RecordSet stays in its totals, whatever the namespace's labels are now.
+            return (*limits, *(total for total in list_totals(stored) if total not in limits))
+        return limits
 
     def _is_going(self, old: Document) -> bool:
         change = self._changes.get(claims.key_of(old))

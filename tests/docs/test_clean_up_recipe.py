@@ -2,6 +2,7 @@
 
 import json
 import re
+from pathlib import Path
 
 import pytest
 import yaml
@@ -23,7 +24,7 @@ LABELS = {"example.com/dns": "true", "example.com/preview": "true"}
 
 
 @pytest.mark.slow
-def test_the_owner_deletes_the_kept_records_of_previews(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_owner_deletes_the_kept_records_of_previews(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     rule, _, _, (previews,) = map(yaml.safe_load, YAML.findall(GUIDE)[:4])
     of_team, of_owner = re.findall(r"\$ kubectl dns (.*?)\n(.*?)```", RECIPE, re.DOTALL)[:2]
     pipeline = {"type": "dns-api", "policy": "upsert-only", "zones": {"refs": [ZONE._asdict()]}}
@@ -52,6 +53,10 @@ def test_the_owner_deletes_the_kept_records_of_previews(monkeypatch: pytest.Monk
         s.time.wait(60)
         add_namespace("pr-17", labels={})  # until it is labelled, no quota selects it
         add_namespace("pr-18")
+        unlabelled = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "pr-17"}}
+        labelled = unlabelled | {"metadata": {"name": "pr-18", "labels": LABELS}}
+        (tmp_path / "new.yaml").write_text(yaml.safe_dump_all([unlabelled, labelled, *make_records("pr-18", "www")]))
+        assert 'The quota "previews"' in cluster.run("plan", "-f", tmp_path / "new.yaml").out
         publish(s, *make_records("pr-18", "www"))
         s.world.patch(NAMESPACES, ObjectKey("", "pr-17"), {"metadata": {"labels": LABELS}})
         s.time.wait(60)
