@@ -6,6 +6,7 @@ import json
 import os
 import signal
 import sys
+from collections import Counter
 from collections.abc import Generator
 from dataclasses import dataclass
 from functools import cache
@@ -20,7 +21,12 @@ from tests.simulation.authors.kinds import KINDS
 from tests.simulation.search import search
 from tests.simulation.traces.recorder import recording
 
-NO_STORIES = {"test_enumerations.py", "test_hunt.py", "test_resolver.py", "test_seeds.py"}
+NO_STORIES = {"test_enumerations.py", "test_hunt.py", "test_resolver.py", "test_seeds.py", "test_traces.py"}
+
+
+def _name_story(test: pytest.Item) -> str:
+    """Return a test's name without its file, so that a story can be compared after its file has moved."""
+    return test.nodeid.partition("::")[2]
 
 
 @dataclass(eq=False)
@@ -37,20 +43,24 @@ class Player:
     only: str
 
     def play_kept(self) -> None:
-        files = sorted(str(each) for each in Path("tests/simulation").glob("test_*.py") if each.name not in NO_STORIES)
+        tests = Path("tests/simulation").rglob("test_*.py")
+        files = sorted(str(file) for file in tests if file.name not in NO_STORIES)
         status = pytest.main(["-q", "--tb=line", "--assert=plain", *files], [self])
         if status not in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED, pytest.ExitCode.NO_TESTS_COLLECTED):
             sys.exit(status)
 
     def pytest_collection_modifyitems(self, items: list[pytest.Item]) -> None:
-        items[:] = [each for each in items if self._must_play(each.nodeid)]
+        names = Counter(map(_name_story, items))
+        if repeated := [name for name, count in names.items() if count > 1]:
+            raise pytest.UsageError(f"Several stories have the same name: {', '.join(repeated)}")
+        items[:] = [item for item in items if self._must_play(_name_story(item))]
 
     @pytest.hookimpl(wrapper=True)
     def pytest_runtest_protocol(self, item: pytest.Item) -> Generator[None, object, object]:
         failures = item.session.testsfailed
         with recording() as lines:
             result = yield
-        self._store(item.nodeid, lines, failed=item.session.testsfailed > failures)
+        self._store(_name_story(item), lines, failed=item.session.testsfailed > failures)
         return result
 
     def play_random(self) -> None:
