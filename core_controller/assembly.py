@@ -12,24 +12,24 @@ from core_controller.payloads import Payloads
 from core_controller.settings import NAME, CoreSettings
 from core_controller.watches import Mappers
 from core_controller.zoneunit.apply import CoreApplier
-from core_controller.zoneunit.caches import (
+from core_controller.zoneunit.gather import CoreGatherer
+from core_controller.zoneunit.indexes.caches import (
     RECORD_SET_INDEXES,
     SLICE_INDEXES,
     UNIT_INDEXES,
     ZONE_INDEXES,
     CoreCaches,
 )
-from core_controller.zoneunit.gather import CoreGatherer
-from core_controller.zoneunit.late_finalizers import LateFinalizers
-from core_controller.zoneunit.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.indexes.late_finalizers import LateFinalizers
+from core_controller.zoneunit.indexes.unwritable import UnwritableClaims
 from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.finalizers import FinalizerWrites
+from core_controller.zoneunit.probes.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.probes.webhook_probe import WebhookProbe
 from core_controller.zoneunit.reconciler import CoreReconciler
 from core_controller.zoneunit.snapshot import LedgerLimits
-from core_controller.zoneunit.status_backfill import Renewal
-from core_controller.zoneunit.statuses import ClaimStatuses
-from core_controller.zoneunit.unwritable import UnwritableClaims
-from core_controller.zoneunit.webhook_probe import WebhookProbe
+from core_controller.zoneunit.writers.status_backfill import Renewal
+from core_controller.zoneunit.writers.statuses import ClaimStatuses
 from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet

@@ -34,6 +34,6 @@ def assemble(settings: CoreSettings, manager: Manager) -> None:
 
         shared = add_sources(manager, settings)
     if "acme" in settings.enabled:
-        from sources_controller.challenges.assembly import add_challenges  # noqa: PLC0415 — off by default
+        from sources_controller.acme.assembly import add_challenges  # noqa: PLC0415 — off by default
 
         add_challenges(manager, shared)

@@ -4,7 +4,7 @@ from itertools import islice
 
 from prometheus_client import CollectorRegistry, Gauge
 
-from core_controller.zoneunit.comparisons import Comparison, DifferenceKind
+from core_controller.zoneunit.indexes.follower_findings import Comparison, DifferenceKind
 from libdnsapi.api._followers import MAX_EXAMPLES, FollowerState
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone

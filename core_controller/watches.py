@@ -6,7 +6,7 @@ A listener sees the old and the new object, so a reference that moved marks both
 from collections.abc import Callable, Iterable
 from functools import partial
 
-from core_controller.zoneunit.caches import (
+from core_controller.zoneunit.indexes.caches import (
     BY_CLAIM,
     BY_CLASS,
     BY_NAMESPACE,
@@ -15,17 +15,17 @@ from core_controller.zoneunit.caches import (
     CoreCaches,
     unit_and_name,
 )
-from core_controller.zoneunit.delay_watches import DelayWatches
-from core_controller.zoneunit.delegations import Delegations
-from core_controller.zoneunit.entries import LedgerEntries
-from core_controller.zoneunit.late_finalizers import is_admitted
-from core_controller.zoneunit.neighbours import Neighbours
+from core_controller.zoneunit.indexes.delay_watches import DelayWatches
+from core_controller.zoneunit.indexes.delegations import Delegations
+from core_controller.zoneunit.indexes.entries import LedgerEntries
+from core_controller.zoneunit.indexes.late_finalizers import is_admitted
+from core_controller.zoneunit.indexes.neighbours import Neighbours
+from core_controller.zoneunit.indexes.quota_counts import QuotaCounts
 from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.edits import EditCollector
 from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES, ONE_OBJECT
 from core_controller.zoneunit.plan.ownership.decisions import is_generated
-from core_controller.zoneunit.quota_counts import QuotaCounts
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.conditions import ConditionType, find_condition

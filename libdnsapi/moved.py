@@ -17,6 +17,7 @@ else:
 
 MOVED: Mapping[str, str] = {
     "libdnsapi.api.route53.identity.ZoneDiscovery": "libdnsapi.api.dns.identity.ZoneDiscovery",
+    "libdnsapi.engine.signing": "libdnsapi.engine.dnssec",
     "libdnsapi.runtime.ledgers": "libdnsapi.ledger.ledgers",
     "libdnsapi.runtime.parts": "libdnsapi.runtime.tasks",
     "libdnsapi.runtime.roster": "libdnsapi.runtime.summary_store",

@@ -22,7 +22,7 @@ bench-failover: $(VENV) ## a Gateway's new address reaches Route 53; SHAPE=ROUTE
 	@$(PY) -m benchmarks.failover $(call given,SHAPE,shape) $(call given,RUNS,runs) $(call given,EXTERNAL_DNS,external-dns)
 
 bench-switch: $(VENV) ## NAMES=1000 move to another cluster, beside a failover within one; RUNS=3; JSON lines
-	@$(PY) -m benchmarks.switch $(call given,NAMES,names) $(call given,RUNS,runs)
+	@$(PY) -m benchmarks.active_passive $(call given,NAMES,names) $(call given,RUNS,runs)
 
 bench-first-address: $(VENV) ## 1,000 routes get their first address; RUNS=3, beside EXTERNAL_DNS=PATH; JSON lines
 	@$(PY) -m benchmarks.first_address $(call given,RUNS,runs) $(call given,EXTERNAL_DNS,external-dns)
@@ -50,7 +50,7 @@ bench-grants: $(VENV) ## ZoneGrants of 1,000 namespaces, and 5,000 deletions in 
 	@$(PY) -m benchmarks.grants
 
 bench-certificates: $(VENV) ## 200 renewals in a protected Zone at Route 53; MODEL=all-at-once, no-self-check or default (45 minutes); JSON lines
-	@$(PY) -m benchmarks.certificates $(call given,MODEL,model) $(call given,INSYNC,insync) $(call given,SLEEP,sleep)
+	@$(PY) -m benchmarks.acme $(call given,MODEL,model) $(call given,INSYNC,insync) $(call given,SLEEP,sleep)
 
 bench-files: $(VENV) ## CPU and memory of `kubectl dns import` for N and 10 N records in each format; JSON lines
 	@$(PY) -m benchmarks.imports --records $(N)

@@ -48,7 +48,7 @@ gitops: $(VENV) ## renames, prunes and reverts with Helm 3.17 and 4, and with th
 	@unset KUSTOMIZE_CONTROLLER ARGO_SYNC; $(GITOPS)
 
 CERTIFICATES = mkdir -p .local && DNSAPI_AUDIT=1 $(GUARDED) $(PY) -m e2e.stack run --directory .local/certificates -- \
-  $(PYTEST) $(E2E_ARGS) e2e/certificates && $(PY) -m e2e.leaks .local/certificates
+  $(PYTEST) $(E2E_ARGS) e2e/acme && $(PY) -m e2e.leaks .local/certificates
 certificates: $(VENV) ## Pebble issues certificates through the solver, with the requests of cert-manager
 	$(call say,certificates$(COMMA) with the requests of cert-manager)
 	@unset CERT_MANAGER; $(CERTIFICATES)
@@ -98,7 +98,7 @@ judge-bind: $(VENV)
 
 replacement: $(VENV) ## two clusters replace each other at five providers, also with suspended and killed controllers
 	$(call say,active and passive clusters)
-	@unset CERT_MANAGER; mkdir -p .local && $(GUARDED) $(PYTEST) $(E2E_ARGS) e2e/replacement
+	@unset CERT_MANAGER; mkdir -p .local && $(GUARDED) $(PYTEST) $(E2E_ARGS) e2e/active_passive
 
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others

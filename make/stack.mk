@@ -8,7 +8,7 @@ demo: $(VENV) ## from nothing to a team's Ingress in DNS, at Route 53 (emulated)
 
 demo-certificate: $(VENV) ## a team gets a wildcard certificate from a local CA, and another is refused; KEEP=1 leaves it running
 	$(call say,demo: a certificate without cloud keys)
-	@$(PY) -m e2e.certificates.demo $(if $(KEEP),--keep)
+	@$(PY) -m e2e.acme.demo $(if $(KEEP),--keep)
 
 demo-failover: $(VENV) ## two DNS servers serve one domain; one stops, and a resolver still gets every answer
 	$(call say,demo: one of two DNS servers stops)
@@ -16,7 +16,7 @@ demo-failover: $(VENV) ## two DNS servers serve one domain; one stops, and a res
 
 demo-switch: stack-programs ## all names move to a second cluster and back, and a resolver misses no answer; KEEP=1 leaves both running
 	$(call say,demo: one cluster replaces another)
-	@$(PY) -m e2e.replacement.demo $(if $(KEEP),--keep)
+	@$(PY) -m e2e.active_passive.demo $(if $(KEEP),--keep)
 
 demo-ui: $(VENV) ## the console, on a stack with two teams, a conflict and a waiting deletion; Ctrl-C stops both
 	$(call say,demo: the console)

@@ -17,15 +17,15 @@ from libdnsapi.engine.adapter import (
     RecordSet,
     Service,
 )
+from libdnsapi.engine.dnssec import Signing
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.signing import Signing
 from route53_controller.aws.api import ChangeAction, ChangeStatus, HostedZone, RecordSetChange, Route53, Sts
 from route53_controller.aws.codes import DS_IN_PARENT, NO_SUCH_HEALTH_CHECK
 from route53_controller.aws.errors import RefusedBatchError
+from route53_controller.dnssec import signing_of, step_off, step_on
 from route53_controller.member_refusals import health_check_refusals
 from route53_controller.reading import PAGE, read_names
 from route53_controller.refusals import read_refusals
-from route53_controller.signing import signing_of, step_off, step_on
 
 _REFUSED = frozenset({Failure.BATCH_REFUSED, Failure.INVALID_REQUEST, Failure.LIMIT_EXCEEDED})
 _ALREADY_GONE = frozenset({"VPCAssociationNotFound", "VPCAssociationAuthorizationNotFound"})

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from libdnsapi.api import names
-from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
+from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION

@@ -4,8 +4,8 @@ import sys
 from dataclasses import dataclass
 
 from core_controller.settings import CoreSettings
+from core_controller.zoneunit.facts.quota_room import MAX_CHALLENGE_RECORDS
 from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONG_SERIES, LONGEST_COLLECTING
-from core_controller.zoneunit.quota_room import MAX_CHALLENGE_RECORDS
 from kubectl_dns.inputs import limits as files
 from libdnsapi._sources.pipelines.status import MAX_ZONES
 from libdnsapi._sources.templates import lexer, parser, values

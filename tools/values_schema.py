@@ -7,7 +7,7 @@ import json
 import sys
 from pathlib import Path
 
-from libdnsapi.api._roles import CLUSTER_NAME
+from libdnsapi.api._active_passive import CLUSTER_NAME
 from libdnsapi.api.meta import JsonObject
 from sources_controller.settings import KNOWN_SOURCES as SOURCES
 from tools.generated import ROOT, run

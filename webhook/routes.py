@@ -25,10 +25,10 @@ from webhook.acme.orders import ORDERS
 from webhook.answer import AdmissionAnswer
 from webhook.review import Operation, Review
 from webhook.validators import (
+    acme_order,
     any_identity,
     deletions,
     dnsprovider,
-    order,
     overlaps,
     previews,
     provider,
@@ -203,7 +203,7 @@ ENTRIES = (
     _warning(CLUSTER_DNS_PROVIDERS, overlaps.preview_cluster_overlaps),
     _warning(ZONE_CLASSES),
     *(_warning(_identities(row)) for row in BUILT_IN),
-    AdmissionEntry(resource=ORDERS, create=order.validate_names, update=order.validate_names),
+    AdmissionEntry(resource=ORDERS, create=acme_order.validate_names, update=acme_order.validate_names),
 )
 
 BY_PATH = {entry.path: entry for entry in ENTRIES}

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from core_controller.followers import writes
 from core_controller.followers.snapshot import Entry, NameFacts, set_key
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION
-from libdnsapi.contract._copies import HOST_TYPES, ZonePair, alias_target, as_cname
+from libdnsapi.contract._follower_copies import HOST_TYPES, ZonePair, alias_target, as_cname
 from libdnsapi.dns._record_set_key import RecordSetKey
 
 CNAME = RecordSetKey("CNAME")

@@ -7,7 +7,7 @@ from contextlib import suppress
 import orjson
 
 from core_controller.followers.writes import Create, Delete, Patch, Write
-from core_controller.zoneunit.caches import CoreCaches, observe_claim
+from core_controller.zoneunit.indexes.caches import CoreCaches, observe_claim
 from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES
 from libdnsapi.api.dns._history_pages import Document, history_selector
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES

@@ -6,8 +6,8 @@ from core_controller.followers.endings import after_change
 from core_controller.followers.snapshot import Entry, NameFacts, PairFacts
 from core_controller.followers.watches import FollowerMemory
 from core_controller.payloads import Payloads
-from core_controller.zoneunit.caches import BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
-from core_controller.zoneunit.entries import LedgerEntries
+from core_controller.zoneunit.indexes.caches import BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
+from core_controller.zoneunit.indexes.entries import LedgerEntries
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, outcome_in
 from core_controller.zoneunit.plan.acceptance.zones import keeps
 from core_controller.zoneunit.plan.ownership.items import newest_places
@@ -20,7 +20,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PAUSED_ANNOTATION
-from libdnsapi.contract._copies import ZonePair
+from libdnsapi.contract._follower_copies import ZonePair
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.dns._followers import follows_problems, leader_problems
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of

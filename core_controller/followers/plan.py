@@ -21,7 +21,7 @@ from core_controller.followers.differences import (
 )
 from core_controller.followers.names import NamePair
 from core_controller.followers.snapshot import Entry, NameFacts, PairFacts, as_original, set_key
-from core_controller.zoneunit.comparisons import Difference, DifferenceKind
+from core_controller.zoneunit.indexes.follower_findings import Difference, DifferenceKind
 from core_controller.zoneunit.plan.acceptance.deletion_policy import RETAIN, Outcome
 from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
@@ -31,7 +31,7 @@ from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
-from libdnsapi.contract._copies import BEHIND_CNAME, HOST_TYPES, NotCopied
+from libdnsapi.contract._follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns._record_set_key import RecordSetKey
 

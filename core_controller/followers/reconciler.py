@@ -17,15 +17,15 @@ from core_controller.followers.watches import FollowerMemory
 from core_controller.followers.writes import Create, Delete, make_ordinary
 from core_controller.metrics import CoreMetrics
 from core_controller.payloads import Payloads
-from core_controller.zoneunit.caches import BY_ZONE, CoreCaches
-from core_controller.zoneunit.comparisons import Comparison, Difference, DifferenceKind
-from core_controller.zoneunit.entries import LedgerEntries
+from core_controller.zoneunit.indexes.caches import BY_ZONE, CoreCaches
+from core_controller.zoneunit.indexes.entries import LedgerEntries
+from core_controller.zoneunit.indexes.follower_findings import Comparison, Difference, DifferenceKind
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
 from core_controller.zoneunit.snapshot import CopyProgress
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
-from libdnsapi.contract._copies import ZonePair
+from libdnsapi.contract._follower_copies import ZonePair
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import ConflictError, ForbiddenError, InvalidError, KubernetesError
 from libdnsapi.runtime.reconciler import Result

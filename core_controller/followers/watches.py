@@ -7,8 +7,8 @@ from datetime import datetime
 
 from core_controller.followers.endings import Endings, after_change
 from core_controller.followers.snapshot import Ending, set_key
-from core_controller.zoneunit.caches import BY_PROVIDER, CoreCaches
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
+from core_controller.zoneunit.indexes.caches import BY_PROVIDER, CoreCaches
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
 from core_controller.zoneunit.plan.ownership.decisions import is_released
 from libdnsapi.api.dns.provider import Provider

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from core_controller.followers.snapshot import owner_of
 from core_controller.zoneunit.plan.acceptance.deletion_policy import RETAIN
-from libdnsapi.api._certificates import WILDCARD_COPY_LABEL
+from libdnsapi.api._acme import WILDCARD_COPY_LABEL
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api.dns._history_pages import history_label
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Literal
 
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api._chosen_deletions import read_choices
-from libdnsapi.api._roles import Role
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._active_passive import ActivePassive
 from libdnsapi.api.dns._zonegrant import GrantDeletions, GrantFollows, ZoneGrantSpec

@@ -11,8 +11,7 @@ from typing import assert_never
 
 import structlog
 
-from core_controller.zoneunit.caches import CoreCaches, observe_claim
-from core_controller.zoneunit.live_checks import LiveChecks
+from core_controller.zoneunit.indexes.caches import CoreCaches, observe_claim
 from core_controller.zoneunit.pacing.finalizers import FinalizerWrites
 from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES, FEW_WRITES, FINALIZERS_IN_A_ROW
 from core_controller.zoneunit.plan.actions import (
@@ -25,8 +24,9 @@ from core_controller.zoneunit.plan.actions import (
     WriteZoneStatus,
 )
 from core_controller.zoneunit.plan.deletion.revocations import first_edits
-from core_controller.zoneunit.refusals import Failure, PartlyFailedError, concerned, divided, ledger_failed
-from core_controller.zoneunit.statuses import ClaimStatuses, emit
+from core_controller.zoneunit.probes.live_checks import LiveChecks
+from core_controller.zoneunit.writers.refusals import Failure, PartlyFailedError, concerned, divided, ledger_failed
+from core_controller.zoneunit.writers.statuses import ClaimStatuses, emit
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import JsonObject, ObjectKey

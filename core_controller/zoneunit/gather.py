@@ -6,19 +6,20 @@ from dataclasses import replace
 from datetime import datetime
 
 from core_controller.payloads import Payloads
-from core_controller.zoneunit.acme_copies import repeats_own_wildcard
-from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
-from core_controller.zoneunit.delegations import parent_claims, parent_zones, same_domain, twins_of
-from core_controller.zoneunit.entries import LedgerEntries
-from core_controller.zoneunit.names_in_use import NamesInUse
-from core_controller.zoneunit.neighbours import VisibleZone
+from core_controller.zoneunit.facts.follower_partners import Twins
+from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.facts.quota_room import QuotaFacts
+from core_controller.zoneunit.indexes.acme_copies import repeats_own_wildcard
+from core_controller.zoneunit.indexes.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
+from core_controller.zoneunit.indexes.delegations import parent_claims, parent_zones, same_domain, twins_of
+from core_controller.zoneunit.indexes.entries import LedgerEntries
+from core_controller.zoneunit.indexes.names_in_use import NamesInUse
+from core_controller.zoneunit.indexes.neighbours import VisibleZone
+from core_controller.zoneunit.indexes.quota_counts import QuotaCounts
 from core_controller.zoneunit.pacing.limits import AT_ONCE
-from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values, is_ds, placed_values
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
 from core_controller.zoneunit.plan.acceptance.zones import keeps
-from core_controller.zoneunit.quota_counts import QuotaCounts
-from core_controller.zoneunit.quota_room import QuotaFacts
 from core_controller.zoneunit.snapshot import (
     ChildZone,
     ClaimFacts,
@@ -29,7 +30,6 @@ from core_controller.zoneunit.snapshot import (
     PublishedClaim,
     UnitSnapshot,
 )
-from core_controller.zoneunit.twins import Twins
 from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -37,8 +37,8 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.contract.versions import Contract
+from libdnsapi.dns._follower_answers import lacks_address
 from libdnsapi.dns._quotas import is_disposable
-from libdnsapi.dns._serving import lacks_address
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.ownership import seniority
 from libdnsapi.dns.visibility import Visibility, visibility

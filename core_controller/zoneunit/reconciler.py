@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
-from core_controller.zoneunit.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.indexes.timers import NameTimers
 from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
@@ -15,12 +15,12 @@ from core_controller.zoneunit.plan.deletion.due import find_due_items, find_endi
 from core_controller.zoneunit.plan.deletion.outages import reports_outage
 from core_controller.zoneunit.plan.ownership.quota_previews import read_takeover_facts
 from core_controller.zoneunit.plan.removed_kinds import without_removed
-from core_controller.zoneunit.policy_marks import with_policy_marks
-from core_controller.zoneunit.refusals import LedgerRefusedError, PartlyFailedError
-from core_controller.zoneunit.removed_kinds import with_removals
+from core_controller.zoneunit.probes.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.probes.policy_marks import with_policy_marks
+from core_controller.zoneunit.probes.removed_kinds import with_removals
+from core_controller.zoneunit.probes.webhook_probe import WebhookProbe
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
-from core_controller.zoneunit.timers import NameTimers
-from core_controller.zoneunit.webhook_probe import WebhookProbe
+from core_controller.zoneunit.writers.refusals import LedgerRefusedError, PartlyFailedError
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.ledger.edits import EditLedger
 from libdnsapi.runtime._barrier import Barrier, Deferred

@@ -6,9 +6,9 @@ from datetime import datetime
 from enum import Enum, IntEnum
 from typing import NamedTuple
 
-from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
-from core_controller.zoneunit.quota_room import QuotaFacts
-from core_controller.zoneunit.twins import Twin, Twins
+from core_controller.zoneunit.facts.follower_partners import Twin, Twins
+from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.facts.quota_room import QuotaFacts
 from libdnsapi.api._chosen_deletions import is_chosen, read_choices
 from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
 from libdnsapi.api._followers import copy_name

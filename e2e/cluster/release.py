@@ -6,7 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from e2e.certificates import played
+from e2e.acme import played
 from e2e.cluster import backends, images, isolation
 from e2e.cluster.layout import SYSTEM, Layout
 from e2e.cluster.node import Say

@@ -12,7 +12,7 @@ from contextlib import closing
 
 import pytest
 
-from e2e.cluster import backends, challenge, images
+from e2e.cluster import acme, backends, images
 from e2e.cluster.layout import ADDRESS, BIND_PORT, CLOUDFLARE_PORT, SYSTEM, Layout
 from e2e.cluster.release import DEPLOYED, kubectl
 from e2e.conditions import has_condition
@@ -121,7 +121,7 @@ def test_only_the_first_container_of_the_bridge_has_a_token_of_the_cluster(layou
 
 
 def test_a_challenge_is_solved_through_the_api_service(layout: Layout, kube: Kube) -> None:
-    challenge.solve(layout, kube)
+    acme.solve(layout, kube)
 
 
 def test_the_command_line_asks_the_cluster_with_the_account_of_its_pod(layout: Layout, visitor: Document) -> None:

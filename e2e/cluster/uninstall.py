@@ -9,7 +9,7 @@ from contextlib import closing
 
 from e2e import pages
 from e2e.claims import DNS, title
-from e2e.cluster import challenge, release
+from e2e.cluster import acme, release
 from e2e.cluster.layout import ADDRESS, ROUTE53_PORT, SYSTEM, Layout
 from e2e.emulators.program import HOST
 from e2e.kube import Kube
@@ -71,7 +71,7 @@ def test_a_webhook_in_the_network_of_the_only_node_is_updated_and_solves_a_chall
     pods = kube.list("v1", "Pod", SYSTEM)
     (webhook,) = (one for one in pods if one["status"].get("podIP") == ADDRESS)
     assert webhook["metadata"]["annotations"]["version"] == "second"
-    challenge.solve(layout, kube)
+    acme.solve(layout, kube)
 
 
 def test_the_job_removes_every_finalizer_and_the_records_stay(layout: Layout, kube: Kube) -> None:

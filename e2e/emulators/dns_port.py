@@ -6,12 +6,12 @@ from contextlib import asynccontextmanager
 from functools import lru_cache
 from typing import NamedTuple
 
+from e2e.emulators.dnssec_signer import Signer
 from e2e.emulators.route53.dns_server import DnsServer
 from e2e.emulators.route53.model import RecordSet
 from e2e.emulators.route53.names import canonical
 from e2e.emulators.route53.table import RecordTable
 from e2e.emulators.route53.zone import HostedZone
-from e2e.emulators.signer import Signer
 
 
 class Served(NamedTuple):

@@ -6,8 +6,8 @@ from functools import partial
 
 import pytest
 
-from e2e.certificates import site as certificates
-from e2e.certificates.objects import certificate, issuer
+from e2e.acme import site as certificates
+from e2e.acme.objects import certificate, issuer
 from e2e.claims import DNS
 from e2e.emulators.cloudflare.remote import Remote
 from e2e.followers.clouds import cloudflare_class
@@ -19,7 +19,7 @@ from e2e.polling import eventually
 from e2e.stack import Stack, up
 from e2e.stack.providers import cloudflare, processes, rfc2136
 from e2e.switch.reader import Reader
-from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION
+from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 pytestmark = pytest.mark.usefixtures("controllers")

@@ -21,10 +21,10 @@ import structlog
 from e2e.guard.fixtures import guard
 from e2e.live import providers
 from e2e.live.checks import Outcome, probes, scenarios
+from e2e.live.dnssec import signing_check
 from e2e.live.fence import LABEL, Fence, new_label
 from e2e.live.report import private_texts, report
 from e2e.live.run import Run, say
-from e2e.live.signing import signing_check
 from e2e.live.target import SetupError, connected, named
 from libdnsapi import __version__
 from libdnsapi.engine.errors import ServiceError

@@ -10,12 +10,12 @@ import orjson
 from e2e.live.fence import Fence
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns._ds import fits
+from libdnsapi.dns._dnssec import fits
 from libdnsapi.engine.adapter import Dialect, NameChange, Priority, RecordKey, RecordSet
+from libdnsapi.engine.dnssec import Switch
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.service import RestService
-from libdnsapi.engine.signing import Switch
 
 ResultT = TypeVar("ResultT")
 ACCEPTED = "accepted"

@@ -6,8 +6,8 @@ from itertools import chain
 
 import click
 
-from kubectl_dns.activation import comparison, progress, warnings
-from kubectl_dns.activation.listing import Switch, plan_switch
+from kubectl_dns.active_passive import comparison, progress, warnings
+from kubectl_dns.active_passive.listing import Switch, plan_switch
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.view import read_view
 from kubectl_dns.inputs import typed_names

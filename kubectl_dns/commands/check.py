@@ -6,7 +6,7 @@ from dataclasses import asdict
 
 import click
 
-from kubectl_dns.check import findings, pipelines, pods, requirements, selectors, solver, tokens
+from kubectl_dns.check import acme_tokens, findings, pipelines, pods, requirements, selectors, solver
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import ConnectionOptions, connected, namespace_of, seconds
@@ -79,7 +79,7 @@ def _looked(cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | N
     yield from selectors.findings(cluster)
     yield from pipelines.findings(cluster)
     yield from solver.findings(cluster)
-    yield from tokens.findings(cluster)
+    yield from acme_tokens.findings(cluster)
     yield from pods.findings(cluster)
     if ask:
         from kubectl_dns.check import delegations, public_ds  # noqa: PLC0415 — slow imports that --no-dns does not need

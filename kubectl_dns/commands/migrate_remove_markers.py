@@ -8,7 +8,7 @@ import click
 
 from kubectl_dns.inputs.options import ConnectionOptions, connected, seconds
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import roles
+from kubectl_dns.objects import active_passive
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.takeover import pipelines, report
 from kubectl_dns.takeover.comparison import Comparison, compare
@@ -77,7 +77,7 @@ def _request(ref: PipelineRef, pipeline: Document) -> str:
 
 
 def _check(found: Comparison, zones: Iterable[Document]) -> None:
-    for passive in filter(None, map(roles.explain_passive, found.zones.values())):
+    for passive in filter(None, map(active_passive.explain_passive, found.zones.values())):
         raise CommandError("only the active cluster removes markers", passive, code=ExitCode.NO)
     if problems := list(report.problems(found)):
         raise CommandError("no removal was started, because the comparison is incomplete", *problems, code=found.code)

@@ -22,7 +22,7 @@ from kubectl_dns.inputs.options import (
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.listings import records
 from kubectl_dns.listings.filters import RecordFilter, matches
-from kubectl_dns.objects import grants, inventory, members, roles
+from kubectl_dns.objects import active_passive, grants, inventory, members
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.problems import QUOTA_REMEDY
@@ -130,7 +130,9 @@ def command(  # noqa: PLR0913 — one argument an option
 
 
 def _counts(zones: Mapping[ZoneKey, Document | None]) -> Iterator[str]:
-    if number := sum(inventory.count(zone) or 0 for zone in zones.values() if zone and not roles.explain_passive(zone)):
+    if number := sum(
+        inventory.count(zone) or 0 for zone in zones.values() if zone and not active_passive.explain_passive(zone)
+    ):
         yield f"Not shown: {output.count(number, 'unmanaged record set')}. To list them, add --unmanaged."
 
 

@@ -10,7 +10,7 @@ import click
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import ledgers, roles
+from kubectl_dns.objects import active_passive, ledgers
 from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.restores import finishing, next_steps, over_quota, questions, review, takeovers
 from kubectl_dns.restores.questions import Dialogue
@@ -88,7 +88,7 @@ def command(  # noqa: PLR0913 — one argument an option
             code = max(show_rest(found), dialogue.confirm(codes, found.listed))
         else:
             code = _review(dialogue, codes, adopts=adopt_matching, dry_run=dry_run, yes=yes)
-        if any("token" in roles.read_role(zone) for zone in cluster.list("zones", connection.namespace)):
+        if any("token" in active_passive.read_role(zone) for zone in cluster.list("zones", connection.namespace)):
             activate = spell_dns("activate", namespace=connection.namespace)
             output.say(f"Some Zones are not active here. To publish them after the restore, run: {activate}")
         return max(code, compared)

@@ -9,7 +9,7 @@ import click
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, roles
+from kubectl_dns.objects import active_passive, claims
 from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -151,8 +151,8 @@ def _list_progress(rows: Sequence[Row]) -> list[tuple[str, str, bool]]:
 
 
 def _warn_of_passive_zones(cluster: Cluster, namespace: str, used: set[ZoneKey]) -> None:
-    known = roles.read_zones(cluster, namespace)
+    known = active_passive.read_zones(cluster, namespace)
     # A RecordSet that was gone from the start may have been in any Zone.
     for key in sorted(used or known):
-        if passive := roles.explain_passive(known.get(key)):
+        if passive := active_passive.explain_passive(known.get(key)):
             output.say(f"{passive} The active cluster's records stay when you delete RecordSets here.")

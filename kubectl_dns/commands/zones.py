@@ -12,7 +12,7 @@ from kubectl_dns.inputs.options import ConnectionOptions, all_namespaces, connec
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.listings import zones
 from kubectl_dns.listings.zones import Grant, ListedZone, Rule
-from kubectl_dns.objects import grants, problems, roles
+from kubectl_dns.objects import active_passive, grants, problems
 from kubectl_dns.problems.finding import find_problems
 from kubectl_dns.problems.model import ProblemList
 from kubectl_dns.terminal import output
@@ -103,7 +103,9 @@ def _say_limits(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> None:
     lines += ((grant.key, text) for grant in granted for text in grant.quota.lines)
     lines += ((grant.key, text) for grant in granted for text in grant.notes)
     lines += ((grant.key, f"{text}.") for grant in granted for text in grants.describe_missing_labels(grant.spec))
-    lines += ((grant.key, text) for grant in granted if (text := roles.explain_passive(grants.as_zone(grant.spec))))
+    lines += (
+        (grant.key, text) for grant in granted if (text := active_passive.explain_passive(grants.as_zone(grant.spec)))
+    )
     for key, text in lines:
         output.say(f"{'/'.join(key)}: {text}")
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from kubectl_dns.client.cluster import FIELD_MANAGER, Cluster, conditions
 from kubectl_dns.creation.results import WriteOptions
-from kubectl_dns.objects import claims, roles
+from kubectl_dns.objects import active_passive, claims
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -44,7 +44,9 @@ def follow(  # noqa: PLR0913 — the last three are keywords
         _check_state(stored, name, is_new=is_new)
         done = summarise(stored).state in {State.LIVE, State.PASSIVE}
         if not done and not options.wait and _is_accepted(stored):  # "not live yet" is wrong in a passive cluster
-            done = not roles.explain_passive(roles.read_zones(cluster, key[0]).get(claims.zone_of(stored)))
+            done = not active_passive.explain_passive(
+                active_passive.read_zones(cluster, key[0]).get(claims.zone_of(stored))
+            )
         if done or time.monotonic() >= until:
             return stored
         time.sleep(PAUSE_SECONDS)

@@ -6,7 +6,8 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from kubectl_dns.explain.groups import Group, Pair, groups
-from kubectl_dns.explain.sources import certificates, gateways, marks, served
+from kubectl_dns.explain.sources import acme as certificates
+from kubectl_dns.explain.sources import gateways, marks, served
 from kubectl_dns.explain.surroundings import Surroundings
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
-from kubectl_dns.objects import claims, followers, inventory, roles, sharing, unclaimed, zone_facts
+from kubectl_dns.objects import active_passive, claims, followers, inventory, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.inventory import Inventory
@@ -15,7 +15,7 @@ from kubectl_dns.objects.zone_contents import ZoneContents, read_contents
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._roles import is_active_record
+from libdnsapi.api._active_passive import is_active_record
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.states import State
 
@@ -60,7 +60,7 @@ def _read_as_owner(cluster: Cluster, contents: ZoneContents, shape: str, *, unma
     ]
     if others is not None and others.doubt:
         notes.append(f"  {others.doubt}")
-    elif others is None and inventory.count(zone) and not roles.explain_passive(zone):
+    elif others is None and inventory.count(zone) and not active_passive.explain_passive(zone):
         way = "To add them: --unmanaged" + " -o bind" * (shape == "manifests")
         notes.append(f"  {inventory.describe_count(zone)}, which this backup lacks. {way}")
     if not has_ledger:
@@ -124,7 +124,7 @@ def _advice(zone: Document, *, has_zone: bool) -> Iterator[str]:
     if leader := "/".join(followers.leader_of(zone) or ()):
         yield f"It includes the copies from Zone {leader}. For their originals, run: {spell_dns('export', leader)}"
     if "activePassive" in zone["spec"]:
-        yield f"The TXT record that names the active cluster is left out. {roles.explain_passive(zone)}".rstrip()
+        yield f"The TXT record that names the active cluster is left out. {active_passive.explain_passive(zone)}".rstrip()
     if zone_facts.is_private(zone):
         yield manifests.PRIVATE if has_zone else files.PRIVATE
     if zone_facts.is_signed(zone):

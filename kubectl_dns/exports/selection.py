@@ -3,7 +3,7 @@
 from kubectl_dns.client.cluster import conditions
 from kubectl_dns.objects import claims, followers, origins
 from kubectl_dns.objects.claims import Document
-from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise

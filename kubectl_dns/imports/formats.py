@@ -8,9 +8,9 @@ from typing import Any
 
 from kubectl_dns.imports import (
     FORMATS,
+    acme_tokens,
     backups,
     bind,
-    challenges,
     dnsendpoint,
     folders,
     octodns,
@@ -89,7 +89,7 @@ def read(content: bytes | Path, name: str, options: ReadOptions, form: str | Non
     made = texts.check_names(made, options.domain, refuses=options.strict)
     if not made.found:
         raise CommandError(f"{name} has no records (read as {made.format})")
-    return replace(challenges.without_tokens(made), zone_id=options.zone_id or made.zone_id)
+    return replace(acme_tokens.without_tokens(made), zone_id=options.zone_id or made.zone_id)
 
 
 def find_table(text: str, form: str | None) -> table_cells.TableHeader | None:

@@ -12,7 +12,7 @@ from kubectl_dns.imports.rules import ImportRules, Spec
 from kubectl_dns.imports.target import ImportTarget
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
-from libdnsapi.api._roles import is_active_record
+from libdnsapi.api._active_passive import is_active_record
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.names import API_VERSION

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from kubectl_dns.imports import files, formats, protection, signatures, summary, terraform
+from kubectl_dns.imports import dnssec_records, files, formats, protection, summary, terraform
 from kubectl_dns.imports.found import Found, Read, ReadOptions
 from kubectl_dns.imports.manifests import ImportResult, make
 from kubectl_dns.imports.target import (
@@ -16,7 +16,7 @@ from kubectl_dns.imports.target import (
     given_owner,
     given_provider,
 )
-from kubectl_dns.objects import roles, zone_facts
+from kubectl_dns.objects import active_passive, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -83,14 +83,14 @@ def run(  # noqa: PLR0913 — one argument an option
         _suffix(name_suffix),
     )
     with files.named(name):
-        result = make(signatures.left_out(read), target)
+        result = make(dnssec_records.left_out(read), target)
     if read.private:
         notes.append(f"this is a private zone: its records become public unless Zone {zone} is private, too")
     is_private = read.private or zone_facts.is_private(stored_zone or {})
     if is_private and not name_suffix and not read.from_record_sets:
         notes.append("if a public Zone has this domain too, --name-suffix private keeps the objects' names apart")
-    notes += [*read.notes, *sorted(result.notes), *read.unread, *signatures.notes(read, adopts=adopt)]
-    notes += filter(None, [roles.explain_passive(stored_zone)])
+    notes += [*read.notes, *sorted(result.notes), *read.unread, *dnssec_records.notes(read, adopts=adopt)]
+    notes += filter(None, [active_passive.explain_passive(stored_zone)])
     protected = protection.protected(stored_zone) if protect and stored_zone else None
     if stored_zone:
         notes += protection.notes(protected or stored_zone, result.adopting, is_printed=bool(protected))

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from kubectl_dns.imports import signatures
+from kubectl_dns.imports import dnssec_records
 from kubectl_dns.imports.found import Found, Read
 from kubectl_dns.imports.manifests import ACTIVE_RECORD, MANAGED, ImportResult
 from kubectl_dns.objects import members
@@ -28,7 +28,7 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
     for note in notes:
         output.say(f"  note      {note}")
     _list("changed ", changes(result), everything=everything)
-    left = [(one, one.left) for one in result.left if everything or one.left != signatures.REASON]
+    left = [(one, one.left) for one in result.left if everything or one.left != dnssec_records.REASON]
     _list("left out", left, everything=everything)
     _list("warning ", list(_check_texts(result)), everything=everything)
     if written:

@@ -5,7 +5,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, followers, grants, inventory, ledgers, problems, quotas, roles, zone_facts
+from kubectl_dns.objects import active_passive as roles
+from kubectl_dns.objects import claims, followers, grants, inventory, ledgers, problems, quotas, zone_facts
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.problems.model import ProblemList

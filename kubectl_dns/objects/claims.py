@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 from kubectl_dns.objects import followers, grants, members, origins, problems
 from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, ClaimedRecord, as_reference
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
-from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType

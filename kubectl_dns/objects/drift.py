@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from kubectl_dns.client.cluster import Cluster, collection
-from kubectl_dns.objects import claims, roles, sharing, zone_facts
+from kubectl_dns.objects import active_passive, claims, sharing, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.commands import spell_dns
@@ -65,6 +65,6 @@ def limits(cluster: Cluster, zone: Document) -> str:
         return f"It is paused, so nothing is corrected. To resume: {resume}"
     if claims.is_preview(zone):
         return "It is a preview, so nothing is corrected."
-    if sharing.is_shared(cluster, zone) and not roles.explain_passive(zone):
+    if sharing.is_shared(cluster, zone) and not active_passive.explain_passive(zone):
         return "It is shared: missing records are restored, but other content is not overwritten."
-    return roles.explain_passive(zone)
+    return active_passive.explain_passive(zone)

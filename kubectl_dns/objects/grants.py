@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from kubectl_dns.terminal.output import count
-from libdnsapi.api._roles import Role
+from libdnsapi.api._active_passive import Role
 
 if TYPE_CHECKING:
     from kubectl_dns.client.cluster import Cluster, Document

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, members, roles, zone_facts
+from kubectl_dns.objects import active_passive, claims, members, zone_facts
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
@@ -76,7 +76,7 @@ def unreadable(key: ZoneKey) -> Inventory:
 
 def read(cluster: Cluster, zone: Document, *, even_if_passive: bool = False) -> Inventory:
     """Return the unmanaged record sets of a Zone, as far as they are stored and may be read."""
-    if not even_if_passive and (passive := roles.explain_passive(zone)):
+    if not even_if_passive and (passive := active_passive.explain_passive(zone)):
         return Inventory(doubt=f"{passive} Only the active cluster knows which records are unmanaged.")
     key, number = claims.key_of(zone), count(zone)
     if number is None:

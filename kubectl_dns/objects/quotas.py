@@ -9,7 +9,7 @@ from kubectl_dns.objects import claims, grants, waiting
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.terminal.output import count
-from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._acme import is_wildcard_copy
 
 LARGEST = 5
 _LEFT_OVER = "kept, or left by an earlier namespace of this name. Ask the Zone's owner to remove them."

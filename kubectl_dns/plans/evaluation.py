@@ -7,8 +7,10 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims, grants, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import (
+    active_passive,
     children,
     delegations,
+    dnssec,
     dry_run,
     followers,
     groups,
@@ -17,9 +19,7 @@ from kubectl_dns.plans import (
     owners,
     protection,
     quotas,
-    roles,
     rules,
-    signing,
     targets,
     texts,
 )
@@ -40,7 +40,7 @@ def offline(new: Manifests, old: Manifests) -> Planned:
     allowed = rules.judged(followers.judged(compared(new, old, providers), {}, around), around)
     domains = _domains(old) | _domains(new)
     found, notes = _together(allowed, PairRules(providers, _zones(new)), domains, around)
-    others = [*other_kinds.refusals(new, old), *roles.warn_of_pipelines(new, around)]
+    others = [*other_kinds.refusals(new, old), *active_passive.warn_of_pipelines(new, around)]
     return [*followers.noted(found, {}, providers, around), *others], notes, domains
 
 
@@ -74,7 +74,7 @@ def online(
 
         servers = {claims.key_of(one): zone_facts.name_servers(one) for one in zones}
         tried = existing_records.noted(tried, domains, servers, around)
-    return [*tried, *roles.warn_of_pipelines(new, around)], notes, domains
+    return [*tried, *active_passive.warn_of_pipelines(new, around)], notes, domains
 
 
 def _nearby_zones(cluster: Cluster, changes: Sequence[PlannedChange]) -> Iterator[Document]:
@@ -96,8 +96,8 @@ def _together(
     owned = owners.judged(children.judged(found, domains, around), pairs, around)
     owned = quotas.judge_changes(owned, pairs, around)
     noted = targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
-    noted, notes = protection.noted([roles.note_role(change, around) for change in noted], pairs, around)
-    return signing.noted(noted, domains, around), notes
+    noted, notes = protection.noted([active_passive.note_role(change, around) for change in noted], pairs, around)
+    return dnssec.noted(noted, domains, around), notes
 
 
 def _zones(found: Manifests) -> dict[ZoneKey, Document]:

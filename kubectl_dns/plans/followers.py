@@ -10,8 +10,8 @@ from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import targets
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, place_of
-from kubectl_dns.plans.copies import Copier, Specs
 from kubectl_dns.plans.follower_answers import find_uncovered_hosts, warn_of_signing
+from kubectl_dns.plans.follower_copies import Copier, Specs
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.providers import ProviderContracts
 from kubectl_dns.plans.references import References

@@ -7,7 +7,7 @@ from enum import Enum, auto
 from functools import cache
 
 from kubectl_dns.client.cluster import DNS, Cluster
-from kubectl_dns.objects import claims, grants, ledgers, roles, unclaimed, waiting, zone_facts
+from kubectl_dns.objects import active_passive, claims, grants, ledgers, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import forms
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
@@ -45,7 +45,7 @@ class Surroundings:
         self._listed: dict[str, dict[tuple[ZoneKey, str], list[Document]]] = {}
         self.zone = cache(self._zone)
         self.own_domains = cache(self._own_domains)
-        self.known_zones = cache(lambda namespace: roles.read_zones(cluster, namespace) if cluster else {})
+        self.known_zones = cache(lambda namespace: active_passive.read_zones(cluster, namespace) if cluster else {})
         self.ledger = cache(self._ledger)
         self.waiting = cache(self._waiting)
         self.deleted = cache(self._deleted)

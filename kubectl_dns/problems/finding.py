@@ -9,12 +9,12 @@ from kubectl_dns.explain.groups import Pair
 from kubectl_dns.explain.results import Result
 from kubectl_dns.explain.sources import excuses, marks
 from kubectl_dns.explain.view import View
-from kubectl_dns.objects import roles, zone_facts
+from kubectl_dns.objects import active_passive, zone_facts
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, SourceName
 from kubectl_dns.problems.model import Doubt, Problem, ProblemList
 from kubectl_dns.terminal.commands import spell_dns
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api._dnssec import SigningState
-from libdnsapi.api._roles import Role
 from libdnsapi.api.advice import AUTHOR, ZONE_OWNER
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
@@ -123,10 +123,16 @@ def _find_zone_problems(view: View, namespace: str) -> Iterator[Problem]:
         if namespace not in ("", key[0]) or view.chosen not in (None, key):
             continue
         subject, domain = SourceName("Zone", *key), zone["spec"]["domainName"]
-        if (role := roles.read_role(zone)) and role["role"] != Role.ACTIVE and "active" not in role:
+        if (role := active_passive.read_role(zone)) and role["role"] != Role.ACTIVE and "active" not in role:
             advice = f"No cluster is known to publish it. To use this one: {spell_dns('activate', '/'.join(key))}"
             yield Problem(
-                subject, domain, "", key, "NoActiveCluster", roles.warn_of_other_group(role) or advice, ZONE_OWNER
+                subject,
+                domain,
+                "",
+                key,
+                "NoActiveCluster",
+                active_passive.warn_of_other_group(role) or advice,
+                ZONE_OWNER,
             )
         signing = zone_facts.signing(zone)
         fails = signing is not None and signing.state == SigningState.FAILING

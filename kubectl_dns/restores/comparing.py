@@ -3,9 +3,9 @@
 import time
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, ledgers, roles, zone_actions, zone_facts
+from kubectl_dns.objects import active_passive, claims, ledgers, zone_actions, zone_facts
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api._roles import Role
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.states import State, summarise
 
@@ -24,7 +24,7 @@ def compare_zones(cluster: Cluster, keys: list[claims.ZoneKey], patience: float)
             if zone.get("status", {}).get("handledReconcileRequest") == request:
                 break
             said, waited = summarise(zone), time.monotonic() - began
-            is_down = said.state is not State.CONFLICT or roles.read_role(zone).get("role") != Role.UNKNOWN
+            is_down = said.state is not State.CONFLICT or active_passive.read_role(zone).get("role") != Role.UNKNOWN
             cause = zone_facts.why_unread(zone) or (said.message if is_down else "")
             if waited >= patience or (cause and waited >= RECOVERY_SECONDS):
                 failures[key] = f"it was not compared. {cause or 'Run: ' + spell_dns('check')}"

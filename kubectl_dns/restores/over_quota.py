@@ -16,7 +16,7 @@ from kubectl_dns.restores.takeovers import Takeover, is_over_quota, summary_of, 
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, ExitCode, RequestError
-from libdnsapi.api._roles import Role
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api.states import CONDITIONS, State, summarise
 from libdnsapi.dns._unmanaged_filter import may_meet_record
 from libdnsapi.dns.exclusions import dns_excludes

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, ledgers, roles
+from kubectl_dns.objects import active_passive, claims, ledgers
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.restores import takeovers
@@ -14,7 +14,7 @@ from kubectl_dns.restores.other_types import sort_other_types
 from kubectl_dns.restores.over_quota import QuotaSurvey, survey_quotas
 from kubectl_dns.restores.takeovers import Takeover, summary_of
 from kubectl_dns.terminal import output
-from libdnsapi.api._roles import Role
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
 from libdnsapi.dns.patterns import matches_fully
@@ -81,7 +81,7 @@ def _is_published(zone: Document, item: Document, entry: Document) -> bool:
     """Return False for an item that only an activation can publish. The preview of a refused one shows no role."""
     if not takeovers.is_over_quota(item):
         return summary_of(item, entry).state is not State.PASSIVE
-    if roles.read_role(zone).get("role") != Role.PASSIVE:
+    if active_passive.read_role(zone).get("role") != Role.PASSIVE:
         return True
     return matches_fully(zone["spec"].get("activePassive", {}).get("ownNames", ""), item["name"])
 

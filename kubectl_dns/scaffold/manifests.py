@@ -10,7 +10,7 @@ from kubectl_dns.scaffold import teams
 from kubectl_dns.scaffold.model import ZoneRequest
 from kubectl_dns.scaffold.providers.table import SETUPS
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION
+from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.dns.bodies import RDATA_TYPES
 from libdnsapi.api.dns.zone import Zone

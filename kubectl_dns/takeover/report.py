@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 
 from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import roles
+from kubectl_dns.objects import active_passive
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.takeover.comparison import Comparison
 from kubectl_dns.takeover.pipelines import status
@@ -118,7 +118,7 @@ def warnings(found: Comparison) -> Iterator[str]:
         yield "The pipeline lists only the first names that it omits. For other causes, see the Events of your objects."
     for key in sorted(found.unread):
         yield f"You may not read the ledger of Zone {'/'.join(key)}, so a record left to an owner may have no marker."
-    yield from filter(None, map(roles.explain_passive, found.zones.values()))
+    yield from filter(None, map(active_passive.explain_passive, found.zones.values()))
     yield from _requested_in_vain(found)
     if hint := settings_hint(found):
         yield hint

@@ -7,7 +7,7 @@ from datetime import datetime
 from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.history import events, reading
 from kubectl_dns.history.writes import History, Subject, key_of, start_of
-from kubectl_dns.objects import claims, ledgers, roles, unclaimed, waiting, zone_facts
+from kubectl_dns.objects import active_passive, claims, ledgers, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
@@ -31,7 +31,7 @@ def find(
         told = events.selected(listed, around.record_sets, subject, None, lambda _: False)  # no existing RecordSet
         around = replace(around, deleted=[datetime.fromisoformat(event.time) for event in told])
     question = Question(subject, now, since, deletions=bool(deleted_from))
-    plans = dict(_plans(read, question, around, roles.read_zones(cluster, read.home)))
+    plans = dict(_plans(read, question, around, active_passive.read_zones(cluster, read.home)))
     if name and sum(one.is_relevant for one in plans.values()) > 1:
         leaders = claims.leaders(cluster, (one.zone for one in read.readable if one.zone), read.home)
         plans = _of_leaders(plans, leaders)
@@ -72,7 +72,7 @@ def _plans(
             continue
         else:
             found = plan(histories[key], question, around)
-        if passive := roles.explain_passive(zones.get(key)):
+        if passive := active_passive.explain_passive(zones.get(key)):
             found = UndoPlan(notes=[Note(Step.PASSIVE, passive)], is_relevant=found.is_relevant)
         yield key, found
         if question.deletions:

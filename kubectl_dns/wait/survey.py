@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from kubectl_dns.objects import claims, roles
+from kubectl_dns.objects import active_passive, claims
 from kubectl_dns.wait.arguments import Awaited
 from kubectl_dns.wait.names import NameJudge
 from kubectl_dns.wait.poll import Poll
@@ -42,7 +42,7 @@ class Survey:
 def _await_activation(poll: Poll, rows: Sequence[Row]) -> list[Row]:
     """Return the rows, with Pending for those that still say Passive after their Zone was activated."""
     passive = [row for row in rows if row.state is State.PASSIVE]
-    zones = roles.read_zones(poll.cluster, passive[0].owner[0]) if passive else {}
-    active = {key for key, zone in zones.items() if not roles.explain_passive(zone)}
+    zones = active_passive.read_zones(poll.cluster, passive[0].owner[0]) if passive else {}
+    active = {key for key, zone in zones.items() if not active_passive.explain_passive(zone)}
     late = {row.label for row in passive if row.record_set and claims.zone_of(row.record_set) in active}
     return [replace(row, state=State.PENDING) if row.label in late else row for row in rows]

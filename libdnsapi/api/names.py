@@ -1,6 +1,6 @@
 """Group, annotations, labels, finalizers and tag keys of the API, exactly as they are written."""
 
-from libdnsapi.api import _certificates, _chosen_deletions, _inventory
+from libdnsapi.api import _acme, _chosen_deletions, _inventory
 
 GROUP = "dns.appthrust.io"
 VERSION = "v1alpha1"
@@ -70,7 +70,7 @@ COPIED_ANNOTATIONS = (
     DS_REMOVED_ANNOTATION,
     LIST_MARKERS_ANNOTATION,
     REMOVE_MARKERS_ANNOTATION,
-    _certificates.REMOVE_TOKENS_ANNOTATION,
+    _acme.REMOVE_TOKENS_ANNOTATION,
     _inventory.LIST_UNMANAGED_ANNOTATION,
     _chosen_deletions.CHOSEN_DELETIONS_ANNOTATION,
 )

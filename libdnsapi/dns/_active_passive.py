@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
+from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, is_active_record
 from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api._roles import ACTIVE_RECORD_PREFIX, is_active_record
 from libdnsapi.api.dns._active_passive import ActivePassive
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.dns._placeholders import parse_pattern

@@ -7,7 +7,7 @@ from libdnsapi.api.dns._child_report import ChildReport, server_names
 from libdnsapi.api.dns._dnssec import DNSSEC, DNSSECStatus
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._ds import fits
+from libdnsapi.dns._dnssec import fits
 from libdnsapi.dns._other_zones import has_condition
 
 _LOST = frozenset({Reason.EXTERNAL_RESOURCE_NOT_FOUND, Reason.EXTERNAL_RESOURCE_MISMATCH})

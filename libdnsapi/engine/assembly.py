@@ -18,8 +18,8 @@ from libdnsapi.engine._history.writer import HistoryWriter
 from libdnsapi.engine._inventory.writer import InventoryWriter
 from libdnsapi.engine._late_secrets import AfterSecrets
 from libdnsapi.engine._scope import Unserved, scope_of, serves_all
+from libdnsapi.engine._zone.apply.dnssec import SigningCalls
 from libdnsapi.engine._zone.apply.inuse import InUseReconciler, UseKeeper, UseKey
-from libdnsapi.engine._zone.apply.signing import SigningCalls
 from libdnsapi.engine._zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, Stores, claim_of
 from libdnsapi.engine._zone.metrics import ZoneMetrics
 from libdnsapi.engine._zone.reconciler import Dependencies, ZoneUnitReconciler

@@ -17,7 +17,7 @@ from libdnsapi.engine.adapter import (
     RecordSet,
     Service,
 )
-from libdnsapi.engine.signing import Signing
+from libdnsapi.engine.dnssec import Signing
 
 ResultT = TypeVar("ResultT")
 Hook = Callable[[str], Awaitable[None]]

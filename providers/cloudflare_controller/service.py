@@ -10,15 +10,15 @@ from cloudflare_controller.apex import change_apex, read_apex
 from cloudflare_controller.api import call, pages
 from cloudflare_controller.batches import SMALL_BATCH, PerhapsTooLargeError, send
 from cloudflare_controller.dialect import LARGEST_BATCH
+from cloudflare_controller.dnssec import disable_signing, read_signing, switch_signing
 from cloudflare_controller.idn import to_unicode
 from cloudflare_controller.records import ApiRecord, record_sets
-from cloudflare_controller.signing import disable_signing, read_signing, switch_signing
 from cloudflare_controller.zones import ApiZone, new_zone, provider_zone
 from libdnsapi.engine.adapter import CreatedZone, NameChange, Page, Priority, ProviderZone, RecordKey, RecordSet
+from libdnsapi.engine.dnssec import Signing
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest
 from libdnsapi.engine.rest.service import RestService
-from libdnsapi.engine.signing import Signing
 
 PER_PAGE = 5000
 """The requested page size. A response may contain fewer records."""

@@ -8,10 +8,10 @@ from typing import TypeVar
 
 import msgspec
 
+from google_controller.dnssec import ApiKey
 from google_controller.problems import problems_of
 from google_controller.records import ApiRecordSet, Change
 from google_controller.refusals import call_error, is_throttled
-from google_controller.signing import ApiKey
 from google_controller.zones import ApiZone
 from libdnsapi.engine.answers import decoded
 from libdnsapi.engine.rest.client import ApiRequest, RestClient

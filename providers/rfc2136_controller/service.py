@@ -16,11 +16,11 @@ from dns.rdatatype import RdataType
 from dns.serial import Serial
 
 from libdnsapi.engine.adapter import NameChange, Page, Priority, ProviderZone, RecordSet, Service
+from libdnsapi.engine.dnssec import Signing
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.signing import Signing
 from rfc2136_controller.contents import ZoneContent
+from rfc2136_controller.dnssec import Answer, signing_of
 from rfc2136_controller.exchange import KeyRefusedError, RefusedError, Server, ask
-from rfc2136_controller.signing import Answer, signing_of
 from rfc2136_controller.transfers import TransferLimits, ZoneCopy
 from rfc2136_controller.updating import ZoneUpdate
 

@@ -8,8 +8,8 @@ from dataclasses import replace
 from datetime import timedelta
 
 from libdnsapi._sources.objects.endpoints import SourceKey
-from libdnsapi._sources.records.heirs import wait_for_heirs
 from libdnsapi._sources.records.plan import Action, Delete, HostSnapshot
+from libdnsapi._sources.records.successors import wait_for_heirs
 
 
 def with_spent_grace(

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from e2e.certificates import played
+from e2e.acme import played
 from e2e.kube import Document, Kube, load_documents
 from e2e.nameservers.programs import find_dig
 from e2e.stack import Stack, installation

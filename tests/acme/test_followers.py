@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from libdnsapi._acme.challenge import CHALLENGES
-from libdnsapi.api._certificates import WILDCARD_COPY_LABEL
+from libdnsapi.api._acme import WILDCARD_COPY_LABEL
 from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES

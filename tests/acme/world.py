@@ -6,8 +6,8 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.settings import RuntimeSettings
+from sources_controller.acme.assembly import add_challenges
 from sources_controller.assembly import add_sources
-from sources_controller.challenges.assembly import add_challenges
 from tests.sources_controller.world import Document, World
 from tests.webhook.objects import condition
 from webhook.acme.solver import Solver

@@ -17,8 +17,8 @@ import pytest
 import yaml
 
 from e2e import first_zone
-from e2e.certificates import played
-from e2e.certificates.objects import ACME_API
+from e2e.acme import played
+from e2e.acme.objects import ACME_API
 from e2e.kube import MERGE, Document, Kube
 from e2e.pages import commands, manifests, pasted, words
 from e2e.stack import installation

@@ -2,13 +2,13 @@
 
 import pytest
 
+from e2e.emulators.cloudflare.dnssec import served
 from e2e.emulators.cloudflare.errors import CloudflareError
-from e2e.emulators.cloudflare.signing import served
 from e2e.emulators.dns_port import answering
+from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence, failure_message
 from libdnsapi.engine.rest.client import ApiRequest
-from libdnsapi.engine.signing import Signing, Switch
 from tests.cloudflare_controller.builders import DOMAIN, Cloudflare, DirectClient, without_sockets
 from tests.harness.signed_answers import ask, validated
 

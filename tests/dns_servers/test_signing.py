@@ -11,9 +11,9 @@ from e2e.nameservers.knot import Knot
 from e2e.nameservers.powerdns import PowerDns
 from e2e.nameservers.queries import ask
 from e2e.nameservers.server import NameServer, running
-from libdnsapi.dns._ds import fits
+from libdnsapi.dns._dnssec import fits
+from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.signing import Signing, Switch
 from libdnsapi.testing.items import a
 from rfc2136_controller.transfers import TransferLimits
 from tests.dns_servers.client import service, stranger, zone_id, zone_on

@@ -21,7 +21,7 @@ from libdnsapi.engine._history.limits import HistorySettings
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._history.writer import ALL, HistoryWriter
 from libdnsapi.engine._inventory.writer import InventoryWriter
-from libdnsapi.engine._zone.apply.signing import SigningCalls
+from libdnsapi.engine._zone.apply.dnssec import SigningCalls
 from libdnsapi.engine.adapter import NameChange, Network, RecordKey, RecordSet, Service
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.zoneunit.reconciler import Dependencies, ZoneUnitReconciler

@@ -3,15 +3,15 @@
 import pytest
 
 from e2e.emulators.dns_port import answering
-from e2e.emulators.google import signing
+from e2e.emulators.google import dnssec
 from e2e.emulators.google.errors import ApiError, Json
 from e2e.emulators.google.world import Zone
+from google_controller.dnssec import ApiKey, signing_of
 from google_controller.service import GoogleService
-from google_controller.signing import ApiKey, signing_of
-from libdnsapi.dns._ds import fits
+from libdnsapi.dns._dnssec import fits
+from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import failure_message
-from libdnsapi.engine.signing import Signing, Switch
 from tests.google_controller.builders import Google
 from tests.harness.signed_answers import ask, validated
 
@@ -29,7 +29,7 @@ async def test_answers_validate_with_the_reported_ds(emulated: Google) -> None:
     service, zone = emulated.service(), emulated.world.add_zone("main", DOMAIN)
     seen = await switch(service, zone, signed=True)
     assert (len(seen.ds), fits(DOMAIN, seen.ds, seen.keys)) == (1, True)
-    async with answering(lambda: signing.served(emulated.world)) as port:
+    async with answering(lambda: dnssec.served(emulated.world)) as port:
         assert (await validated(port, DOMAIN, seen.ds, f"x.{DOMAIN}", "A")).keys() == {"SOA", "NSEC"}
         assert {(await ask(port, DOMAIN, type_)).answer[0].ttl for type_ in ("NS", "SOA", "DNSKEY")} == {2}
         assert await switch(service, zone, signed=False) == Signing(Switch.OFF)
@@ -37,13 +37,13 @@ async def test_answers_validate_with_the_reported_ds(emulated: Google) -> None:
 
 
 async def test_no_step_is_made_twice_after_a_lost_answer(emulated: Google, monkeypatch: pytest.MonkeyPatch) -> None:
-    service, zone, patch = emulated.service(), emulated.world.add_zone("main", DOMAIN), signing.patch
+    service, zone, patch = emulated.service(), emulated.world.add_zone("main", DOMAIN), dnssec.patch
 
     def losing(zone: Zone, body: Json) -> Json:
         patch(zone, body)
         raise ApiError(504, ("timeout", "Timeout"))
 
-    monkeypatch.setattr(signing, "patch", losing)
+    monkeypatch.setattr(dnssec, "patch", losing)
     for wanted in (Switch.ON, Switch.OFF):
         with pytest.raises(ServiceError, match="504"):
             await switch(service, zone, signed=wanted is Switch.ON)

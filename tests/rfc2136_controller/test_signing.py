@@ -4,8 +4,8 @@ import dns.rdata
 import dns.rdataset
 import pytest
 
-from libdnsapi.engine.signing import Signing, Switch
-from rfc2136_controller.signing import Answer, signing_of
+from libdnsapi.engine.dnssec import Signing, Switch
+from rfc2136_controller.dnssec import Answer, signing_of
 
 OLD, NEW, ZSK, REVOKED = "257 3 13 AQID", "257 3 13 BAUG", "256 3 13 BwgJ", "385 3 13 CgsM"
 DS, DELETE = f"1 13 2 {'ab' * 32}", "0 0 0 00"

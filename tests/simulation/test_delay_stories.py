@@ -2,7 +2,7 @@
 
 import pytest
 
-from core_controller.zoneunit import delay_watches
+from core_controller.zoneunit.indexes import delay_watches
 from core_controller.zoneunit.plan.ownership import new_claims
 from tests.simulation.actors.contents import key
 from tests.simulation.helpers import WWW, answers, publish, status

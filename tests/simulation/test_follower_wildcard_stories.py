@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from sources_controller.challenges.assembly import add_challenges
+from sources_controller.acme.assembly import add_challenges
 from tests.simulation.challenges.answers import AnswerJudge, resolve
 from tests.simulation.challenges.judge import TokenJudge
 from tests.simulation.challenges.simulation import CertManager

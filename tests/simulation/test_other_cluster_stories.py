@@ -10,7 +10,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from sources_controller.challenges.assembly import add_challenges
+from sources_controller.acme.assembly import add_challenges
 from tests.simulation.challenges.answers import resolve
 from tests.simulation.challenges.judge import TokenJudge, token
 from tests.simulation.challenges.simulation import CertManager

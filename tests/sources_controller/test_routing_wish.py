@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.endpoints import read_options
-from libdnsapi._sources.objects.routing_wish import RoutingWish, RoutingWishError
+from libdnsapi._sources.objects.routing_options import RoutingWish, RoutingWishError
 from libdnsapi._sources.records.object_names import RecordIdentity
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef

@@ -1,4 +1,4 @@
-from libdnsapi.api import _certificates, _chosen_deletions, _followers, _inventory, names
+from libdnsapi.api import _acme, _chosen_deletions, _followers, _inventory, names
 from libdnsapi.api.advice import ACTORS, ADVICE, NOBODY, NOTHING
 from libdnsapi.api.reasons import Reason
 from tools import reference
@@ -50,7 +50,7 @@ def test_every_kind_has_a_section_and_its_rules() -> None:
 
 
 def test_every_annotation_that_people_write_is_described() -> None:
-    defined = vars(names) | vars(_certificates) | vars(_chosen_deletions) | vars(_followers) | vars(_inventory)
+    defined = vars(names) | vars(_acme) | vars(_chosen_deletions) | vars(_followers) | vars(_inventory)
     annotations = {value for name, value in defined.items() if name.endswith("_ANNOTATION")}
     page = reference.api_page()
 

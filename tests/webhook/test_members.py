@@ -4,7 +4,7 @@ import pytest
 from pydantic import JsonValue
 
 from kubectl_dns.generated.built_in import PROVIDERS
-from libdnsapi.api._certificates import WILDCARD_COPY_LABEL
+from libdnsapi.api._acme import WILDCARD_COPY_LABEL
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone

@@ -20,11 +20,11 @@ from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import KubernetesError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from webhook.documents import object_at, text_at
+from webhook.lookup.acme_orders import unsolvable_names
 from webhook.lookup.caches import Caches
 from webhook.lookup.contracts import Contracts
 from webhook.lookup.cpu_time import CPU_TIME
 from webhook.lookup.neighbours import CachedZone, delegations, near_zones, own_child, reviewed
-from webhook.lookup.orders import unsolvable_names
 from webhook.review import Operation, Review
 from webhook.routes import AdmissionEntry
 from webhook.validators.snapshot import KnownRecordSet, Snapshot

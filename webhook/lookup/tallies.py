@@ -5,7 +5,7 @@ from functools import lru_cache
 from itertools import chain
 from typing import Generic, TypeVar
 
-from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet

@@ -3,7 +3,7 @@
 Removed fields use no memory and cannot make an object unfit for its model.
 """
 
-from libdnsapi.api._certificates import WILDCARD_COPY_LABEL
+from libdnsapi.api._acme import WILDCARD_COPY_LABEL
 from libdnsapi.api._followers import ORIGINAL_ANNOTATION
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.dns._adoption import is_preview

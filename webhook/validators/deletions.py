@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._deletion_delay import IMMEDIATE, REVERT_TIME, delay_for, is_acme_challenge, is_token_set
 from libdnsapi.api._followers import COPY_LABEL, TOGETHER, FollowerState
 from libdnsapi.api.admission_warnings import RECORD_STAYS

@@ -22,9 +22,9 @@ from webhook.answer import AdmissionAnswer
 from webhook.documents import text_at
 from webhook.review import Operation, Review
 from webhook.validators import shape, statuses
+from webhook.validators.active_passive import warn_of_removal
 from webhook.validators.items import enough
 from webhook.validators.pipelines import PipelineObject
-from webhook.validators.roles import warn_of_removal
 from webhook.validators.snapshot import KnownPipeline, Snapshot
 
 REASONS: ReasonTable = {

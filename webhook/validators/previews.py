@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from libdnsapi.api._roles import Role
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api.admission_warnings import BELONGS_TO, NOT_ACCEPTED_NOW
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
@@ -18,9 +18,9 @@ from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.documents import value_at
 from webhook.review import Review
 from webhook.validators import shape
+from webhook.validators.active_passive import read_role, warn_of_deletion
 from webhook.validators.neighbours import left_delegations, missing_zone, surroundings
 from webhook.validators.policy import zone_refusal
-from webhook.validators.roles import read_role, warn_of_deletion
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
 
 NAMED = 5

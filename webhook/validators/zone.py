@@ -17,9 +17,9 @@ from webhook.answer import AdmissionAnswer
 from webhook.documents import value_at
 from webhook.review import Review
 from webhook.validators import shape, statuses
+from webhook.validators.active_passive import warn_of_removal
 from webhook.validators.immutability import immutable_problems
 from webhook.validators.providers import declared_version
-from webhook.validators.roles import warn_of_removal
 from webhook.validators.snapshot import Snapshot
 from webhook.validators.writers import newest_generation
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from math import inf
 
-from core_controller.zoneunit.neighbours import Mark
+from core_controller.zoneunit.indexes.neighbours import Mark
 from core_controller.zoneunit.pacing.limits import (
     A_NAME,
     AT_ONCE,

@@ -6,7 +6,7 @@ DNS is outdated while an edit waits. So unlike new RecordSets, edits wait only w
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-from core_controller.zoneunit.neighbours import Mark
+from core_controller.zoneunit.indexes.neighbours import Mark
 from core_controller.zoneunit.pacing.limits import AT_ONCE, EDITS_END, LONGEST_EDIT_DELAY, SLOWED_EDITS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock

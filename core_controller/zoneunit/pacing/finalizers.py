@@ -9,9 +9,9 @@ from functools import partial
 
 import structlog
 
+from core_controller.zoneunit.indexes.unwritable import is_refusal
 from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES
 from core_controller.zoneunit.plan.actions import SetFinalizers
-from core_controller.zoneunit.unwritable import is_refusal
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime._admission import unreachable_webhook

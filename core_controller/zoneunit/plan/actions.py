@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
 
-from core_controller.zoneunit.quota_room import Request
+from core_controller.zoneunit.facts.quota_room import Request
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns.recordset import RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus

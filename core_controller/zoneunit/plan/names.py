@@ -3,7 +3,8 @@
 from collections.abc import Callable
 from enum import Enum, auto
 
-from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.facts.quota_room import QuotaRoom
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
 from core_controller.zoneunit.plan.deletion.cleanup import clean_up, evict_duplicates
 from core_controller.zoneunit.plan.deletion.delayed_items import decide_delayed_items
@@ -21,6 +22,7 @@ from core_controller.zoneunit.plan.deletion.reservations import reserve_delayed_
 from core_controller.zoneunit.plan.deletion.withdrawals import decide_withdrawal
 from core_controller.zoneunit.plan.ownership.conflicts import age, name_owners
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, earlier_claim_leaves
+from core_controller.zoneunit.plan.ownership.follower_overrides import annotate_displaced_copies
 from core_controller.zoneunit.plan.ownership.items import newest_place
 from core_controller.zoneunit.plan.ownership.live_claims import decide_evicted, decide_live, kept_verdict
 from core_controller.zoneunit.plan.ownership.members import refused_members
@@ -28,11 +30,9 @@ from core_controller.zoneunit.plan.ownership.moves import find_moves
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership.orphans import note_orphans
-from core_controller.zoneunit.plan.ownership.overrides import annotate_displaced_copies
 from core_controller.zoneunit.plan.ownership.quotas import store_totals
 from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER, returns_to
 from core_controller.zoneunit.plan.placement import ItemPlacement
-from core_controller.zoneunit.quota_room import QuotaRoom
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.dns.recordset import RecordSet

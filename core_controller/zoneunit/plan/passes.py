@@ -3,10 +3,11 @@
 from collections.abc import Iterator
 from datetime import timedelta
 
+from core_controller.zoneunit.facts.quota_room import QuotaRoom
 from core_controller.zoneunit.plan.acceptance.child_zones import values_in
 from core_controller.zoneunit.plan.acceptance.deletion_policy import assumed_namespaces
+from core_controller.zoneunit.plan.acceptance.follower_serving import with_servers
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
-from core_controller.zoneunit.plan.acceptance.together import with_servers
 from core_controller.zoneunit.plan.acceptance.zones import accept_zone, keeps
 from core_controller.zoneunit.plan.actions import Action, DeleteLedger, SetFinalizers, UnitPlan
 from core_controller.zoneunit.plan.final_items import final_items
@@ -18,7 +19,6 @@ from core_controller.zoneunit.plan.removed_kinds import releases, without_remove
 from core_controller.zoneunit.plan.status.projection import composed_zone, item_result
 from core_controller.zoneunit.plan.status.writes import status_writes
 from core_controller.zoneunit.plan.unit import create_unit, deletion_actions, object_edits, unit_edits
-from core_controller.zoneunit.quota_room import QuotaRoom
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.zone import ZONES, Zone

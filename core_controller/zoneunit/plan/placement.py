@@ -6,7 +6,7 @@ once the provider has reported on the copy.
 
 from dataclasses import dataclass, field, replace
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.snapshot import LedgerLimits, ObjectUsage
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey

@@ -5,7 +5,7 @@ The order of a deletion: the claims with an item and the waiting records go firs
 the ZoneUnit and at last the Zone. A missing object never proves anything.
 """
 
-from core_controller.zoneunit.plan.acceptance.together import WAY_OUT, with_servers
+from core_controller.zoneunit.plan.acceptance.follower_serving import WAY_OUT, with_servers
 from core_controller.zoneunit.plan.acceptance.zones import keeps, zone_target
 from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedger, SetFinalizers
 from core_controller.zoneunit.plan.deletion.withdrawals import awaited, waiting_message

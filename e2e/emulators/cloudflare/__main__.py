@@ -6,8 +6,8 @@ import sys
 
 from e2e.emulators import program
 from e2e.emulators.cloudflare.app import serving
+from e2e.emulators.cloudflare.dnssec import served
 from e2e.emulators.cloudflare.records import PLANS
-from e2e.emulators.cloudflare.signing import served
 from e2e.emulators.cloudflare.world import World
 from e2e.emulators.dns_port import answering
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from pydantic import JsonValue
 
-from e2e.emulators.cloudflare import batch, signing
+from e2e.emulators.cloudflare import batch, dnssec
 from e2e.emulators.cloudflare.errors import CloudflareError
 from e2e.emulators.cloudflare.records import punycode
 from e2e.emulators.cloudflare.respelling import respelled
@@ -155,16 +155,16 @@ def _edit_settings(world: World, call: Call) -> Reply:
 
 
 def _get_dnssec(world: World, call: Call) -> Reply:
-    return signing.details(world, _zone(world, call)), None
+    return dnssec.details(world, _zone(world, call)), None
 
 
 def _edit_dnssec(world: World, call: Call) -> Reply:
-    signing.edit(_zone(world, call), call.body.get("status", ""))
+    dnssec.edit(_zone(world, call), call.body.get("status", ""))
     return _get_dnssec(world, call)
 
 
 def _delete_dnssec(world: World, call: Call) -> Reply:
-    signing.delete(_zone(world, call))
+    dnssec.delete(_zone(world, call))
     return "", None
 
 

@@ -7,7 +7,7 @@ import sys
 from e2e.emulators import program
 from e2e.emulators.dns_port import answering
 from e2e.emulators.google.app import serving
-from e2e.emulators.google.signing import served
+from e2e.emulators.google.dnssec import served
 from e2e.emulators.google.world import World
 
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from e2e.emulators.google import changes, schema, signing
+from e2e.emulators.google import changes, dnssec, schema
 from e2e.emulators.google.errors import ApiError, Json, exists, invalid, not_found, required
 from e2e.emulators.google.world import PROJECT, World, Zone
 
@@ -120,11 +120,11 @@ def _of_zone(world: World, name: str, zone: Zone, operation: str, request: Reque
             _delete(world, zone)
             return None
         case "managedZones.patch":
-            return signing.patch(zone, request.body)
+            return dnssec.patch(zone, request.body)
         case "dnsKeys.list":
-            return _page(world, request, "dnsKeys", signing.listed_keys(zone))
+            return _page(world, request, "dnsKeys", dnssec.listed_keys(zone))
         case _:
-            return signing.operation(zone, operation)
+            return dnssec.operation(zone, operation)
 
 
 def _delete(world: World, zone: Zone) -> None:

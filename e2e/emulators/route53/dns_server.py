@@ -13,6 +13,7 @@ import dns.rcode
 import dns.rdatatype
 import dns.rrset
 
+from e2e.emulators.dnssec_signer import Signer, denial
 from e2e.emulators.program import HOST
 from e2e.emulators.route53.errors import SyntaxProblemError
 from e2e.emulators.route53.lookup import Answer, find, types_at, zone_for
@@ -20,7 +21,6 @@ from e2e.emulators.route53.model import RecordSet
 from e2e.emulators.route53.names import canonical, join, labels, within
 from e2e.emulators.route53.rdata import to_decimal_escapes
 from e2e.emulators.route53.zone import HostedZone
-from e2e.emulators.signer import Signer, denial
 
 UDP_PAYLOAD: Final = 512
 PORT_ATTEMPTS: Final = 20

@@ -3,9 +3,9 @@
 from dataclasses import dataclass, field
 from typing import Final
 
+from e2e.emulators.dnssec_signer import Signer
 from e2e.emulators.route53.model import RecordSet
 from e2e.emulators.route53.table import RecordTable
-from e2e.emulators.signer import Signer
 
 NS_TTL: Final = 172_800
 SOA_TTL: Final = 900

@@ -4,8 +4,8 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from pathlib import Path
 
+from cloudflare_controller.dnssec import LARGEST_TTL
 from cloudflare_controller.records import Attributes, attributes_of
-from cloudflare_controller.signing import LARGEST_TTL
 from e2e.emulators.cloudflare.app import serving
 from e2e.emulators.cloudflare.world import World
 from e2e.live.probes import ACCEPTED, KEY_AND_DS, Probe, ProbeZone

@@ -8,16 +8,16 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from kubectl_dns.check.rollback.hazards import Hazard
-from kubectl_dns.objects import claims, followers, roles, zone_facts
+from kubectl_dns.objects import active_passive, claims, followers, zone_facts
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.ledgers import Ledger, annotations
 from libdnsapi.api import names
-from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, is_wildcard_copy
+from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, is_wildcard_copy
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api._domains import is_below
 from libdnsapi.api._followers import TOGETHER, FollowerState
 from libdnsapi.api._lifecycle import delay_in, fields_of
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
-from libdnsapi.api._roles import Role
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule
@@ -59,7 +59,7 @@ def of_zone(zone: Document) -> Hazards:
     """Return the rollback hazards of a Zone."""
     follows, seen = zone["spec"].get("follows", {}), zone.get("status", {}).get("following", {})
     still_serves = seen.get("nameServers") or seen.get("state") == FollowerState.LEAVING
-    may_be_passive = "activePassive" in zone["spec"] and roles.read_role(zone).get("role") != Role.ACTIVE
+    may_be_passive = "activePassive" in zone["spec"] and active_passive.read_role(zone).get("role") != Role.ACTIVE
     return {
         Hazard.PASSIVE: may_be_passive and annotations(zone).get(names.PAUSED_ANNOTATION) != "true",
         Hazard.ROLES: "activePassive" in zone["spec"],

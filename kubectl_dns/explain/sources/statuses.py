@@ -1,7 +1,7 @@
 """The first step of a request: whether its object has all that a record needs. Events expire, so they do not tell."""
 
 from kubectl_dns.explain.explanation import ExplanationResult
-from kubectl_dns.explain.sources import certificates
+from kubectl_dns.explain.sources import acme
 from kubectl_dns.explain.sources.findings import Finding, advice, fails, fine, waits
 from kubectl_dns.objects.source_kinds import CERTIFICATE, GATEWAY_API, SERVICE, Request, Source, items
 from kubectl_dns.sources.reading import SourceReader
@@ -14,7 +14,7 @@ def judged(request: Request, reader: SourceReader) -> Finding:
     """Return whether an object has all that its record needs."""
     source, outcome = request.source, request.outcome
     if source.kind is CERTIFICATE:
-        return certificates.judged(request, reader)
+        return acme.judged(request, reader)
     if outcome is None or outcome.fault is None:
         if outcome is None or not outcome.values:
             return fine(f"{source.key} asks for it", ExplanationResult.UNKNOWN)

@@ -9,7 +9,7 @@ from kubectl_dns.explain.availability import Place
 from kubectl_dns.explain.explanation import Action, ExplanationResult, Step
 from kubectl_dns.explain.groups import Pair
 from kubectl_dns.explain.results import Result
-from kubectl_dns.explain.sources import certificates, events, ignored, setup, statuses
+from kubectl_dns.explain.sources import acme, events, ignored, setup, statuses
 from kubectl_dns.explain.sources.findings import Finding, advice, fails, fine
 from kubectl_dns.explain.surroundings import Surroundings
 from kubectl_dns.objects import grants
@@ -65,7 +65,7 @@ def explained(request: Request, around: Surroundings, verdict: "Verdict | None" 
         return Unserved("", "", source.key, [_without_name(source)])
     if source.kind is CERTIFICATE:
         found = [*_for_a_token(request, own, around)]
-        return Unserved(request.name, request.type, source.key, found, certificates.is_issued(request))
+        return Unserved(request.name, request.type, source.key, found, acme.is_issued(request))
     if request.outcome is not None and request.outcome.is_tls_wildcard:
         step = Step("source", _FAIL, f"only spec.tls of {source.key} has this wildcard")
         action = Action(AUTHOR, "If you want its record, add it to spec.rules.")
@@ -129,10 +129,10 @@ def _without_name(source: Source) -> Finding:
 
 
 def _for_a_token(request: Request, own: Finding, around: Surroundings) -> Iterator[Finding]:
-    needed = certificates.needs_name(request, around.reader)
+    needed = acme.needs_name(request, around.reader)
     zone = [] if needed is False else [*_zone(request, around)]
     if needed is None:
-        zone = [_if_ours(one, is_issued=certificates.is_issued(request)) for one in zone]
+        zone = [_if_ours(one, is_issued=acme.is_issued(request)) for one in zone]
     yield own._replace(action=None) if needed and any(one.action for one in zone) else own
     yield from zone
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from libdnsapi._sources.objects.readings import WITH_OPT_IN
-from libdnsapi._sources.objects.routing_wish import ANNOTATION, SETTINGS
+from libdnsapi._sources.objects.routing_options import ANNOTATION, SETTINGS
 from libdnsapi.api._durations import TTL_ANNOTATION, read_seconds
 from libdnsapi.api._source_advice import REMARKS
 from libdnsapi.api.externaldns._differences import Difference

@@ -11,7 +11,7 @@ from libdnsapi._sources.objects.annotations import Annotations, SourceFinding, S
 from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareWish
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.readings import Reading
-from libdnsapi._sources.objects.routing_wish import ANNOTATION, SIMPLE, RoutingWish
+from libdnsapi._sources.objects.routing_options import ANNOTATION, SIMPLE, RoutingWish
 from libdnsapi._sources.objects.underscores import ALLOWED_WITH, narrow_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference

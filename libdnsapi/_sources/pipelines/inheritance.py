@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from libdnsapi._sources.pipelines.accounts.account import FoundZone
 from libdnsapi._sources.pipelines.chosen_zones import PROVIDERS, PipelineObject, former_pipelines
 from libdnsapi._sources.pipelines.visibility import managed_visibility
-from libdnsapi.api._roles import Role
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import KubernetesObject, ObjectKey

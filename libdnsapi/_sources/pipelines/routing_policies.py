@@ -6,7 +6,7 @@ neither, so a pipeline has to opt in.
 
 from libdnsapi._sources.objects.annotations import UNSUPPORTED, SourceFinding
 from libdnsapi._sources.objects.endpoints import SourceEndpoint
-from libdnsapi._sources.objects.routing_wish import ANNOTATION, RoutingWishError
+from libdnsapi._sources.objects.routing_options import ANNOTATION, RoutingWishError
 from libdnsapi._sources.pipelines.model import ROUTING_POLICIES, Pipeline, TargetZone
 from libdnsapi.api.externaldns._differences import Difference
 

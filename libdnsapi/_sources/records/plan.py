@@ -22,7 +22,6 @@ from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.patches import replacing
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.records.additions import with_additions
-from libdnsapi._sources.records.heirs import wait_for_heirs, waiting_heirs
 from libdnsapi._sources.records.missing_addresses import missing_addresses, warnings
 from libdnsapi._sources.records.object_names import has_own_name
 from libdnsapi._sources.records.published import comes_from, contributors_of, pipeline_key, set_key
@@ -30,6 +29,7 @@ from libdnsapi._sources.records.recordsets import Desired, DesiredRecordSet
 from libdnsapi._sources.records.refused_tags import REFUSED_TAGS_ANNOTATION
 from libdnsapi._sources.records.replacements import find_objects_without_replacement
 from libdnsapi._sources.records.succession import Succession
+from libdnsapi._sources.records.successors import wait_for_heirs, waiting_heirs
 from libdnsapi._sources.records.withholding import Held, held_by, unpublished, why_gone
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet

@@ -6,7 +6,7 @@ from typing import Literal
 from pydantic import Field
 
 from libdnsapi.api.dns._active_passive import ActivePassive
-from libdnsapi.api.dns._following import ServerName
+from libdnsapi.api.dns._followers import ServerName
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.references import FullRef, NameRef, ProviderRef, ZoneDomain

@@ -9,7 +9,7 @@ from difflib import get_close_matches
 from functools import lru_cache
 
 from libdnsapi.api import names
-from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
+from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION, drop_ids
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION

@@ -9,7 +9,7 @@ from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._active_passive import ActivePassive, ActivePassiveStatus
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._dnssec import DNSSEC, DNSSECStatus
-from libdnsapi.api.dns._following import Following, Follows
+from libdnsapi.api.dns._followers import Following, Follows
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns._waits_for import WaitsFor

@@ -10,7 +10,7 @@ from libdnsapi.api.dns._active_passive import ActivePassive, ActivePassiveStatus
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._dnssec import DNSSEC, SigningReport
-from libdnsapi.api.dns._following import MAX_SERVERS, ApexServers, ServerName, UnmanagedRecords, ZoneAnswers
+from libdnsapi.api.dns._followers import MAX_SERVERS, ApexServers, ServerName, UnmanagedRecords, ZoneAnswers
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns._protection import Protection
 from libdnsapi.api.dns._team_limits import MAX_TEAM_NAMES, MAX_TEAM_PATTERNS

@@ -6,8 +6,8 @@ from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api._dnssec import SigningState
-from libdnsapi.api._roles import Role
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
@@ -17,8 +17,8 @@ from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.outcomes import claims_programmed
 from libdnsapi.engine._zone.model.problems import RESTORE_UNFINISHED, Problem, problems
-from libdnsapi.engine._zone.model.restless import is_served, matching, summaries
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.unsettled import is_served, matching, summaries
 from libdnsapi.engine._zone.model.work import is_paused_by_owner, previewed
 from libdnsapi.engine.adapter import Dialect, RecordSet
 

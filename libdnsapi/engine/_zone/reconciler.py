@@ -13,10 +13,10 @@ from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._inventory.writer import InventoryWriter
 from libdnsapi.engine._scope import Unserved, serves_all
 from libdnsapi.engine._zone.apply.applier import Applier
+from libdnsapi.engine._zone.apply.dnssec import SigningCalls
 from libdnsapi.engine._zone.apply.inuse import UseKeeper
 from libdnsapi.engine._zone.apply.live_checks import LiveChecks
 from libdnsapi.engine._zone.apply.notices import ClaimEvents
-from libdnsapi.engine._zone.apply.signing import SigningCalls
 from libdnsapi.engine._zone.apply.writes import LedgerWriter
 from libdnsapi.engine._zone.gather.gatherer import Gatherer
 from libdnsapi.engine._zone.gather.removed_kinds import with_removals

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from google_controller import signing as google
-from libdnsapi.engine.signing import Signing
-from rfc2136_controller import signing as server
-from route53_controller import signing as route53
+from google_controller import dnssec as google
+from libdnsapi.engine.dnssec import Signing
+from rfc2136_controller import dnssec as server
+from route53_controller import dnssec as route53
 from route53_controller.aws.api import Dnssec, SigningKey
 from tests.charts.incidents.prometheus import SimulatedPrometheus, alert
 from tests.cloudflare_controller.builders import without_sockets

@@ -1,12 +1,12 @@
 """A leader and a follower at built-in providers, and the items of one name."""
 
 from core_controller.followers.snapshot import Entry, PairFacts
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from kubectl_dns.plans.providers import ProviderContracts
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.contract._copies import ZonePair
+from libdnsapi.contract._follower_copies import ZonePair
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.ledger.edits import LedgerRef
 from tests.core_controller.zoneunit.objects import condition, zone

@@ -4,7 +4,7 @@ import pytest
 
 from core_controller.followers.plan import plan_name
 from core_controller.followers.snapshot import Entry, NameFacts
-from core_controller.zoneunit.comparisons import Difference
+from core_controller.zoneunit.indexes.follower_findings import Difference
 from libdnsapi.api.dns.recordset import RecordSet
 from tests.core_controller.followers.pairs import CNAME, EDITED, PROXIED, alias, entry, pair
 

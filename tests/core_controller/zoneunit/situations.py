@@ -4,11 +4,11 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import cache
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
+from core_controller.zoneunit.facts.quota_room import QuotaRoom
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
 from core_controller.zoneunit.plan.names import decide_name
 from core_controller.zoneunit.plan.placement import ItemPlacement
-from core_controller.zoneunit.quota_room import QuotaRoom
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
 from kubectl_dns.restores.finishing import finished
 from libdnsapi.api.dns.recordset import RecordSet

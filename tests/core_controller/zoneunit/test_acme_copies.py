@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, WILDCARD_COPY_LABEL
+from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, WILDCARD_COPY_LABEL
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey

@@ -6,12 +6,12 @@ from datetime import timedelta
 
 import pytest
 
-from core_controller.zoneunit.caches import RECORD_SET_INDEXES, OwnStatuses
+from core_controller.zoneunit.indexes.caches import RECORD_SET_INDEXES, OwnStatuses
 from core_controller.zoneunit.pacing.bulks import Bulks
 from core_controller.zoneunit.pacing.limits import UNTOLD
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
 from core_controller.zoneunit.plan.status.writes import _is_under_way
-from core_controller.zoneunit.statuses import BULK_REASON, ClaimStatuses
+from core_controller.zoneunit.writers.statuses import BULK_REASON, ClaimStatuses
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.meta import ObjectKey, ObjectReference
 from libdnsapi.engine._pacing_limits import OVERDUE

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from core_controller.zoneunit.late_finalizers import LateFinalizers
+from core_controller.zoneunit.indexes.late_finalizers import LateFinalizers
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER

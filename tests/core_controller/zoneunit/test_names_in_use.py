@@ -3,7 +3,7 @@
 import pytest
 
 from core_controller.zoneunit import reconciler
-from core_controller.zoneunit.names_in_use import NamesInUse
+from core_controller.zoneunit.indexes.names_in_use import NamesInUse
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneTargetStatus

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core_controller.zoneunit.policy_marks import judge_policy_mark
+from core_controller.zoneunit.probes.policy_marks import judge_policy_mark
 from core_controller.zoneunit.snapshot import PolicyMark
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone

@@ -4,7 +4,8 @@ from unittest.mock import patch
 
 import pytest
 
-from core_controller.zoneunit import quota_room, reconciler
+from core_controller.zoneunit import reconciler
+from core_controller.zoneunit.facts import quota_room
 from libdnsapi.api._deletion_delay import ACME_CHALLENGE_LABEL
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES, Quota

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.status.same_values import find_shared_record, shared_record_advice

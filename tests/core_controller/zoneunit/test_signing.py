@@ -2,7 +2,7 @@
 
 import pytest
 
-from core_controller.zoneunit.plan.status.signing import signing_advice, signing_events
+from core_controller.zoneunit.plan.status.dnssec import signing_advice, signing_events
 from libdnsapi.api.dns.zone import Zone
 from tests.apiserver.manifests import ZONE, changed
 from tests.libdnsapi.dns.test_ds import DS, KEY, OTHER

@@ -5,9 +5,9 @@ from datetime import timedelta
 
 import pytest
 
-from core_controller.zoneunit.caches import RECORD_SET_INDEXES, OwnStatuses
+from core_controller.zoneunit.indexes.caches import RECORD_SET_INDEXES, OwnStatuses
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
-from core_controller.zoneunit.statuses import ClaimStatuses
+from core_controller.zoneunit.writers.statuses import ClaimStatuses
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectReference, ResourceType
 from libdnsapi.runtime._isolation import SLOW_IN_A_NAMESPACE, SLOW_IN_ALL, IsolatingReconciler

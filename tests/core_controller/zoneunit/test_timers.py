@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
-from core_controller.zoneunit.timers import NameTimers
+from core_controller.zoneunit.indexes.timers import NameTimers
 
 
 def at(second: int) -> datetime:

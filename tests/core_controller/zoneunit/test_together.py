@@ -4,10 +4,10 @@ from datetime import timedelta
 
 import pytest
 
-from core_controller.zoneunit.comparisons import Comparison
+from core_controller.zoneunit.indexes.follower_findings import Comparison
 from core_controller.zoneunit.snapshot import CopyProgress
 from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
-from libdnsapi.api.dns._following import Following
+from libdnsapi.api.dns._followers import Following
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS

@@ -2,8 +2,8 @@
 
 import pytest
 
+from core_controller.zoneunit.probes.webhook_probe import WebhookProbe
 from core_controller.zoneunit.snapshot import WebhookState
-from core_controller.zoneunit.webhook_probe import WebhookProbe
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.runtime.errors import KubernetesError

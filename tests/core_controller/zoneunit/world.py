@@ -16,17 +16,17 @@ from core_controller.conversions import PatientConversions
 from core_controller.payloads import Payloads
 from core_controller.watches import Mappers
 from core_controller.zoneunit.apply import CoreApplier
-from core_controller.zoneunit.caches import RECORD_SET_INDEXES
 from core_controller.zoneunit.gather import CoreGatherer
-from core_controller.zoneunit.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.indexes.caches import RECORD_SET_INDEXES
 from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.finalizers import FinalizerWrites
 from core_controller.zoneunit.pacing.limits import BACKFILL_PAUSE
+from core_controller.zoneunit.probes.namespace_probe import NamespaceProbe
+from core_controller.zoneunit.probes.webhook_probe import WebhookProbe
 from core_controller.zoneunit.reconciler import CoreReconciler
 from core_controller.zoneunit.snapshot import LedgerLimits
-from core_controller.zoneunit.status_backfill import Renewal
-from core_controller.zoneunit.statuses import ClaimStatuses
-from core_controller.zoneunit.webhook_probe import WebhookProbe
+from core_controller.zoneunit.writers.status_backfill import Renewal
+from core_controller.zoneunit.writers.statuses import ClaimStatuses
 from libdnsapi.api.conditions import Condition, find_condition
 from libdnsapi.api.dns.conversion import ConversionCall
 from libdnsapi.api.dns.provider import PROVIDERS

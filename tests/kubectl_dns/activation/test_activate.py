@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from kubectl_dns.activation import warnings
+from kubectl_dns.active_passive import warnings
 from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.explain.view import read_view
 from kubectl_dns.objects import inventory, ledgers

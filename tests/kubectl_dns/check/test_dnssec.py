@@ -3,7 +3,7 @@
 import dns.resolver
 import pytest
 
-from kubectl_dns.check import findings, pods, public_ds
+from kubectl_dns.check import dnssec, findings, pods
 from kubectl_dns.objects.claims import Document
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.explain.test_explain import resolver_at
@@ -37,7 +37,7 @@ def test_the_public_ds_is_compared_with_the_status(
     cluster = MemoryCluster(monkeypatch, PUBLIC, zone)
     with serving({(LAB, "DS"): public or [], (LAB, "NS"): [f"{SERVER}."]}, "SERVFAIL" * (public is None)) as server:
         monkeypatch.setattr(dns.resolver, "default_resolver", resolver_at(server))
-        (found,) = public_ds.findings(cluster, "dns")
+        (found,) = dnssec.findings(cluster, "dns")
 
     assert found.result == result
     assert said in found.message

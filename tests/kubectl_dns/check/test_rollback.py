@@ -8,7 +8,7 @@ from kubectl_dns.check.rollback.hazards import Hazard
 from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api import names
-from libdnsapi.api._certificates import KEEP_WILDCARDS_ANNOTATION, WILDCARD_COPY_LABEL
+from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, WILDCARD_COPY_LABEL
 from libdnsapi.api.externaldns import names as sources
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns._labels import hashed

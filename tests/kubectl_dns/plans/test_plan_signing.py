@@ -7,7 +7,7 @@ import yaml
 
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import dry_run
-from kubectl_dns.plans.signing import (
+from kubectl_dns.plans.dnssec import (
     DELAYED,
     DELETED,
     DS_GOES,

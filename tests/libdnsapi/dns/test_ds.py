@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.dns._ds import canonical, ds_of, fits
+from libdnsapi.dns._dnssec import canonical, ds_of, fits
 
 # RFC 6605, section 6.1
 KEY = "257 3 13 GojIhhXUN/u4v54ZQqGSnyhWJwaubCvTmeexv7bR6edbkrSqQpF64cYbcB7wNcP+e+MAnLr+Wi9xMWyQLc8NAA=="

@@ -8,7 +8,7 @@ import pytest
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._zone.model.items import Item, LedgerObject
 from libdnsapi.engine._zone.model.ledger import merge
-from libdnsapi.engine._zone.model.restless import is_leaving, matching
+from libdnsapi.engine._zone.model.unsettled import is_leaving, matching
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Guard, Priority, RecordSet, Traits

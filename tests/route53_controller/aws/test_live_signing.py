@@ -4,9 +4,9 @@ import pytest
 
 from e2e.emulators.route53.faults import Fault
 from e2e.live.checks import Outcome, result_of
+from e2e.live.dnssec import signing_check
 from e2e.live.fence import Fence, new_label
-from e2e.live.signing import signing_check
-from libdnsapi.engine.signing import Switch
+from libdnsapi.engine.dnssec import Switch
 from route53_controller.service import Route53Service
 from tests.route53_controller.aws.adapter import Adapter
 from tests.route53_controller.aws.test_signing import KMS, Zone

@@ -8,18 +8,18 @@ from e2e.emulators.route53.faults import Fault
 from e2e.emulators.route53.remote import Remote
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import SHARED_TAG
-from libdnsapi.engine._zone.apply.signing import SigningCalls
+from libdnsapi.engine._zone.apply.dnssec import SigningCalls
 from libdnsapi.engine._zone.model.dnssec import SigningCall
 from libdnsapi.engine.adapter import InvalidPayloadError, RecordKey, RecordSet
+from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence, failure_message
-from libdnsapi.engine.signing import Signing, Switch
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.clock import SystemClock
 from route53_controller.aws.api import Dnssec, DnssecAction, DnssecChange, SigningKey
 from route53_controller.dialect import ROUTE53
+from route53_controller.dnssec import signing_of, step_off, step_on
 from route53_controller.service import Route53Service
-from route53_controller.signing import signing_of, step_off, step_on
 from tests.harness.signed_answers import ask, validated
 from tests.route53_controller.aws.adapter import ACCOUNT, Adapter, create, failure
 

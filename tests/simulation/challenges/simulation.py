@@ -3,11 +3,11 @@
 import re
 
 from libdnsapi._acme.challenge import CHALLENGES, SOLVER
-from libdnsapi.api._certificates import REMOVE_TOKENS_ANNOTATION
+from libdnsapi.api._acme import REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
-from sources_controller.challenges.assembly import add_challenges
+from sources_controller.acme.assembly import add_challenges
 from tests.simulation.actors import contents
 from tests.simulation.challenges.judge import TokenJudge, token
 from tests.simulation.challenges.wildcard import Wildcard

@@ -9,8 +9,8 @@ from hashlib import sha512
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Guard, ProviderZone, RecordKey, RecordSet, Traits, ZonePolicy
+from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.signing import Signing, Switch
 from libdnsapi.testing.memory import MemoryDialect, MemoryProvider
 from tests.simulation.dnssec.caches import KEY_TTL, ds_of
 from tests.simulation.world.clock import VirtualClock

@@ -273,7 +273,7 @@
 # Old caches
 - rule: Only the watch tells core of a deletion
   story: test_core_does_not_act_on_a_deletion_before_its_watch_shows_the_successor
-  function: core.caches:observe_claim
+  function: core.indexes.caches:observe_claim
   old: if known is None or
   new: if True or
   provider: rfc2136
@@ -344,7 +344,7 @@
   new: return False and
   provider: route53-delegation
 - rule: A RecordSet that went in spite of its new finalizer leaves no record
-  function: core.late_finalizers:is_admitted
+  function: core.indexes.late_finalizers:is_admitted
   old: is_added and
   new: False and
   provider: rfc2136
@@ -377,7 +377,7 @@
   provider: cloudflare
 - rule: A removed CRD deletes no record
   story: test_records_outlive_the_crd_of_record_sets
-  function: core.removed_kinds:with_removals
+  function: core.probes.removed_kinds:with_removals
   old: definitions[kind].took(each)
   new: 'False'
   provider: cloudflare
@@ -397,7 +397,7 @@
   provider: sources-pipelines
 - rule: The API server is asked whether a namespace ends
   story: test_a_record_outlives_its_namespace_although_core_hears_late_of_that_and_the_engine_is_down
-  function: core.namespace_checks:confirm_namespaces
+  function: core.probes.namespace_checks:confirm_namespaces
   old: in names
   new: in ()
   provider: sources-pipelines
@@ -502,7 +502,7 @@
   provider: quotas
   story: test_a_flood_adds_no_item_and_costs_no_call
 - rule: A RecordSet enters by itself when its quota has room
-  function: core.quota_counts:QuotaCounts.list_next_names
+  function: core.indexes.quota_counts:QuotaCounts.list_next_names
   old: not self._requests[one.name][one]
   new: "False"
   provider: quotas

@@ -1,65 +1,65 @@
 # DNSSEC
 - rule: A DS is offered only after the zone's largest TTL
-  function: engine.plan.signing.states:_signed
+  function: engine.plan.dnssec.states:_signed
   old: facts.now < until
   new: 'False'
   provider: dnssec
 - rule: Settling counts a TTL that was lowered
-  function: engine.plan.signing.calls:_with_largest_ttl
+  function: engine.plan.dnssec.calls:_with_largest_ttl
   old: snapshot.now, earlier
   new: snapshot.now, 0
   provider: dnssec
   story: test_a_ttl_that_was_just_lowered_does_not_shorten_settling
 - rule: Settling allows for a change that nobody confirmed
-  function: engine.plan.signing.states:_signed
+  function: engine.plan.dnssec.states:_signed
   old: facts.now + facts.propagation
   new: facts.now
   provider: dnssec
   story: test_a_crash_does_not_shorten_the_time_until_all_name_servers_sign
 - rule: Settling outlasts a late stop
-  function: engine.plan.signing.states:_after_leaving
+  function: engine.plan.dnssec.states:_after_leaving
   old: report.stopping and facts.seen.keys
   new: 'False'
   provider: dnssec
   story: test_a_stop_that_arrives_late_meets_no_new_ds
 - rule: Settling ends with a read
-  function: engine.plan.signing.calls:_read
+  function: engine.plan.dnssec.calls:_read
   old: until is not None and until <= snapshot.now
   new: 'False'
   provider: dnssec
   story: test_no_ds_is_offered_for_signing_that_stopped_while_it_settled
 - rule: Only a zone that was Ready skips Settling after Leaving
-  function: engine.plan.signing.states:_after_leaving
+  function: engine.plan.dnssec.states:_after_leaving
   old: report.was_ready and not report.stopping
   new: 'True'
   provider: dnssec
   story: test_leaving_is_no_shortcut_through_settling
 - rule: A DS is offered only for a published key
-  function: engine.plan.signing.states:_signed
+  function: engine.plan.dnssec.states:_signed
   old: if facts.fits(one))
   new: if one)
   provider: dnssec
   story: test_a_cds_of_an_unpublished_key_is_not_followed
 - rule: A DS stays when a stranger stops signing
-  function: engine.plan.signing.states:_unsigned
+  function: engine.plan.dnssec.states:_unsigned
   old: report.ds and may_have_ds
   new: 'False'
   provider: dnssec
   story: test_a_watched_zone_that_stops_signing_keeps_its_ds_and_warns
 - rule: A Zone without a state never stops signing
-  function: engine.plan.signing.calls:with_signing
+  function: engine.plan.dnssec.calls:with_signing
   old: None if spec is None or
   new: False if spec is None or
   provider: dnssec
   story: test_a_rollback_that_removes_the_field_keeps_signing_and_the_ds
 - rule: Leaving waits while the parent has a DS
-  function: engine.plan.signing.states:_leaving
+  function: engine.plan.dnssec.states:_leaving
   old: 'if facts.published:'
   new: 'if False:'
   provider: dnssec
   story: test_leaving_waits_for_a_paused_parent
 - rule: Leaving waits for the TTL of the DS
-  function: engine.plan.signing.states:_cached_ds
+  function: engine.plan.dnssec.states:_cached_ds
   old: if now < until
   new: if False
   provider: dnssec
@@ -71,73 +71,73 @@
   provider: dnssec
   story: test_a_ds_ttl_that_was_just_lowered_does_not_shorten_leaving
 - rule: Leaving ends with a read of the parent
-  function: engine.plan.signing.states:_is_outdated
+  function: engine.plan.dnssec.states:_is_outdated
   old: asked_at < max(until, facts.now - FRESH)
   new: 'False'
   provider: dnssec
   story: test_a_ds_that_a_stranger_puts_back_keeps_the_zone_signed
 - rule: Leaving begins again after a restore
-  function: engine.plan.signing.calls:_stored
+  function: engine.plan.dnssec.calls:_stored
   old: 'until=None, '
   new: ''
   provider: dnssec
   story: test_leaving_begins_again_after_a_restore_of_etcd
 - rule: Leaving also holds for a zone that hides its keys
-  function: engine.plan.signing.states:_follow_wish
+  function: engine.plan.dnssec.states:_follow_wish
   old: facts.may_sign
   new: seen.keys
   provider: dnssec
   story: test_a_zone_that_is_half_turned_off_and_shows_no_key_still_waits
 - rule: An old confirmation does not remove a registry's DS
-  function: engine.plan.signing.states:_cached_ds
+  function: engine.plan.dnssec.states:_cached_ds
   old: facts.ds_removed == token
   new: facts.ds_removed
   provider: dnssec
   story: test_below_a_registry_signing_stops_two_days_after_the_confirmation
 - rule: A registry's DS counts as cached for two days
-  function: engine.plan.signing.states:_cached_ds
+  function: engine.plan.dnssec.states:_cached_ds
   old: + REGISTRY_TTL
   new: + REGISTRY_TTL / 2
   provider: dnssec
   story: test_below_a_registry_signing_stops_two_days_after_the_confirmation
 - rule: A deleted Zone goes through Leaving
-  function: engine.plan.signing.calls:must_unsign
+  function: engine.plan.dnssec.calls:must_unsign
   old: spec is None or
   new: True or
   provider: dnssec
   story: test_a_deleted_zone_stays_signed_until_no_resolver_has_its_ds
 - rule: A delegation does not move away from its DS
-  function: engine.plan.names.chains:_ns_wait
+  function: engine.plan.names.dnssec_guard:_ns_wait
   old: report.ds and not fits(domain, report.ds, keys)
   new: 'False'
   provider: dnssec
   story: test_a_delegation_does_not_move_away_from_its_ds
 - rule: A delegation waits for a cached DS
-  function: engine.plan.names.chains:_ns_wait
+  function: engine.plan.names.dnssec_guard:_ns_wait
   old: report.former or ()
   new: ()
   provider: dnssec
   story: test_a_child_that_is_created_anew_does_not_meet_the_old_ds
 - rule: A DS must fit a key of the child
-  function: engine.plan.names.chains:_ds_wait
+  function: engine.plan.names.dnssec_guard:_ds_wait
   old: not fits(domain, values, child.keys)
   new: 'False'
   provider: dnssec
   story: test_a_pasted_ds_that_fits_no_key_waits
 - rule: A pasted DS waits for Settling
-  function: engine.plan.names.chains:_too_early
+  function: engine.plan.names.dnssec_guard:_too_early
   old: not has_settled
   new: 'False'
   provider: dnssec
   story: test_a_pasted_ds_waits_while_the_child_settles
 - rule: A DS waits for a child that cannot be read
-  function: engine.plan.names.chains:_too_early
+  function: engine.plan.names.dnssec_guard:_too_early
   old: child.state == SigningState.UNKNOWN
   new: 'False'
   provider: dnssec
   story: test_keys_that_cannot_be_read_again_get_no_ds
 - rule: A DS waits for the child's answer
-  function: engine.plan.names.chains:_Delegation._judged
+  function: engine.plan.names.dnssec_guard:_Delegation._judged
   old: asked_at in (signing.answers or ())
   new: 'True'
   provider: dnssec
@@ -149,7 +149,7 @@
   provider: dnssec
   story: test_the_keys_are_read_again_after_a_ds_has_waited
 - rule: A DS waits for the answers of the former name servers
-  function: engine.plan.names.chains:_too_early
+  function: engine.plan.names.dnssec_guard:_too_early
   old: not is_still_cached
   new: 'False'
   provider: dnssec
@@ -161,13 +161,13 @@
   provider: dnssec
   story: test_a_delegation_moves_between_signed_zones
 - rule: A DS waits for the delegation to its Zone
-  function: engine.plan.names.chains:_delegated_elsewhere
+  function: engine.plan.names.dnssec_guard:_delegated_elsewhere
   old: if is_early
   new: if False
   provider: dnssec
   story: test_a_ds_waits_while_the_delegation_leads_to_servers_of_no_zone
 - rule: A rollover waits for a DS with a higher TTL
-  function: engine.plan.names.chains:_after_longer_ds
+  function: engine.plan.names.dnssec_guard:_after_longer_ds
   old: one.ds != canonical(new.values)
   new: 'False'
   provider: dnssec
@@ -191,7 +191,7 @@
   provider: dnssec
   story: test_a_pasted_ds_that_begins_to_follow_a_failing_child_stays
 - rule: Leaving also waits for the TTL of the keys
-  function: engine.plan.signing.states:next_step
+  function: engine.plan.dnssec.states:next_step
   old: max(key_ttl, stored.key_ttl or 0) or None
   new: None
   provider: dnssec
@@ -203,25 +203,25 @@
   provider: dnssec
   story: test_a_delegation_moves_between_signed_zones
 - rule: A rollback releases no DS
-  function: engine.plan.signing.calls:_stored
+  function: engine.plan.dnssec.calls:_stored
   old: had_spec=had_spec or None
   new: had_spec=None
   provider: dnssec
   story: test_a_rollback_of_the_field_releases_no_ds_that_waits
 - rule: Settling assumes a high TTL before the first read
-  function: engine.plan.signing.calls:_stored
+  function: engine.plan.dnssec.calls:_stored
   old: _dnssec.UNSEEN_TTL
   new: '0'
   provider: dnssec
   story: test_settling_counts_a_ttl_that_was_lowered_before_the_zone_was_watched
 - rule: Settling counts each TTL that was sent
-  function: engine.plan.signing.calls:_with_largest_ttl
+  function: engine.plan.dnssec.calls:_with_largest_ttl
   old: if plan.waiting else
   new: if False else
   provider: dnssec
   story: test_settling_counts_a_ttl_that_was_published_between_two_comparisons
 - rule: Settling begins again after signing was interrupted
-  function: engine.plan.signing.states:next_step
+  function: engine.plan.dnssec.states:next_step
   old: stored.keys == ()
   new: 'False'
   provider: dnssec
@@ -251,13 +251,13 @@
   provider: dnssec
   story: test_signing_outlives_a_ds_that_had_a_higher_ttl_after_the_backup
 - rule: A rollover keeps the TTL of the DS
-  function: engine.plan.names.chains:_keep_ttl_in_rollover
+  function: engine.plan.names.dnssec_guard:_keep_ttl_in_rollover
   old: ttl=report.ttl
   new: ttl=new.ttl
   provider: dnssec
   story: test_a_rollover_keeps_the_ttl_that_the_same_edit_lowers
 - rule: A lower TTL waits for the old values of the DS
-  function: engine.plan.names.chains:_ds_wait
+  function: engine.plan.names.dnssec_guard:_ds_wait
   old: effective_ttl(new) < (report.ttl or 0)
   new: 'False'
   provider: dnssec
@@ -281,31 +281,31 @@
   provider: dnssec
   seed: 7
 - rule: Leaving waits while the provider sees the DS
-  function: engine.plan.signing.states:_cached_ds
+  function: engine.plan.dnssec.states:_cached_ds
   old: facts.seen.parent_has_ds
   new: 'False'
   provider: dnssec
   story: test_the_wait_begins_when_the_provider_no_longer_sees_the_ds
 - rule: Leaving begins again after a refused stop
-  function: engine.plan.signing.states:_restart_after_refusal
+  function: engine.plan.dnssec.states:_restart_after_refusal
   old: refused_at is None
   new: 'True'
   provider: dnssec
   story: test_a_refused_stop_needs_a_new_confirmation
 - rule: A retired key stays in the DS until resolvers have the new one
-  function: engine.plan.signing.retirement:retire_keys
+  function: engine.plan.dnssec.retirement:retire_keys
   old: facts.now < until
   new: 'False'
   provider: dnssec
   story: test_a_retired_key_leaves_the_ds_before_it_is_removed
 - rule: A retired key outlives its cached DS
-  function: engine.plan.signing.retirement:_await_parent
+  function: engine.plan.dnssec.retirement:_await_parent
   old: facts.now < until
   new: 'False'
   provider: dnssec
   story: test_a_retired_key_leaves_the_ds_before_it_is_removed
 - rule: A denied read does not show that a zone is unsigned
-  function: engine.plan.signing.calls:must_unsign
+  function: engine.plan.dnssec.calls:must_unsign
   old: not is_guarded
   new: 'False'
   provider: dnssec

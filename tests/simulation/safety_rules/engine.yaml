@@ -338,7 +338,7 @@
 # Delegations
 - rule: A DS waits for its NS
   seed: 3
-  function: engine.plan.names.delegations:wait_for_delegation
+  function: engine.plan.names.dnssec_delegations:wait_for_delegation
   old: if not signers or
   new: if True or
   provider: rfc2136
@@ -829,19 +829,19 @@
   provider: challenges
   story: test_a_strangers_token_in_place_of_ours_is_no_drift
 - rule: The copies of a wildcard at one host come and go in one batch
-  function: engine.plan.sending.wildcard_copies:collected_copies
+  function: engine.plan.sending.acme_copies:collected_copies
   old: end > snapshot.now
   new: 'False'
   provider: challenges-wildcard
   story: test_copies_go_together_although_their_controller_dies_between_two_writes
 - rule: No copy of a wildcard is published beside another record
-  function: engine.plan.sending.wildcard_copies:without_unwanted_copies
+  function: engine.plan.sending.acme_copies:without_unwanted_copies
   old: not group.before
   new: 'False'
   provider: challenges-wildcard
   story: test_no_copy_is_published_beside_a_strangers_record
 - rule: Only the left-over tokens that the Zone's owner has named are removed
-  function: engine.plan.names.left_over_tokens:decide_other_tokens
+  function: engine.plan.names.acme_left_over_tokens:decide_other_tokens
   old: code in context.adoption.removable_tokens
   new: context.adoption.removable_tokens
   provider: challenges

@@ -6,13 +6,13 @@
   provider: followers
   story: test_while_the_leaders_provider_is_down_edits_are_copied_and_new_names_wait
 - rule: A follower gets no proxied origin
-  function: contract._copies:ZonePair.copy_of
+  function: contract._follower_copies:ZonePair.copy_of
   old: if options.get("proxied")
   new: if False
   provider: followers
   story: test_the_origin_of_a_proxied_record_is_not_copied_and_the_old_copy_answers
 - rule: A follower of another domain gets no delegation
-  function: contract._copies:ZonePair.needs
+  function: contract._follower_copies:ZonePair.needs
   old: self.has_one_domain or
   new: True or
   provider: followers
@@ -78,43 +78,43 @@
   provider: followers
   story: test_another_namespace_cannot_override_a_copy
 - rule: A follower is listed only when it is equal
-  function: core.plan.acceptance.together:_may_join
+  function: core.plan.acceptance.follower_serving:_may_join
   old: 'snapshot.is_equal and '
   new: ''
   provider: followers
   story: test_a_follower_is_listed_only_once_it_has_the_records
 - rule: A follower that falls behind stays listed
-  function: core.plan.acceptance.together:with_servers
+  function: core.plan.acceptance.follower_serving:with_servers
   old: twins.has_joined(own) or
   new: (twins.has_joined(own) and snapshot.is_equal) or
   provider: followers
   story: test_falling_behind_removes_no_server
 - rule: A follower that leaves removes only added servers
-  function: engine.plan.zone.apex:work_on_apex
+  function: engine.plan.zone.follower_apex:work_on_apex
   old: (ours - wanted) & listed
   new: listed - own - wanted
   provider: followers
   story: test_standby_removes_only_the_servers_that_were_added
 - rule: A follower is listed only without records of its own
-  function: core.plan.acceptance.together:_may_join
+  function: core.plan.acceptance.follower_serving:_may_join
   old: not any(find_differences(snapshot, own.zone))
   new: 'True'
   provider: followers
   story: test_a_follower_with_records_of_its_own_does_not_begin_to_serve
 - rule: A follower does not list a leader that is seen to sign
-  function: core.plan.acceptance.together:obstacles
+  function: core.plan.acceptance.follower_serving:obstacles
   old: 'elif one.is_signed:'
   new: 'elif False:'
   provider: followers
   story: test_a_follower_does_not_begin_to_serve_with_a_leader_that_signs_by_itself
 - rule: A follower has not left while an apex lists it
-  function: core.plan.acceptance.together:removals
+  function: core.plan.acceptance.follower_serving:removals
   old: other is not own and
   new: False and
   provider: followers
   story: test_a_follower_has_not_left_while_an_apex_lists_it
 - rule: A follower has left only after the TTL
-  function: core.plan.acceptance.together:_has_left
+  function: core.plan.acceptance.follower_serving:_has_left
   old: ' and until <= snapshot.now'
   new: ''
   provider: followers
@@ -126,7 +126,7 @@
   provider: followers
   story: test_a_follower_answers_if_an_override_is_taken_back_while_the_leaders_edit_is_paused
 - rule: A follower replaces a copied group only as a whole
-  function: core.plan.ownership.overrides:_missing_member
+  function: core.plan.ownership.follower_overrides:_missing_member
   old: if item.set_identifier is None
   new: if True
   provider: followers-groups
@@ -138,13 +138,13 @@
   provider: followers
   story: test_a_deletion_waits_for_the_leaders_delay_and_skips_the_followers
 - rule: A follower's override removes no record of another type
-  function: core.plan.ownership.overrides:removal_verdict
+  function: core.plan.ownership.follower_overrides:removal_verdict
   old: if lost else
   new: if False else
   provider: followers-aliases
   story: test_a_cname_override_removes_no_text_and_enters_when_that_is_gone
 - rule: A follower copies an alias only on request
-  function: contract._copies:ZonePair.copies_aliases.fget
+  function: contract._follower_copies:ZonePair.copies_aliases.fget
   old: aliases == "CNAME"
   new: aliases != "Skip"
   provider: followers-aliases
@@ -156,7 +156,7 @@
   provider: followers-aliases
   story: test_the_cname_of_an_alias_stays_when_a_text_appears
 - rule: A follower repeats its own wildcard before it gets a token
-  function: sources.challenges.wildcards.reconciler:WildcardReconciler._in_all_zones
+  function: sources.acme.wildcards.reconciler:WildcardReconciler._in_all_zones
   old: if gets_tokens_of(one, zone)
   new: if False
   provider: followers

@@ -4,7 +4,7 @@
   new: False and not await confirm_role(
   provider: activations
 - rule: "Roles: a changed record stops the write"
-  function: engine.apply.active_record:confirm_role
+  function: engine.apply.active_passive:confirm_role
   old: found != known.found
   new: "False"
   provider: route53
@@ -16,30 +16,30 @@
   provider: route53
   story: test_the_tags_are_written_only_right_after_a_read_of_the_record
 - rule: "Roles: the record is read once a minute"
-  function: engine.memory.active_record:ActiveRecordMemory.note_read
+  function: engine.memory.active_passive:ActiveRecordMemory.note_read
   old: else READ_INTERVAL
   new: else 10 * READ_INTERVAL
   provider: route53
   story: test_an_earlier_list_takes_nothing_over_in_a_later_turn
 - rule: "Roles: a passive item loses its mark"
-  function: engine.plan.names.passive:_as_newcomer
+  function: engine.plan.names.active_passive:_as_newcomer
   old: ItemFacts()
   new: ItemFacts(mark=item.facts.mark)
   provider: activations
 - rule: "Roles: an activation's token works once"
-  function: engine.model.roles:StoredRole.activation_token.fget
+  function: engine.model.active_passive:StoredRole.activation_token.fget
   old: ", self.turn, self.changes, self.since.isoformat()"
   new: ""
   provider: route53
   story: test_an_earlier_list_takes_nothing_over_in_a_later_turn
 - rule: "Roles: a record that comes back revives no token"
-  function: engine.model.roles:StoredRole.activation_token.fget
+  function: engine.model.active_passive:StoredRole.activation_token.fget
   old: self.changes
   new: self.active
   provider: route53
   story: test_a_confirmation_stays_void_when_a_deleted_record_comes_back
 - rule: "Roles: a takeover's token works in one turn"
-  function: engine.model.roles:StoredRole.takeover_turn.fget
+  function: engine.model.active_passive:StoredRole.takeover_turn.fget
   old: self.turn + (self.effective is not Role.ACTIVE)
   new: "0"
   provider: route53

@@ -16,7 +16,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.dns._child_zones import child_mismatch, is_failing, name_servers
-from libdnsapi.dns._ds import fits
+from libdnsapi.dns._dnssec import fits
 
 
 def child_values(facts: ClaimFacts) -> tuple[str, ...]:

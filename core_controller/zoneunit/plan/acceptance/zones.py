@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from core_controller.zoneunit.plan.acceptance.together import allowed_signing, with_servers
+from core_controller.zoneunit.plan.acceptance.follower_serving import allowed_signing, with_servers
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns.references import FullRef, LocalRef

@@ -7,7 +7,7 @@ zero at first, and `REVERT_TIME` when it starts again.
 
 from collections.abc import Sequence
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.deletion.choices import apply_choice
 from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.plan.deletion.due import after_outage, is_due, is_paused

@@ -6,7 +6,7 @@ If none applies, core requests the deletion. From then on, the provider's contro
 from collections.abc import Callable
 from typing import NamedTuple
 
-from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.plan.acceptance.child_zones import child_ends
 from core_controller.zoneunit.plan.acceptance.deletion_policy import (
     Outcome,
@@ -49,7 +49,7 @@ from core_controller.zoneunit.plan.ownership.successors import (
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, PolicyMark, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict, find_condition

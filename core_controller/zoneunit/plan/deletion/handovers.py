@@ -6,7 +6,7 @@ only when they are there. The provider then replaces the record in one change.
 
 from collections.abc import Collection, Container
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict
 from core_controller.zoneunit.plan.acceptance.record_sets import rules_verdict
 from core_controller.zoneunit.plan.deletion.choices import is_held

@@ -1,6 +1,6 @@
 """Releases a deleted RecordSet that has no item, and tells its team if the record stays."""
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import (
     RETAIN,
     Outcome,

@@ -4,7 +4,7 @@ An unmanaged record could be adopted only with a permission for all namespaces. 
 reserved for its own namespace. While a successor asks for it, it is a delayed item again, and is replaced like one.
 """
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.plan.deletion.revocations import answer_due_in
 from core_controller.zoneunit.plan.ownership.items import newest_places

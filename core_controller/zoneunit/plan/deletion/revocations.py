@@ -10,7 +10,7 @@ Older provider controllers stop as well. They only never say that it was too lat
 
 from datetime import datetime, timedelta
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.actions import Action, UnitPlan
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts

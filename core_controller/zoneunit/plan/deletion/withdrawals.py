@@ -11,7 +11,7 @@ A DS with `rdata.fromZone` is withdrawn in the same way, and also when it would 
 from collections.abc import Iterable
 from dataclasses import replace
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import (
     child_ends,
     child_values,
@@ -39,7 +39,7 @@ from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION, RECORDSET_FINALIZ
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.dns._child_zones import name_servers
-from libdnsapi.dns._ds import fits
+from libdnsapi.dns._dnssec import fits
 from libdnsapi.ledger._restores import is_in_review
 
 

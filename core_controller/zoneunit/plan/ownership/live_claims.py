@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict, as_permitted, lacks_permission
 from core_controller.zoneunit.plan.acceptance.child_zones import values_in
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, rules_verdict, zone_refuses

@@ -4,7 +4,7 @@ The claim's copy there enters the ledger before the old item leaves it. So the n
 No deletion is requested: the copy adopts the record, and without a copy it is simply retained.
 """
 
-from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
 from core_controller.zoneunit.plan.acceptance.record_sets import zone_admits
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner

@@ -2,11 +2,12 @@
 
 from dataclasses import replace
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict, as_permitted
 from core_controller.zoneunit.plan.acceptance.child_zones import child_verdict, needs_no_ds, own_report
 from core_controller.zoneunit.plan.acceptance.deletion_policy import gets_delay
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, rules_verdict
+from core_controller.zoneunit.plan.ownership.acme_copies import copy_verdict
 from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
 from core_controller.zoneunit.plan.ownership.decisions import (
@@ -19,14 +20,13 @@ from core_controller.zoneunit.plan.ownership.decisions import (
     with_finalizer,
     without_finalizer,
 )
+from core_controller.zoneunit.plan.ownership.follower_overrides import displace_copies, removal_verdict
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.ownership.moves import owners_for, with_permission
 from core_controller.zoneunit.plan.ownership.name_state import NameState
-from core_controller.zoneunit.plan.ownership.overrides import displace_copies, removal_verdict
 from core_controller.zoneunit.plan.ownership.quota_previews import build_preview, choose_waiting_verdict
 from core_controller.zoneunit.plan.ownership.quotas import take_room, with_totals
 from core_controller.zoneunit.plan.ownership.returns import returns_to, take_back, waits_in
-from core_controller.zoneunit.plan.ownership.wildcard_copies import copy_verdict
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api import _transitions as transitions

@@ -9,7 +9,7 @@ Only a name at which the provider has an unmanaged record gets a preview. So a f
 
 from typing import NamedTuple
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.ownership.conflicts import name_conflict
 from core_controller.zoneunit.plan.ownership.decisions import is_generated
 from core_controller.zoneunit.plan.ownership.items import has_same_content, newest_place

@@ -6,14 +6,14 @@ becomes an ordinary record is new. `quota_previews.py` has the exception for rec
 
 from dataclasses import replace
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
+from core_controller.zoneunit.facts.quota_room import MAX_EXCESS, Request
 from core_controller.zoneunit.plan.acceptance.deletion_policy import gets_delay
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import newest_place, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.quota_previews import is_quota_verdict, takes_over_record
 from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors
-from core_controller.zoneunit.quota_room import MAX_EXCESS, Request
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._lifecycle import Delay

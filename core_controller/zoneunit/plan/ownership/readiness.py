@@ -6,7 +6,7 @@ or enters with the same write. `replacedBy` makes that controller wait for one i
 
 from collections.abc import Iterable, Sequence
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import is_served, live_place
 from core_controller.zoneunit.plan.ownership.name_state import NameState

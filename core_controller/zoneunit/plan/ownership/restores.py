@@ -12,7 +12,7 @@ if its ledger is deleted. Until step 4, it owns only the content that it last wr
 
 from collections.abc import Iterator
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.zones import keeps
 from core_controller.zoneunit.plan.actions import Action, DeleteLedger, SetFinalizers
 from core_controller.zoneunit.snapshot import UnitSnapshot

@@ -6,7 +6,7 @@ core adds a copy to the same ledger object, the provider gives the mark to the c
 
 from hashlib import sha256
 
-from core_controller.zoneunit.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, accepted_claim
 from core_controller.zoneunit.plan.ownership.items import newest_place, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState

@@ -7,10 +7,12 @@ can be published together, and have two rules of their own.
 
 from collections.abc import Iterable, Sequence
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts, record_verdict, zone_admits
+from core_controller.zoneunit.plan.ownership.acme_copies import may_replace
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, age, name_conflict
+from core_controller.zoneunit.plan.ownership.follower_overrides import removal_verdict
 from core_controller.zoneunit.plan.ownership.items import (
     desired_item,
     has_item,
@@ -19,8 +21,6 @@ from core_controller.zoneunit.plan.ownership.items import (
     newest_places,
 )
 from core_controller.zoneunit.plan.ownership.name_state import NameState
-from core_controller.zoneunit.plan.ownership.overrides import removal_verdict
-from core_controller.zoneunit.plan.ownership.wildcard_copies import may_replace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._providers import is_standby

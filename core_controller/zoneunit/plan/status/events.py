@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.snapshot import ClaimFacts, PublishedClaim, UnitSnapshot
-from libdnsapi.api._certificates import is_wildcard_copy
+from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._comparisons import COMPARED_REASONS
 from libdnsapi.api.conditions import Condition, ConditionType, changed_conditions, find_condition
 from libdnsapi.api.dns._adoption import needs_permission

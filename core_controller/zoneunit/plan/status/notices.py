@@ -13,12 +13,12 @@ from core_controller.zoneunit.plan.deletion.outages import outage_advice
 from core_controller.zoneunit.plan.ownership.addresses import shared_name_advice
 from core_controller.zoneunit.plan.ownership.orphans import orphan_advice
 from core_controller.zoneunit.plan.ownership.restores import restore_advice
-from core_controller.zoneunit.plan.status.following import following, not_copied_advice, unsigned_advice
+from core_controller.zoneunit.plan.status.dnssec import signing_advice, wrong_ds
+from core_controller.zoneunit.plan.status.followers import following, not_copied_advice, unsigned_advice
 from core_controller.zoneunit.plan.status.names_in_use import names_in_use_advice
 from core_controller.zoneunit.plan.status.projection import zone_result
 from core_controller.zoneunit.plan.status.protection_advice import kept_advice, takeover_advice
 from core_controller.zoneunit.plan.status.same_values import SharedRecord, shared_record_advice
-from core_controller.zoneunit.plan.status.signing import signing_advice, wrong_ds
 from core_controller.zoneunit.plan.status.undelegated import delegation_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._held_deletions import advise_choice, deleted_before

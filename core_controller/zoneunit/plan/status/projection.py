@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from enum import Enum
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import as_permitted
 from core_controller.zoneunit.plan.acceptance.child_zones import is_ds, values_in
 from core_controller.zoneunit.plan.acceptance.zones import keeps, zone_target

@@ -6,11 +6,11 @@ Two namespaces often serve one host at one address. The second team cannot read 
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from core_controller.zoneunit.placed_items import PlacedItem
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.deletion.due import is_paused
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import desired_item, is_served, newest_places
-from core_controller.zoneunit.plan.status.following import not_copied_advice
+from core_controller.zoneunit.plan.status.followers import not_copied_advice
 from core_controller.zoneunit.plan.status.projection import UNDER_WAY
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from core_controller.zoneunit.plan.acceptance.together import allowed_signing
+from core_controller.zoneunit.plan.acceptance.follower_serving import allowed_signing
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.dns._child_report import ChildReport

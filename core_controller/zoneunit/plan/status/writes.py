@@ -4,8 +4,9 @@ from core_controller.zoneunit.plan.acceptance.child_zones import is_ds
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, Decided
 from core_controller.zoneunit.plan.ownership.quotas import waits_as_preview
+from core_controller.zoneunit.plan.status.dnssec import signing_events
 from core_controller.zoneunit.plan.status.events import arrival_events, news, record_set_events, zone_events
-from core_controller.zoneunit.plan.status.following import following_events
+from core_controller.zoneunit.plan.status.followers import following_events
 from core_controller.zoneunit.plan.status.last_edit import find_last_edit
 from core_controller.zoneunit.plan.status.notices import warning_events, with_notices, zone_with_notices
 from core_controller.zoneunit.plan.status.projection import (
@@ -20,7 +21,6 @@ from core_controller.zoneunit.plan.status.projection import (
     zone_status,
 )
 from core_controller.zoneunit.plan.status.same_values import find_shared_record, reword_conflict
-from core_controller.zoneunit.plan.status.signing import signing_events
 from core_controller.zoneunit.plan.unit import waiting_verdict
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api._waits import WaitCause

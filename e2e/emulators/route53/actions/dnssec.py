@@ -7,12 +7,12 @@ hashicorp/terraform-provider-aws. The messages are ours, unless a comment says o
 import re
 from typing import Final
 
+from e2e.emulators.dnssec_signer import ALGORITHM, KEY_SIGNING, ZONE_SIGNING, Key, Signer
 from e2e.emulators.route53.actions.rendering import change_info
 from e2e.emulators.route53.call import Call, Operation, Reply
 from e2e.emulators.route53.errors import AwsError
 from e2e.emulators.route53.xml import Reader, document, element, optional, wrap
 from e2e.emulators.route53.zone import HostedZone, SigningKey
-from e2e.emulators.signer import ALGORITHM, KEY_SIGNING, ZONE_SIGNING, Key, Signer
 
 MAX_KEYS: Final = 2
 

@@ -29,7 +29,7 @@ from libdnsapi._sources.objects.endpoints import (
     unpublished,
 )
 from libdnsapi._sources.objects.readings import COMPATIBLE, WITH_OPT_IN, Reading
-from libdnsapi._sources.objects.routing_wish import PROPERTY, SETTINGS, RoutingWish
+from libdnsapi._sources.objects.routing_options import PROPERTY, SETTINGS, RoutingWish
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import partial
 
 from libdnsapi.engine._history.recorder import HistoryRecorder
-from libdnsapi.engine._zone.apply.active_record import change_active_record, confirm_role
+from libdnsapi.engine._zone.apply.active_passive import change_active_record, confirm_role
 from libdnsapi.engine._zone.apply.inuse import UseKeeper
 from libdnsapi.engine._zone.apply.live_checks import LiveChecks
 from libdnsapi.engine._zone.apply.notices import ClaimEvents, ProgressLimit, outside_bulks

@@ -9,7 +9,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
-from libdnsapi.engine._zone.plan.sending.isolation import Offence
+from libdnsapi.engine._zone.plan.sending.refused_batches import Offence
 from libdnsapi.engine.errors import Cause
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import doubled

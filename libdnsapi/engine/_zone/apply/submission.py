@@ -11,22 +11,22 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._zone.apply.active_record import confirm_role
+from libdnsapi.engine._zone.apply.active_passive import confirm_role
 from libdnsapi.engine._zone.apply.rejections import after_put_backs, note_offence
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import Notice, SubmitChanges
+from libdnsapi.engine._zone.model.capacity import count_growth, needs_room
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
-from libdnsapi.engine._zone.model.room import count_growth, needs_room
 from libdnsapi.engine._zone.model.state import Answer, PendingChange, Stage, UnitState
 from libdnsapi.engine._zone.plan.evidence.fingerprints import with_ids
 from libdnsapi.engine._zone.plan.evidence.markers import marker_at
 from libdnsapi.engine._zone.plan.evidence.stored_changes import without_replaced
-from libdnsapi.engine._zone.plan.names.delegations import without_orphans
+from libdnsapi.engine._zone.plan.names.dnssec_delegations import without_orphans
 from libdnsapi.engine._zone.plan.sending.choice import intent
 from libdnsapi.engine._zone.plan.sending.deletions import counted, unconfirmed
-from libdnsapi.engine._zone.plan.sending.isolation import (
+from libdnsapi.engine._zone.plan.sending.refused_batches import (
     Isolation,
     all_wait,
     denied,

@@ -19,13 +19,13 @@ from libdnsapi.engine._scope import Unserved, serves_all
 from libdnsapi.engine._zone.gather.relatives import Relatives
 from libdnsapi.engine._zone.gather.stores import BY_DOMAIN, BY_PROVIDER_ZONE, BY_UNIT, Stores
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.active_passive_items import apply_role
 from libdnsapi.engine._zone.model.item_versions import item_versions, unchanged_items
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine._zone.model.ledger import NOTHING_SEEN, LedgerReader, item_facts, merge, read_object, unit_state
-from libdnsapi.engine._zone.model.passive_items import apply_role
-from libdnsapi.engine._zone.model.restless import is_leaving, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine._zone.model.unsettled import is_leaving, matching
 from libdnsapi.engine._zone.plan.zone.acceptance import account_digest, adopted_zone_id
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.parameters import Parameters, ParametersProblem, ParametersSource

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from libdnsapi.api._roles import Role
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey

@@ -7,11 +7,11 @@ from datetime import datetime, timedelta
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.memory.retries import AT_ONCE
 from libdnsapi.engine._zone.model.attempts import Attempt, Rejection, Repeat
+from libdnsapi.engine._zone.model.capacity import Room
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item, LedgerObject
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.record_sets import same_set
-from libdnsapi.engine._zone.model.room import Room
 from libdnsapi.engine._zone.plan.sending.halving import FREE_FAILURES, batch_limit, failed_alone, failed_together
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.errors import ServiceError

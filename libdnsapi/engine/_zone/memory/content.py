@@ -4,9 +4,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from libdnsapi.engine._zone.memory.active_record import ActiveRecordMemory
-from libdnsapi.engine._zone.memory.apex import ApexMemory
+from libdnsapi.engine._zone.memory.active_passive import ActiveRecordMemory
 from libdnsapi.engine._zone.memory.dirty_names import Attention
+from libdnsapi.engine._zone.memory.follower_apex import ApexMemory
 from libdnsapi.engine._zone.memory.listing import RecordListing
 from libdnsapi.engine._zone.memory.losses import Losses
 from libdnsapi.engine._zone.memory.networks import NetworkMemory

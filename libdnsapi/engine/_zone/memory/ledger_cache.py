@@ -5,10 +5,10 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._zone.memory.copy_requests import CopyRequests
+from libdnsapi.engine._zone.memory.acme_copy_requests import CopyRequests
 from libdnsapi.engine._zone.memory.member_edits import MemberEdits
+from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.items import LedgerObject
-from libdnsapi.engine._zone.model.roles import StoredRole
 from libdnsapi.engine._zone.model.state import UnitState
 
 

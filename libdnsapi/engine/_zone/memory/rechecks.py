@@ -8,9 +8,9 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.restless import matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine._zone.plan.sending.passive_tokens import list_names_above_tokens
+from libdnsapi.engine._zone.model.unsettled import matching
+from libdnsapi.engine._zone.plan.sending.active_passive_acme_tokens import list_names_above_tokens
 
 RECHECK_INTERVAL, RECHECK_PAUSE = timedelta(minutes=1), timedelta(seconds=5)
 _CONFLICTS = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH, Reason.EXTERNAL_RESOURCE_NOT_MARKED}

@@ -18,10 +18,10 @@ from libdnsapi.engine._zone.memory.lookup import ZoneLookup
 from libdnsapi.engine._zone.memory.polling import Polling
 from libdnsapi.engine._zone.memory.two_lists import TwoLists
 from libdnsapi.engine._zone.model.actions import Plan
+from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import LedgerObject
 from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
-from libdnsapi.engine._zone.model.roles import StoredRole
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.plan.sending.choice import DRIFTED

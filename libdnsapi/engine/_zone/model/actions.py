@@ -9,7 +9,7 @@ from libdnsapi.api.dns._active_passive import ActivePassiveStatus
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import SigningReport
-from libdnsapi.api.dns._following import ApexServers, UnmanagedRecords, ZoneAnswers
+from libdnsapi.api.dns._followers import ApexServers, UnmanagedRecords, ZoneAnswers
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._zone.model.changes import ChangeGroup

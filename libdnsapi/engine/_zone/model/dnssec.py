@@ -10,8 +10,8 @@ from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.dns._child_zones import with_vanity_servers
 from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.dnssec import Signing
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.signing import Signing
 from libdnsapi.ledger._restores import is_in_review
 
 AUTOMATIC_TTL = 300

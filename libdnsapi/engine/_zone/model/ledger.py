@@ -26,9 +26,9 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns._targets import Target, targets_of
 from libdnsapi.dns.names import APEX, fqdn
 from libdnsapi.engine._zone.model.items import AdjustedTtl, ConditionValue, Item, ItemFacts, LedgerObject, Mark
-from libdnsapi.engine._zone.model.restless import RestlessItems
 from libdnsapi.engine._zone.model.restored import read_restored
 from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine._zone.model.unsettled import RestlessItems
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
 from libdnsapi.engine.dialect import parsed
 from libdnsapi.ledger._restores import is_from_backup

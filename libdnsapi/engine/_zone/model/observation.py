@@ -9,11 +9,11 @@ from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine._zone.model.attempts import Rejection, Repeat
+from libdnsapi.engine._zone.model.capacity import Room
 from libdnsapi.engine._zone.model.dnssec import SigningSight
 from libdnsapi.engine._zone.model.hosts import HostIndex
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
-from libdnsapi.engine._zone.model.room import Room
 from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine.adapter import Network, ProviderZone, RecordSet
 from libdnsapi.engine.errors import ServiceError

@@ -10,11 +10,11 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.attempts import Rejection
+from libdnsapi.engine._zone.model.capacity import find_waiting_for_room
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
-from libdnsapi.engine._zone.model.restless import is_restored, matching
-from libdnsapi.engine._zone.model.room import find_waiting_for_room
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.unsettled import is_restored, matching
 from libdnsapi.engine._zone.model.work import zone_condition
 from libdnsapi.engine.failures import consequence
 from libdnsapi.ledger._restores import is_in_review

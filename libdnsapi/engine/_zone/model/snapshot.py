@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
-from libdnsapi.api._certificates import REMOVE_TOKENS_ANNOTATION
-from libdnsapi.api._roles import Role
+from libdnsapi.api._acme import REMOVE_TOKENS_ANNOTATION
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.annotations import is_true, listed_uids
@@ -14,12 +14,12 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, CONFIRM_ADOPTIONS_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
+from libdnsapi.engine._zone.model.active_passive import StoredRole, name_active_record
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
-from libdnsapi.engine._zone.model.restless import ItemTest, matching
-from libdnsapi.engine._zone.model.roles import StoredRole, name_active_record
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
+from libdnsapi.engine._zone.model.unsettled import ItemTest, matching
 from libdnsapi.engine.adapter import Dialect, ZonePolicy
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 

@@ -16,8 +16,8 @@ from typing import Self
 from pydantic import Field, ValidationError, ValidationInfo, field_validator, model_validator
 
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
+from libdnsapi.engine._zone.model.active_passive import StoredRole, hash_ledger
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
-from libdnsapi.engine._zone.model.roles import StoredRole, hash_ledger
 from libdnsapi.ledger._zone_size import SizeHistory
 
 ACCOUNT_FORM = "1:"

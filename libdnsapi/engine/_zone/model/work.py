@@ -7,7 +7,7 @@ from datetime import datetime
 from libdnsapi.api import names as api_names
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, find_condition
-from libdnsapi.api.dns._following import ApexServers
+from libdnsapi.api.dns._followers import ApexServers
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import ObjectKey
@@ -18,10 +18,10 @@ from libdnsapi.engine._zone.model.ledger import fact
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.observation import ZoneSight
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, while_unaccepted
-from libdnsapi.engine._zone.model.restless import ItemTest, matching, short_hashes, summaries
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.unowned import Unowned
+from libdnsapi.engine._zone.model.unsettled import ItemTest, matching, short_hashes, summaries
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.ledger._restores import is_in_review
 

@@ -2,7 +2,7 @@
 
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
-from libdnsapi.engine._zone.model.roles import SECOND_COMPARISON
+from libdnsapi.engine._zone.model.active_passive import SECOND_COMPARISON
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import circumstances_of
 from libdnsapi.engine._zone.observe.stale_reads import (
@@ -12,7 +12,7 @@ from libdnsapi.engine._zone.observe.stale_reads import (
     unowned_names,
     waiting_adoptions,
 )
-from libdnsapi.engine._zone.plan.sending.passive_tokens import list_names_above_tokens
+from libdnsapi.engine._zone.plan.sending.active_passive_acme_tokens import list_names_above_tokens
 
 
 def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:

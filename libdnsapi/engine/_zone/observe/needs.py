@@ -8,9 +8,9 @@ from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.outcomes import claims_programmed, may_follow_child
-from libdnsapi.engine._zone.model.restless import ItemTest, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import NOTHING, Answer
+from libdnsapi.engine._zone.model.unsettled import ItemTest, matching
 from libdnsapi.engine._zone.model.work import paused, zone_condition
 from libdnsapi.engine._zone.plan.evidence.markers import needed_markers
 from libdnsapi.engine.adapter import Priority

@@ -12,11 +12,11 @@ from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.record_sets import blocked_by, same_set
-from libdnsapi.engine._zone.model.restless import matching, summaries
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.unsettled import matching, summaries
 from libdnsapi.engine._zone.model.work import paused
 from libdnsapi.engine._zone.plan.evidence.markers import needed_markers, possible_markers
-from libdnsapi.engine._zone.plan.sending.passive_tokens import list_names_above_tokens
+from libdnsapi.engine._zone.plan.sending.active_passive_acme_tokens import list_names_above_tokens
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.records import Records
 

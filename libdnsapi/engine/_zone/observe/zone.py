@@ -1,14 +1,14 @@
 """Reads whether a zone is shared, its apex NS, and the networks of a private one."""
 
 from libdnsapi.api.conditions import ConditionType
-from libdnsapi.engine._zone.memory.apex import ApexMemory
+from libdnsapi.engine._zone.memory.follower_apex import ApexMemory
 from libdnsapi.engine._zone.memory.networks import NetworkMemory
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.observation import ApexRead
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import paused, zone_condition
 from libdnsapi.engine._zone.plan.cleanup import waits_for_claims
-from libdnsapi.engine._zone.plan.zone.apex import wanted_servers, why_unsupported
+from libdnsapi.engine._zone.plan.zone.follower_apex import wanted_servers, why_unsupported
 from libdnsapi.engine.adapter import Network, Service, ZonePolicy
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence

@@ -32,11 +32,12 @@ from libdnsapi.engine._zone.model.work import (
     zone_condition,
     zone_notice,
 )
-from libdnsapi.engine._zone.plan.signing.calls import must_unsign
+from libdnsapi.engine._zone.plan.dnssec.calls import must_unsign
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
-from libdnsapi.engine._zone.plan.zone.apex import work_on_apex
+from libdnsapi.engine._zone.plan.zone.active_passive import can_write_record, plan_role, report_role_problem
 from libdnsapi.engine._zone.plan.zone.assembly import assemble, with_held, zone_fact, zone_failed, zone_unprogrammed
+from libdnsapi.engine._zone.plan.zone.follower_apex import work_on_apex
 from libdnsapi.engine._zone.plan.zone.provider_zone import (
     CreateZone,
     GetZone,
@@ -47,7 +48,6 @@ from libdnsapi.engine._zone.plan.zone.provider_zone import (
     TakeZone,
     zone_step,
 )
-from libdnsapi.engine._zone.plan.zone.roles import can_write_record, plan_role, report_role_problem
 from libdnsapi.engine._zone.plan.zone_records import work_on_records
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 

@@ -22,12 +22,11 @@ from libdnsapi.engine._zone.model.work import (
     zone_notice,
 )
 from libdnsapi.engine._zone.plan.cleanup import clean_up, deletes_now, deletes_zones, waits_for_claims
+from libdnsapi.engine._zone.plan.dnssec.calls import with_signing
 from libdnsapi.engine._zone.plan.sending.full_zone import report_full_zone
-from libdnsapi.engine._zone.plan.signing.calls import with_signing
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent, accept, own_account
-from libdnsapi.engine._zone.plan.zone.answers import report_answers
-from libdnsapi.engine._zone.plan.zone.apex import own_servers, work_on_apex
+from libdnsapi.engine._zone.plan.zone.active_passive import plan_role, report_role_problem
 from libdnsapi.engine._zone.plan.zone.assembly import (
     assemble,
     is_unread_news,
@@ -38,6 +37,8 @@ from libdnsapi.engine._zone.plan.zone.assembly import (
     zone_unprogrammed,
 )
 from libdnsapi.engine._zone.plan.zone.child_reports import child_reports, deadlines
+from libdnsapi.engine._zone.plan.zone.follower_answers import report_answers
+from libdnsapi.engine._zone.plan.zone.follower_apex import own_servers, work_on_apex
 from libdnsapi.engine._zone.plan.zone.networks import with_intent, work_on_networks
 from libdnsapi.engine._zone.plan.zone.provider_zone import (
     CreateZone,
@@ -51,7 +52,6 @@ from libdnsapi.engine._zone.plan.zone.provider_zone import (
     Write,
     zone_step,
 )
-from libdnsapi.engine._zone.plan.zone.roles import plan_role, report_role_problem
 from libdnsapi.engine._zone.plan.zone.tags import work_on_tags
 from libdnsapi.engine._zone.plan.zone_records import work_on_records
 from libdnsapi.engine.adapter import NetworkAction, ProviderZone

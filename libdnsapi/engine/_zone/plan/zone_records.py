@@ -14,8 +14,8 @@ from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, says_nothing_new
-from libdnsapi.engine._zone.model.restless import is_leaving
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.unsettled import is_leaving
 from libdnsapi.engine._zone.model.work import ZoneWork, has_unclear_role, is_shared
 from libdnsapi.engine._zone.plan.evidence.context import AdoptionRules, ZoneContext
 from libdnsapi.engine._zone.plan.evidence.lost_answers import confirm_by_reads
@@ -26,9 +26,9 @@ from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.evidence.stored_changes import drop_settled
 from libdnsapi.engine._zone.plan.evidence.writes import read_evidence
 from libdnsapi.engine._zone.plan.markers.removal import names_in_removal, work_on_markers
+from libdnsapi.engine._zone.plan.names.active_passive import decide_passive
 from libdnsapi.engine._zone.plan.names.events import note_adoptions, note_deletions
 from libdnsapi.engine._zone.plan.names.other_types import offer_other_types
-from libdnsapi.engine._zone.plan.names.passive import decide_passive
 from libdnsapi.engine._zone.plan.names.previews import decide_previews, is_decided, without_previews
 from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
 from libdnsapi.engine._zone.plan.names.restores import covered_by_restore, with_restore, without_saved_consent

@@ -1,7 +1,7 @@
 """Keeps the names that earlier releases offered in this module importable."""
 
 from libdnsapi.engine._zone.model.descriptions import refused
-from libdnsapi.engine._zone.plan.sending.isolation import (
+from libdnsapi.engine._zone.plan.sending.refused_batches import (
     MESSAGE_LIMIT,
     Batch,
     Isolation,

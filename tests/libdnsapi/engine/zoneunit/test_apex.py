@@ -8,7 +8,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from libdnsapi.api.dns._following import ApexServers
+from libdnsapi.api.dns._followers import ApexServers
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine.adapter import RecordKey, RecordSet

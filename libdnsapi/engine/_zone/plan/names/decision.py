@@ -15,8 +15,8 @@ from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.ownership import OwnedRecords, Ownership, ownership, owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names import restores
+from libdnsapi.engine._zone.plan.names.acme_left_over_tokens import decide_other_tokens
 from libdnsapi.engine._zone.plan.names.adoptions import decide_foreign, nothing_to_adopt, with_offer
-from libdnsapi.engine._zone.plan.names.left_over_tokens import decide_other_tokens
 from libdnsapi.engine._zone.plan.names.refusals import (
     added_by_others,
     in_the_way,

@@ -14,10 +14,10 @@ from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.snapshot import earliest
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
-from libdnsapi.engine._zone.plan.names.chains import keep_chain
 from libdnsapi.engine._zone.plan.names.decision import Heir, decide_leaving, decide_staying, decide_withheld
 from libdnsapi.engine._zone.plan.names.delays import waiting_outcome
-from libdnsapi.engine._zone.plan.names.delegations import wait_for_delegation
+from libdnsapi.engine._zone.plan.names.dnssec_delegations import wait_for_delegation
+from libdnsapi.engine._zone.plan.names.dnssec_guard import keep_chain
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine._zone.plan.names.groups import refuse_blocked, refuse_joining
 from libdnsapi.engine._zone.plan.names.other_types import bind_removals, find_confirmed, has_open_offer

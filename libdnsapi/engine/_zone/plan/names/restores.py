@@ -13,9 +13,9 @@ from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
-from libdnsapi.engine._zone.model.restless import is_restored, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import DeletionGuard, Restore, UnitState
+from libdnsapi.engine._zone.model.unsettled import is_restored, matching
 from libdnsapi.engine._zone.model.work import ZoneWork
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState

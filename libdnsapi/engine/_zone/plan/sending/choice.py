@@ -10,11 +10,11 @@ from datetime import datetime
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Notice, Plan, SubmitChanges, Waiting
+from libdnsapi.engine._zone.model.capacity import waits_for_room
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.outcomes import outcome
-from libdnsapi.engine._zone.model.room import waits_for_room
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import STORED_ITEM, PendingChange, Stage
 from libdnsapi.engine._zone.model.work import ZoneWork, is_paused_by_owner, managed_count, may_have_delays, paused
@@ -22,6 +22,12 @@ from libdnsapi.engine._zone.plan.evidence.fingerprints import with_fingerprints
 from libdnsapi.engine._zone.plan.names import restores
 from libdnsapi.engine._zone.plan.names.events import overwrite_notices
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
+from libdnsapi.engine._zone.plan.sending.acme_copies import (
+    collected_copies,
+    copies_in_pairs,
+    without_unwanted_copies,
+)
+from libdnsapi.engine._zone.plan.sending.active_passive_acme_tokens import hold_tokens
 from libdnsapi.engine._zone.plan.sending.batches import first, in_order, pack
 from libdnsapi.engine._zone.plan.sending.full_zone import fit_into_room
 from libdnsapi.engine._zone.plan.sending.halving import next_changes
@@ -33,14 +39,8 @@ from libdnsapi.engine._zone.plan.sending.pacing import (
     leave_out_bulks,
     small_changes,
 )
-from libdnsapi.engine._zone.plan.sending.passive_tokens import hold_tokens
 from libdnsapi.engine._zone.plan.sending.replaced import store_replaced, with_old_contents
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import before_call
-from libdnsapi.engine._zone.plan.sending.wildcard_copies import (
-    collected_copies,
-    copies_in_pairs,
-    without_unwanted_copies,
-)
 from libdnsapi.engine.adapter import Allowance
 from libdnsapi.ledger._restores import is_in_review
 

@@ -6,14 +6,14 @@ from heapq import nsmallest
 
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.capacity import Room, count_growth, find_waiting_for_room, needs_room, waits_for_room
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, says_nothing_new
-from libdnsapi.engine._zone.model.restless import is_served, matching
-from libdnsapi.engine._zone.model.room import Room, count_growth, find_waiting_for_room, needs_room, waits_for_room
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.unsettled import is_served, matching
 from libdnsapi.engine._zone.model.work import ZoneWork, paused
 from libdnsapi.engine._zone.plan.sending.holds import report_waiting
 from libdnsapi.engine.adapter import Dialect

@@ -14,7 +14,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine._zone.model.changes import ChangeGroup
-from libdnsapi.engine._zone.plan.sending.isolation import MESSAGE_LIMIT
+from libdnsapi.engine._zone.plan.sending.refused_batches import MESSAGE_LIMIT
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import consequence, failure_message
 

@@ -16,9 +16,9 @@ from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import Seen
 from libdnsapi.engine._zone.model.marker_survey import is_marker, marker_key
-from libdnsapi.engine._zone.model.restless import is_restored, matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import DeletionGuard
+from libdnsapi.engine._zone.model.unsettled import is_restored, matching
 from libdnsapi.engine._zone.model.work import ZoneWork, is_deleted, is_protected, managed_count, undeleted
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine._zone.plan.sending import deletions

@@ -25,9 +25,9 @@ from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item, LedgerObject
 from libdnsapi.engine._zone.model.observation import Observation
-from libdnsapi.engine._zone.model.restless import matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import Answer, Stage, UnitState
+from libdnsapi.engine._zone.model.unsettled import matching
 from libdnsapi.engine._zone.model.work import zone_condition
 from libdnsapi.engine._zone.plan.sending.batches import least_waiting
 from libdnsapi.engine.adapter import Allowance

@@ -10,9 +10,9 @@ from dataclasses import replace
 from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import Seen
-from libdnsapi.engine._zone.model.restless import matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import DeletionGuard
+from libdnsapi.engine._zone.model.unsettled import matching
 from libdnsapi.engine._zone.model.work import ZoneWork, undeleted
 from libdnsapi.engine._zone.plan.sending import zone_size
 from libdnsapi.engine._zone.plan.sending.deletions import GuardCase

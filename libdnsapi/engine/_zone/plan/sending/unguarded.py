@@ -8,8 +8,8 @@ from dataclasses import replace
 
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.restless import matching
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.unsettled import matching
 from libdnsapi.engine._zone.model.work import is_protected
 
 

@@ -12,7 +12,7 @@ from libdnsapi.api.reasons import ZONE_UNIT_REASONS, Reason, is_known
 from libdnsapi.engine._zone.model.actions import ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
-from libdnsapi.engine._zone.model.restless import is_served
+from libdnsapi.engine._zone.model.unsettled import is_served
 
 _TRUE = ConditionStatus.TRUE.value
 _ZONE = ObjectKey("", "")

@@ -9,15 +9,15 @@ from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
+from libdnsapi.engine._zone.model.active_passive import SECOND_COMPARISON
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import LASTING, Observation, RetryAfter
-from libdnsapi.engine._zone.model.restless import is_served
-from libdnsapi.engine._zone.model.roles import SECOND_COMPARISON
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.unsettled import is_served
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, is_used_by_others, zone_condition
+from libdnsapi.engine._zone.plan.zone.active_passive_status import report_role
 from libdnsapi.engine._zone.plan.zone.aggregate import aggregate
-from libdnsapi.engine._zone.plan.zone.apex import apex_report
-from libdnsapi.engine._zone.plan.zone.role_status import report_role
+from libdnsapi.engine._zone.plan.zone.follower_apex import apex_report
 from libdnsapi.engine._zone.plan.zone.unmanaged import keeps_programmed
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.failures import consequence, failure_message

@@ -8,7 +8,7 @@ from hashlib import sha256
 from libdnsapi.api import _dnssec
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, MAX_SERVERS, ChildReport, server_names
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, DSReport, FormerDS
-from libdnsapi.dns._ds import canonical, fits
+from libdnsapi.dns._dnssec import canonical, fits
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine._zone.model.dnssec import RelatedZone, cached_until, effective_ttl, ledger_basis
 from libdnsapi.engine._zone.model.items import Item

@@ -12,7 +12,7 @@ from libdnsapi.engine._zone.model.state import PendingChange
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.phases import Phase, Write
 from libdnsapi.engine._zone.plan.evidence.writes import Evidence
-from libdnsapi.engine._zone.plan.sending.isolation import Isolation, isolate
+from libdnsapi.engine._zone.plan.sending.refused_batches import Isolation, isolate
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Refusal
 from route53_controller.aws import wire

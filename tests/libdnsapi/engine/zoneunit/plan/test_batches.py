@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.plan.sending.batches import first, in_order, pack
-from libdnsapi.engine._zone.plan.sending.isolation import all_wait, denied, give_up, is_denied
+from libdnsapi.engine._zone.plan.sending.refused_batches import all_wait, denied, give_up, is_denied
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
 from route53_controller.aws.codes import split_messages
 from route53_controller.dialect import ROUTE53

@@ -6,11 +6,11 @@ import pytest
 
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._dnssec import DSReport, SigningReport
-from libdnsapi.api.dns._following import ApexServers
+from libdnsapi.api.dns._followers import ApexServers
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus
 from libdnsapi.engine._history.recorder import _leads_to
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
-from libdnsapi.engine._zone.plan.names.chains import _Delegation, _ds_wait
+from libdnsapi.engine._zone.plan.names.dnssec_guard import _Delegation, _ds_wait
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from tests.libdnsapi.dns.test_ds import DS, KEY

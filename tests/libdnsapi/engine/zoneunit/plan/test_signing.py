@@ -16,12 +16,12 @@ from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import ApexRead, Observation, ZoneSight
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
-from libdnsapi.engine._zone.plan.signing.calls import must_unsign, with_signing
-from libdnsapi.engine._zone.plan.signing.facts import Facts, Step
-from libdnsapi.engine._zone.plan.signing.states import next_step
+from libdnsapi.engine._zone.plan.dnssec.calls import must_unsign, with_signing
+from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step
+from libdnsapi.engine._zone.plan.dnssec.states import next_step
 from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.signing import Signing, Switch
 from tests.apiserver.manifests import changed
 from tests.libdnsapi.dns.test_ds import DS, KEY, OTHER
 from tests.libdnsapi.engine.zoneunit.plan.rush import snapshot_of

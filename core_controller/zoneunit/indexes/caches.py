@@ -1,0 +1,167 @@
+"""Core's caches: the stores, their indexes, and small summaries that are updated with each change."""
+
+from collections import OrderedDict
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+
+from core_controller.zoneunit.indexes.follower_findings import Comparisons
+from core_controller.zoneunit.indexes.late_finalizers import LateFinalizers
+from core_controller.zoneunit.indexes.quota_counts import QuotaCounts
+from core_controller.zoneunit.indexes.unwritable import UnwritableClaims
+from core_controller.zoneunit.indexes.usage import Rooms
+from libdnsapi.api.dns.provider import Provider
+from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
+from libdnsapi.api.meta import JsonObject, Namespace, ObjectKey
+from libdnsapi.dns._followers import BY_LEADER, by_leader
+from libdnsapi.dns.name_order import NameOrder
+from libdnsapi.dns.visibility import ancestors
+from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.runtime.indexer import Indexers
+from libdnsapi.runtime.store import Store
+
+BY_ZONE = "zone"
+BY_ZONE_AND_NAME = "zone-and-name"
+BY_NAMESPACE = "namespace"
+BY_CLASS = "class"
+BY_DOMAIN = "domain"
+BY_PROVIDER = "provider"
+BY_UNIT = "unit"
+BY_UNIT_AND_NAME = "unit-and-name"
+BY_CLAIM = "claim"
+BY_CHILD = "child"
+"""RecordSets by the Zone that their `ns.fromZone` names."""
+DELETED_BELOW = "deleted-below"
+"""Zones that are being deleted, by each domain above their own."""
+REMEMBERED = 8192
+"""How many claims have their last written status remembered. A forgotten one costs one idle pass."""
+
+
+def unit_and_name(unit: ObjectKey, name: str) -> str:
+    """Return the index value of an owner name in a unit; neither keys nor names contain a bar."""
+    return f"{unit}|{name}"
+
+
+def ledger_names(unit: ObjectKey, ledger: ZoneUnit | ZoneUnitSlice) -> Iterable[str]:
+    """Return the index values of the owner names in a ledger object."""
+    return {unit_and_name(unit, item.name) for item in ledger.spec.record_sets}
+
+
+def ledger_claims(ledger: ZoneUnit | ZoneUnitSlice) -> Iterable[str]:
+    """Return the index values of the claims in a ledger object, in spec or in status."""
+    keys = {item.key for item in ledger.spec.record_sets} | {status.key for status in ledger.status.record_sets}
+    return {str(key) for key in keys}
+
+
+RECORD_SET_INDEXES: Indexers[RecordSet] = {
+    BY_ZONE: lambda claim: (str(claim.zone_key),),
+    BY_ZONE_AND_NAME: lambda claim: (unit_and_name(claim.zone_key, claim.spec.name),),
+    BY_NAMESPACE: lambda claim: (claim.metadata.namespace,),
+    BY_CHILD: lambda claim: () if claim.child_key is None else (str(claim.child_key),),
+}
+ZONE_INDEXES: Indexers[Zone] = {
+    BY_CLASS: lambda zone: (str(zone.class_key),),
+    BY_DOMAIN: lambda zone: (zone.spec.domain_name,),
+    BY_LEADER: by_leader,
+    BY_PROVIDER: lambda zone: (zone.spec.provider.name,),
+    BY_NAMESPACE: lambda zone: (zone.metadata.namespace,),
+    DELETED_BELOW: lambda zone: tuple(ancestors(zone.spec.domain_name)) if zone.metadata.deleting else (),
+}
+UNIT_INDEXES: Indexers[ZoneUnit] = {
+    BY_UNIT_AND_NAME: lambda unit: ledger_names(unit.key, unit),
+    BY_CLAIM: ledger_claims,
+}
+SLICE_INDEXES: Indexers[ZoneUnitSlice] = {
+    BY_UNIT: lambda piece: (str(piece.unit_key),),
+    BY_UNIT_AND_NAME: lambda piece: ledger_names(piece.unit_key, piece),
+    BY_CLAIM: ledger_claims,
+}
+
+
+def observe_claim(claims: Store[RecordSet], key: ObjectKey, answer: bytes) -> None:
+    """Store a response of the API server, unless it is the first to show the claim's deletion.
+
+    The deletion must come from the watch, because the watch first shows a successor that was created earlier.
+    """
+    known = claims.fitting(key) if b'"deletionTimestamp"' in answer else None
+    if known is None or known.metadata.deleting or not claims.parsed(key, answer).metadata.deleting:
+        claims.observe(answer)
+
+
+class PublishedNames:
+    """The names of each Zone's published record sets, in DNS order; `neighbours` keeps them up to date."""
+
+    def __init__(self) -> None:
+        """Start with no published names."""
+        self._orders: dict[ObjectKey, NameOrder] = {}
+
+    def of(self, zone: ObjectKey) -> NameOrder:
+        """Return the DNS names that are published in a Zone."""
+        return self._orders.get(zone) or NameOrder()
+
+    def add(self, zone: ObjectKey, name: str) -> None:
+        """Add the name of one more record set."""
+        self._orders.setdefault(zone, NameOrder()).add(name)
+
+    def remove(self, zone: ObjectKey, name: str) -> None:
+        """Remove the name of one record set, which must have been added."""
+        order = self._orders[zone]
+        order.remove(name)
+        if not len(order):
+            del self._orders[zone]
+
+
+class OwnStatuses:
+    """Hashes of the last status that core wrote for each claim, to recognise it when the watch shows it.
+
+    A status that somebody else wrote has to be corrected; core's own needs no further pass.
+    """
+
+    def __init__(self) -> None:
+        """Start with no remembered statuses."""
+        self._written: OrderedDict[ObjectKey, int] = OrderedDict()
+
+    def expect(self, key: ObjectKey, status: RecordSetStatus) -> None:
+        """Remember a status that is about to be written."""
+        self._written.pop(key, None)
+        self._written[key] = _fingerprint(status)
+        if len(self._written) > REMEMBERED:
+            self._written.popitem(last=False)
+
+    def is_ours(self, key: ObjectKey, status: RecordSetStatus) -> bool:
+        """Return whether core wrote this status last."""
+        return self._written.get(key) == _fingerprint(status)
+
+
+def _fingerprint(status: RecordSetStatus) -> int:
+    return hash(status.model_dump_json(by_alias=True, exclude_none=True))
+
+
+@dataclass(frozen=True, slots=True)
+class CoreCaches:
+    """All caches of the core controller."""
+
+    providers: Store[Provider]
+    namespaces: Store[Namespace]
+    zone_classes: Store[ZoneClass]
+    zones: Store[Zone]
+    record_sets: Store[RecordSet]
+    units: Store[ZoneUnit]
+    slices: Store[ZoneUnitSlice]
+    unwritable: UnwritableClaims
+    late_finalizers: LateFinalizers
+    usages: Rooms = field(default_factory=Rooms)
+    own_statuses: OwnStatuses = field(default_factory=OwnStatuses)
+    own_items: dict[LedgerRef, Mapping[ObjectKey, JsonObject]] = field(default_factory=dict)
+    """The final items (`plan.final_items`) that core is writing right now."""
+    published: PublishedNames = field(default_factory=PublishedNames)
+    comparisons: Comparisons = field(default_factory=Comparisons)
+    quotas: dict[ObjectKey, QuotaCounts] = field(default_factory=dict)
+    """Only for the Zones that have quotas."""
+
+    def followers_of(self, zone: ObjectKey) -> list[ObjectKey]:
+        """Return the keys of the Zones that follow a Zone."""
+        return self.zones.by_index(BY_LEADER, str(zone))

@@ -1,0 +1,109 @@
+"""Makes the calls about DNSSEC with workers of its own, so that a slow or denied one never delays a record."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.dnssec import SigningCall, SigningSight
+from libdnsapi.engine._zone.model.observation import ZoneSight
+from libdnsapi.engine.adapter import Priority, Service
+from libdnsapi.engine.dnssec import Switch
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.runtime.backoff import doubled
+from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.reconciler import Result
+
+
+@dataclass(slots=True)
+class SigningCalls:
+    """The next call and the last result of each ZoneUnit. It decides nothing but the pause after a call."""
+
+    enqueue: Callable[[ObjectKey], None]
+    done: Callable[[ObjectKey], None]
+    """Queues the ZoneUnit for its next plan."""
+    clock: Clock
+    settings: ZoneUnitSettings
+    sights: dict[ObjectKey, SigningSight] = field(default_factory=dict)
+    _next: dict[ObjectKey, tuple[SigningCall, Service, SigningSight | None]] = field(default_factory=dict)
+
+    def request(self, key: ObjectKey, call: SigningCall, service: Service, basis: SigningSight | None) -> None:
+        """Queue a call. It is dropped if there is a newer result than the one that it was planned from."""
+        self._next[key] = call, service, basis
+        self.enqueue(key)
+
+    def cancel(self, key: ObjectKey) -> None:
+        """Drop a call that has not begun."""
+        self._next.pop(key, None)
+
+    def forget(self, key: ObjectKey) -> None:
+        """Forget a ZoneUnit."""
+        self.cancel(key)
+        self.sights.pop(key, None)
+
+    async def reconcile(self, key: ObjectKey) -> Result:
+        """Make the call of a ZoneUnit."""
+        if key in self._next:
+            call, service, basis = self._next.pop(key)
+            if basis is self.sights.get(key):
+                self.sights[key] = await self._made(call, service, basis)
+            self.done(key)
+        return Result()
+
+    async def _made(self, call: SigningCall, service: Service, before: SigningSight | None) -> SigningSight:
+        sight = SigningSight(call, None, ds_found_at=before.ds_found_at if before else None)
+        if before is not None and (before.call.circumstances, before.call.wanted) == (call.circumstances, call.wanted):
+            sight = replace(before, call=call, signing=None, read_error=None, again_at=None, has_propagated=False)
+        if call.switches:
+            sight = await _switched(sight, service, self.clock.now())
+        sight = await _read(sight, service)
+        if sight.read_error is None and not sight.change_id and _is_reached(sight):
+            return replace(sight, attempts=0, switch_error=None)
+        if sight.read_error is None and not sight.change_id and not call.switches:
+            return sight
+        error, settings = sight.read_error or sight.switch_error, self.settings
+        is_brief = error is None or consequence(error).mends is Recovery.SOON
+        pause = doubled(
+            settings.retry_first if is_brief else settings.later_first, sight.attempts + 1, settings.drift_interval
+        )
+        return replace(sight, attempts=sight.attempts + 1, again_at=self.clock.now() + pause)
+
+
+def _is_reached(sight: SigningSight) -> bool:
+    wanted, seen = sight.call.wanted, sight.signing
+    return wanted is None or seen is None or seen.switch is (Switch.ON if wanted else Switch.OFF)
+
+
+async def _switched(sight: SigningSight, service: Service, now: datetime) -> SigningSight:
+    try:
+        change_id = await _send(sight.call, service)
+    except ServiceError as error:
+        return replace(sight, switch_error=error, ds_found_at=now if error.parent_has_ds else sight.ds_found_at)
+    return replace(sight, switch_error=None, change_id=change_id)
+
+
+async def _send(call: SigningCall, service: Service) -> str:
+    signed = call.wanted is not False
+    if not signed and call.has_tags and ZoneSight(tags=await service.tags(call.zone_id)).is_shared:
+        raise ServiceError(Failure.INVALID_REQUEST, "Several clusters share the zone now", advice="it stays signed")
+    name, content = call.active_record
+    if name and await service.read_txt(call.zone_id, name, Priority.USER) != content:
+        raise ServiceError(Failure.UNAVAILABLE, "Another cluster may have become active")
+    if call.only_withdraws:
+        await service.withdraw_ds(call.zone_id)
+        return ""
+    return await service.set_signing(call.zone_id, call.key, signed=signed)
+
+
+async def _read(sight: SigningSight, service: Service) -> SigningSight:
+    if not hasattr(service, "signing"):  # an older provider that does not inherit from Service
+        return sight
+    try:
+        if sight.change_id and await service.is_over(sight.call.zone_id, sight.change_id, priority=Priority.VERIFY):
+            sight = replace(sight, change_id="", has_propagated=True)
+        return replace(sight, signing=await service.signing(sight.call.zone_id))
+    except ServiceError as error:
+        change_id = "" if error.failure is Failure.NO_SUCH_CHANGE else sight.change_id
+        return replace(sight, read_error=error, change_id=change_id)

@@ -1,0 +1,92 @@
+"""A ledger's role among clusters that replace each other, and the TXT record that decides it. Pure."""
+
+import re
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from hashlib import sha256
+from typing import NamedTuple
+
+from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, CLUSTER_NAME, Role
+from libdnsapi.api.dns._adoptable import adoption_token
+from libdnsapi.api.meta import WireModel
+from libdnsapi.engine.adapter import RecordSet
+
+SECOND_COMPARISON = timedelta(minutes=1)
+"""The zone is compared this long after a switch, because a call of the old cluster may have been under way."""
+_VALUE = re.compile(rf"v=1 ledger=([\w-]{{1,64}}) turn=(\d{{1,15}})(?: name=({CLUSTER_NAME}))?", re.ASCII)
+
+
+class ActiveLedger(NamedTuple):
+    """The content of the record. Each activation raises `turn`. `name` is only for people."""
+
+    ledger: str
+    turn: int
+    name: str = ""
+
+    @classmethod
+    def parse(cls, found: Sequence[RecordSet]) -> "ActiveLedger | None":
+        """Return None unless there is exactly one value of the known form."""
+        if len(found) != 1 or len(found[0].values) != 1 or found[0].foreign or found[0].key.set_identifier:
+            return None
+        parts = _VALUE.fullmatch(found[0].values[0].strip('"'))
+        return cls(parts[1], int(parts[2]), parts[3] or "") if parts else None
+
+    @property
+    def value(self) -> str:
+        """The record's text."""
+        return f"v=1 ledger={self.ledger} turn={self.turn}" + (f" name={self.name}" if self.name else "")
+
+
+class StoredRole(WireModel):
+    """What a ledger has last concluded from the record. Plans follow only a role that is stored."""
+
+    ledger: str
+    """The hash of the ZoneUnit's uid. A restored ledger has another, so this role does not count there."""
+    group: str
+    """Empty between the last read of an old group's record and the first of the new one's."""
+    own_names: str = ""
+    role: Role = Role.UNKNOWN
+    """The last role that was clear."""
+    is_unclear: bool = False
+    """True while the record does not support that role. The zone is then paused, and the marks stay."""
+    turn: int = 0
+    """The highest turn that was read."""
+    active: str = ""
+    """The active cluster, for people."""
+    predecessor: str = ""
+    """The last other ledger that the record named."""
+    changes: int = 0
+    """How often `active` has changed. So an old token stays void when a deleted record comes back."""
+    since: datetime
+    """When the role or the turn last changed."""
+    distrusted: tuple[str, ...] = ()
+    """The digests of what a RecordSet may have written at the record's name, before the Zone had a group."""
+
+    @property
+    def effective(self) -> Role:
+        """The role that the status shows."""
+        return Role.UNKNOWN if self.is_unclear else self.role
+
+    def suspects_writes(self, old: "StoredRole") -> bool:
+        """Return True if another cluster may have changed many records since the role was `old`."""
+        return (self.role is Role.PASSIVE and self.since != old.since) or (old.is_unclear and not self.is_unclear)
+
+    @property
+    def activation_token(self) -> str:
+        """Confirms an activation. It changes with each one, whoever makes it."""
+        return adoption_token(self.ledger, self.group, self.turn, self.changes, self.since.isoformat())
+
+    @property
+    def takeover_turn(self) -> int:
+        """The turn in which this ledger can take records over. Their tokens are valid only in that one."""
+        return self.turn + (self.effective is not Role.ACTIVE)
+
+
+def hash_ledger(uid: str) -> str:
+    """Return what stands for a ZoneUnit in the record. Unlike a name, Git cannot give it to two clusters."""
+    return sha256(uid.encode()).hexdigest()[:16]
+
+
+def name_active_record(group: str, domain: str) -> str:
+    """Return the full name of a group's record."""
+    return f"{ACTIVE_RECORD_PREFIX}{group}.{domain}"

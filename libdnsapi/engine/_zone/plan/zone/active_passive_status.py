@@ -1,0 +1,50 @@
+"""Builds `status.activePassive`. Pure."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+
+from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, Role, is_active_record
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.dns._active_passive import MAX_GROUP, ActivePassiveStatus
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.unsettled import summaries
+
+
+def report_role(
+    snapshot: ZoneSnapshot, observation: Observation, news: Mapping[ObjectKey, RecordOutcome]
+) -> ActivePassiveStatus | None:
+    """Return the status for the stored role. So a new role shows together with its items' results."""
+    if (role := snapshot.role) is None:
+        return None
+    token = None if role.effective is Role.ACTIVE else role.activation_token
+    status = ActivePassiveStatus(role=role.effective.value, active=role.active or None, token=token)
+    if not snapshot.is_passive:
+        return status
+    causes = sum(summaries(snapshot.restless, _count_causes), Counter[WaitCause | None]())
+    changed = {key: result.programmed for key, result in news.items() if result.programmed is not None}
+    causes.subtract(_count_causes(snapshot.items[key] for key in changed))
+    causes.update(condition.cause for condition in changed.values())
+    counts = {
+        "equal": causes[WaitCause.PASSIVE_EQUAL],
+        "differing": causes[WaitCause.PASSIVE_DIFFERING],
+        "missing": causes[WaitCause.PASSIVE_MISSING],
+    }
+    return status.model_copy(
+        update={**counts, "other_group": None if role.active else _find_group(snapshot, observation)}
+    )
+
+
+def _find_group(snapshot: ZoneSnapshot, observation: Observation) -> str | None:
+    domain = snapshot.unit.spec.zone.domain_name
+    for name in sorted(observation.hosts.names.get(domain, ())):
+        if name != snapshot.active_record_name and is_active_record(name, "TXT", domain):
+            return name.partition(".")[0].removeprefix(ACTIVE_RECORD_PREFIX)[:MAX_GROUP]
+    return None
+
+
+def _count_causes(items: Iterable[Item]) -> Counter[WaitCause | None]:
+    return Counter(item.facts.programmed.cause for item in items if item.facts.programmed is not None)

@@ -1,0 +1,58 @@
+"""What the DNSSEC status of a hosted zone means, and which call comes next. Pure.
+
+Source: Amazon Route 53 API Reference, DNSSECStatus and KeySigningKey.
+"""
+
+from libdnsapi.engine.dnssec import Signing, Switch
+from libdnsapi.engine.errors import Failure, ServiceError
+from route53_controller.aws.api import Dnssec, DnssecAction, DnssecChange
+
+OUR_KEY = "dnsapi"
+"""The name of the key-signing key that we create. Only this key is ever deactivated or deleted."""
+_FAILURES = {
+    "ACTION_NEEDED": (
+        "Route 53 cannot use the KMS key (ACTION_NEEDED). Enable it and check its key policy. "
+        "Then activate the key-signing key at Route 53."
+    ),
+    "INTERNAL_FAILURE": (
+        "Route 53 reports INTERNAL_FAILURE. Activate the key-signing key there, or enable signing there again."
+    ),
+}
+
+
+def signing_of(found: Dnssec) -> Signing:
+    """Return the signing as the engine sees it."""
+    if found.status in {"NOT_SIGNING", "DELETING"}:
+        is_halfway = found.status == "DELETING" or any(key.name == OUR_KEY for key in found.keys)
+        return Signing(Switch.HALFWAY if is_halfway else Switch.OFF)
+    used = [key for key in found.keys if key.status not in {"INACTIVE", "DELETING"}]
+    statuses = {found.status, *(key.status for key in used)}
+    failure = next((text for status, text in _FAILURES.items() if status in statuses), "")
+    keys = tuple(key.dnskey for key in used if key.dnskey)
+    if not failure and (not keys or statuses != {"SIGNING", "ACTIVE"}):
+        raise ServiceError(Failure.UNAVAILABLE, "Route 53 reports a DNSSEC status that dnsapi does not know")
+    return Signing(Switch.ON, keys, tuple(key.ds for key in used if key.ds), failure=failure)
+
+
+def step_on(found: Dnssec, kms_arn: str) -> DnssecChange | None:
+    """Return the next call that turns signing on. Existing keys come first, because a DS may refer to them."""
+    if found.status != "NOT_SIGNING" or any(key.status == "DELETING" for key in found.keys):
+        return None
+    if any(key.status == "ACTIVE" for key in found.keys):
+        return DnssecChange(DnssecAction.ENABLE)
+    if found.keys:
+        return DnssecChange(DnssecAction.ACTIVATE, max(found.keys, key=lambda key: key.kms_arn == kms_arn).name)
+    if not kms_arn:
+        advice = "set spec.parameters.dnssec.kmsKeyARN in the ZoneClass"
+        raise ServiceError(Failure.INVALID_REQUEST, "Route 53 needs a KMS key to sign", advice=advice)
+    return DnssecChange(DnssecAction.CREATE, OUR_KEY, kms_arn)
+
+
+def step_off(found: Dnssec) -> DnssecChange | None:
+    """Return the next call that turns signing off."""
+    if found.status != "NOT_SIGNING":
+        return None if found.status == "DELETING" else DnssecChange(DnssecAction.DISABLE)
+    ours = next((key for key in found.keys if key.name == OUR_KEY and key.status != "DELETING"), None)
+    if ours is None:
+        return None
+    return DnssecChange(DnssecAction.DELETE if ours.status == "INACTIVE" else DnssecAction.DEACTIVATE, OUR_KEY)
