@@ -108,7 +108,7 @@ class SourceEvents:
         if paths := [entry_path(index) for index in concerned_entries(finding, self._entries(source))[:ENTRIES_SHOWN]]:
             regarding, note = regarding.model_copy(update={"field_path": paths[0]}), f"{', '.join(paths)}: {note}"
         event = Event(regarding, type_, finding.reason, note, action)
-        if finding.patient:
+        if finding.report_after_delay:
             self._recorder.emit_if_it_stays(event, stands)
         elif stands():
             self._recorder.emit(event)

@@ -11,7 +11,14 @@ import structlog
 
 from libdnsapi._sources.objects.adapters import Adapter
 from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.endpoints import UNREADABLE, HostKey, Lack, SourceEvaluation, SourceHold, SourceKey
+from libdnsapi._sources.objects.endpoints import (
+    UNREADABLE,
+    HostKey,
+    MissingValue,
+    SourceEvaluation,
+    SourceHold,
+    SourceKey,
+)
 from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
 from libdnsapi.api.meta import ObjectKey
@@ -160,11 +167,18 @@ class SourceReconciler:
         hold = evaluation.hold
         if hold is None or (hold.quiet and not (hold.expires and published)):
             return [*evaluation.findings]
-        finding = SourceFinding(hold.reason, hold.note, patient=hold.patient, lacks_targets=hold.lack is not None)
+        finding = SourceFinding(
+            hold.reason, hold.note, report_after_delay=hold.report_after_delay, lacks_targets=hold.lack is not None
+        )
         if hold in ends and published:
             note = f"{hold.note}; published records are kept {self._grace.until(ends[hold])}"
-            note += ", or longer in a protected Zone" if hold.lack is Lack.ADDRESS and self._keeps_addresses else ""
-            return [*evaluation.findings, replace(finding, note=note, patient=hold.patient or hold.quiet)]
+            note += (
+                ", or longer in a protected Zone" if hold.lack is MissingValue.ADDRESS and self._keeps_addresses else ""
+            )
+            return [
+                *evaluation.findings,
+                replace(finding, note=note, report_after_delay=hold.report_after_delay or hold.quiet),
+            ]
         if any(one.withheld is not None and one.withheld.reason == hold.reason for one in evaluation.withheld):
             return [*evaluation.findings]  # told by the names that it keeps from being published
         return [*evaluation.findings, finding]

@@ -92,7 +92,7 @@ class CoreApplier:
         if late:
             raise PartlyFailedError(late[0][1], concerned(late), told=True)
 
-    async def tell(self, unit: ObjectKey, plan: UnitPlan) -> None:
+    async def write_statuses(self, unit: ObjectKey, plan: UnitPlan) -> None:
         """Write only the statuses of a plan; raises the first error."""
         for _, error in await self._stage(unit, [action for action in plan.actions if isinstance(action, STATUSES)]):
             raise error

@@ -6,12 +6,12 @@ from dataclasses import replace
 from datetime import datetime
 
 from core_controller.payloads import Payloads
-from core_controller.zoneunit.facts.follower_partners import Twins
+from core_controller.zoneunit.facts.follower_partners import ServingPartners
 from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.facts.quota_room import QuotaFacts
 from core_controller.zoneunit.indexes.acme_copies import repeats_own_wildcard
 from core_controller.zoneunit.indexes.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
-from core_controller.zoneunit.indexes.delegations import parent_claims, parent_zones, same_domain, twins_of
+from core_controller.zoneunit.indexes.delegations import find_serving_partners, parent_claims, parent_zones, same_domain
 from core_controller.zoneunit.indexes.entries import LedgerEntries
 from core_controller.zoneunit.indexes.names_in_use import NamesInUse
 from core_controller.zoneunit.indexes.neighbours import VisibleZone
@@ -100,8 +100,8 @@ class CoreGatherer:
         if len(groups) > AT_ONCE:  # the sources edit by age, so a failover then writes one ledger object after another
             groups.sort(key=_list_creation_times)
         unwritable = self._caches.unwritable
-        twins = twins_of(self._caches, zone, unit)
-        leaves = key.name in twins.zones and twins.is_leaving(twins.zones[key.name])
+        serving_partners = find_serving_partners(self._caches, zone, unit)
+        leaves = key.name in serving_partners.zones and serving_partners.is_leaving(serving_partners.zones[key.name])
         leader = zone.leader_key if zone is not None else None
         if leader is not None:
             originals = LedgerEntries(self._caches, leader)
@@ -121,9 +121,9 @@ class CoreGatherer:
             orphans=self._orphans(key, entries) if unit is not None and unit.metadata.deleting else (),
             parents=tuple(parent_claims(self._caches, zone)) if zone and (zone.metadata.deleting or leaves) else (),
             same_domain=same_domain(self._caches, zone) if zone else (),
-            twins=twins,
+            serving_partners=serving_partners,
             quotas=counts.gather(groups) if (counts := self.count_quotas(key)) else QuotaFacts(),
-            unaddressed_servers=self._find_unaddressed(twins, key.name),
+            unaddressed_servers=self._find_unaddressed(serving_partners, key.name),
             names_in_use=self._find_names_in_use(key, zone, unit, groups),
             zones_above=tuple(above for above, _ in parent_zones(self._caches, zone)) if zone is not None else (),
             limits=self._limits,
@@ -164,8 +164,12 @@ class CoreGatherer:
             found.note_items(name, items)
         return found
 
-    def _find_unaddressed(self, twins: Twins, follower: str) -> tuple[str, ...]:
-        if not ((own := twins.zones.get(follower)) and twins.wants(own) and (leader := twins.zones.get(own.leader))):
+    def _find_unaddressed(self, serving_partners: ServingPartners, follower: str) -> tuple[str, ...]:
+        if not (
+            (own := serving_partners.zones.get(follower))
+            and serving_partners.wants(own)
+            and (leader := serving_partners.zones.get(own.leader))
+        ):
             return ()
         entries, domain = LedgerEntries(self._caches, leader.zone.key), leader.zone.spec.domain_name
 
@@ -249,8 +253,13 @@ class CoreGatherer:
             return None
         domain, zone = fqdn(claim.spec.name, parent.spec.domain_name), self._caches.zones.fitting(key)
         is_deleted = zone is not None and zone.metadata.deleting and zone.spec.domain_name == domain
-        twins = twins_of(self._caches, zone, self._caches.units.fitting(key))
-        return ChildZone(domain, zone, ends=zone is not None and is_deleted and self._is_emptied(zone), twins=twins)
+        serving_partners = find_serving_partners(self._caches, zone, self._caches.units.fitting(key))
+        return ChildZone(
+            domain,
+            zone,
+            ends=zone is not None and is_deleted and self._is_emptied(zone),
+            serving_partners=serving_partners,
+        )
 
     def _is_emptied(self, zone: Zone) -> bool:
         """Return whether a Zone has a ledger without claims and waiting records, and no other cluster uses it."""

@@ -154,11 +154,11 @@ class CoreReconciler:
         try:
             await self._applier.apply(key, decided, postpone)
         except LedgerRefusedError as refused:
-            await self._applier.tell(key, plan(replace(snapshot, refusals=refused.refusals)))
+            await self._applier.write_statuses(key, plan(replace(snapshot, refusals=refused.refusals)))
             return refused
         except PartlyFailedError as failed:
             if not failed.told:
-                await self._applier.tell(key, _of_others(snapshot, decided, failed))
+                await self._applier.write_statuses(key, _of_others(snapshot, decided, failed))
             return failed
         return None
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from enum import Enum, IntEnum
 from typing import NamedTuple
 
-from core_controller.zoneunit.facts.follower_partners import Twin, Twins
+from core_controller.zoneunit.facts.follower_partners import ServingPartner, ServingPartners
 from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.facts.quota_room import QuotaFacts
 from libdnsapi.api._chosen_deletions import is_chosen, read_choices
@@ -85,7 +85,7 @@ class ChildZone:
     """The named Zone, whatever its domain; None if the caches do not have it."""
     ends: bool = False
     """The Zone has this domain, is being deleted, and no RecordSet keeps its ledger any more."""
-    twins: Twins = field(default_factory=Twins)
+    serving_partners: ServingPartners = field(default_factory=ServingPartners)
 
 
 @dataclass(frozen=True, slots=True)
@@ -326,7 +326,7 @@ class UnitSnapshot:
     """None until this generation of a follower has been compared with its leader."""
     same_domain: tuple[Zone, ...] = ()
     """The other Zones of this domain, in any namespace."""
-    twins: Twins = field(default_factory=Twins)
+    serving_partners: ServingPartners = field(default_factory=ServingPartners)
     quotas: QuotaFacts = field(default_factory=QuotaFacts)
     policy_marks: Mapping[ObjectKey, PolicyMark] = field(default_factory=dict)
     """For each claim that asks to outlive its namespace."""
@@ -338,9 +338,9 @@ class UnitSnapshot:
     """The first few of the whole Zone, whatever names this pass decides about."""
 
     @property
-    def twin(self) -> Twin | None:
+    def own_partner(self) -> ServingPartner | None:
         """The Zone among its twins."""
-        return self.twins.zones.get(self.key.name)
+        return self.serving_partners.zones.get(self.key.name)
 
     @property
     def is_equal(self) -> bool:

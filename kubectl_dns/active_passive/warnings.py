@@ -7,7 +7,7 @@ from kubectl_dns.explain.view import View
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS
 from kubectl_dns.restores.takeovers import Takeover
-from libdnsapi._sources.forecast.outcomes import Fate
+from libdnsapi._sources.forecast.outcomes import RequestOutcome
 
 
 def warn_of_records(view: View, zone: claims.ZoneKey, offers: Sequence[Takeover]) -> Iterator[str]:
@@ -38,7 +38,11 @@ def _normalise_values(values: Sequence[str]) -> set[str]:
 def warn_of_sources(view: View) -> Iterator[tuple[claims.ZoneKey, str]]:
     """Warn of source objects that get no record. The list of problems omits those whose name has any answer."""
     for request in view.around.requests(view.around.sources(view.namespace, everywhere=True)):
-        if (outcome := request.outcome) and outcome.cause and outcome.fate not in {Fate.NOT_OURS, Fate.WRITTEN}:
+        if (
+            (outcome := request.outcome)
+            and outcome.cause
+            and outcome.fate not in {RequestOutcome.NOT_OURS, RequestOutcome.WRITTEN}
+        ):
             text = f"warning: {request.name} may keep its old answer. {request.source.key}: {outcome.cause.note}"
             yield from ((place.zone, text) for place in places_of(request.name, view.known))
 

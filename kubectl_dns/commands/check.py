@@ -82,7 +82,7 @@ def _looked(cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | N
     yield from acme_tokens.findings(cluster)
     yield from pods.findings(cluster)
     if ask:
-        from kubectl_dns.check import delegations, public_ds  # noqa: PLC0415 — slow imports that --no-dns does not need
+        from kubectl_dns.check import delegations, dnssec  # noqa: PLC0415 — slow imports that --no-dns does not need
 
         yield from delegations.findings(cluster)
-        yield from public_ds.findings(cluster, namespace)
+        yield from dnssec.findings(cluster, namespace)

@@ -124,7 +124,8 @@ def _advice(zone: Document, *, has_zone: bool) -> Iterator[str]:
     if leader := "/".join(followers.leader_of(zone) or ()):
         yield f"It includes the copies from Zone {leader}. For their originals, run: {spell_dns('export', leader)}"
     if "activePassive" in zone["spec"]:
-        yield f"The TXT record that names the active cluster is left out. {active_passive.explain_passive(zone)}".rstrip()
+        passive_note = active_passive.explain_passive(zone)
+        yield f"The TXT record that names the active cluster is left out. {passive_note}".rstrip()
     if zone_facts.is_private(zone):
         yield manifests.PRIVATE if has_zone else files.PRIVATE
     if zone_facts.is_signed(zone):

@@ -19,7 +19,7 @@ from kubectl_dns.plans.manifests import Key, Manifests, spec_of
 from kubectl_dns.plans.source_edits import find_unknown_fields
 from kubectl_dns.sources.forecasts import Forecaster
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi._sources.forecast.outcomes import OTHER_CONTROLLER, Fate, Outcome
+from libdnsapi._sources.forecast.outcomes import OTHER_CONTROLLER, Outcome, RequestOutcome
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.records.published import contributors_of
 from libdnsapi._sources.records.recordsets import DesiredRecordSet
@@ -142,25 +142,27 @@ class Comparison:
         if outcome.wanted:
             for wanted in outcome.wanted:
                 yield from self._draft_record_set(change, outcome, wanted, is_entry=is_entry)
-        elif outcome.fate is Fate.WRITTEN and outcome.source in self._doubts:
+        elif outcome.fate is RequestOutcome.WRITTEN and outcome.source in self._doubts:
             change = replace(change, action=PlannedAction.CHANGE, verdict=PlanVerdict.UNKNOWN)
             yield Draft(change.noted(self._doubts[outcome.source]))
-        elif outcome.fate is Fate.WRITTEN or (outcome.has_same_target and outcome.fate is Fate.REFUSED):
+        elif outcome.fate is RequestOutcome.WRITTEN or (
+            outcome.has_same_target and outcome.fate is RequestOutcome.REFUSED
+        ):
             yield Draft(replace(change, action=PlannedAction.NONE))
         else:
             yield from self._draft_unwritten(change, outcome, is_entry=is_entry)
 
     def _draft_unwritten(self, change: PlannedChange, outcome: Outcome, *, is_entry: bool) -> Iterator[Draft]:
         cause = outcome.describe(outcome.cause) if outcome.cause else ""
-        if outcome.fate is Fate.NO_ADDRESS:
+        if outcome.fate is RequestOutcome.NO_ADDRESS:
             yield Draft(replace(change, action=PlannedAction.NONE, lacks_address=True).warned(cause))
-        elif outcome.fate is Fate.UNKNOWN and outcome.fault and self._find_typos(outcome):
+        elif outcome.fate is RequestOutcome.UNKNOWN and outcome.fault and self._find_typos(outcome):
             yield Draft(change.refused(cause))
-        elif outcome.fate is Fate.UNKNOWN and (self._is_online or outcome.fault is None):
+        elif outcome.fate is RequestOutcome.UNKNOWN and (self._is_online or outcome.fault is None):
             verdict = PlanVerdict.UNKNOWN if self._is_online else PlanVerdict.ACCEPTED
             rests_on_pipeline = outcome.source not in self._forecaster.objects.unread_inputs
             yield Draft(replace(change, verdict=verdict).noted(f"{_IF_ASSUMED * rests_on_pipeline}{cause}"))
-        elif outcome.fate is not Fate.NOT_OURS or (
+        elif outcome.fate is not RequestOutcome.NOT_OURS or (
             is_entry and outcome.cause and outcome.cause.reason != OTHER_CONTROLLER
         ):
             yield Draft(change.refused(cause).noted(*self._advise_pipeline(outcome)))
@@ -223,7 +225,7 @@ class Comparison:
             )
         elif new.spec.to_json() != wanted.spec and wanted.pipeline.policy == "create-only":
             change = change.warned("The record stays as it is, because the pipeline's policy is create-only.")
-        yield self._draft_write(replace(change, lacks_address=outcome.fate is Fate.NO_ADDRESS), old, new)
+        yield self._draft_write(replace(change, lacks_address=outcome.fate is RequestOutcome.NO_ADDRESS), old, new)
 
     def _draft_write(self, change: PlannedChange, old: RecordSet | None, new: RecordSet) -> Draft:
         before = None if old is None else old.spec.to_json()

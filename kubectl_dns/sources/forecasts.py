@@ -12,7 +12,7 @@ from kubectl_dns.explain.availability import SHOWN, Place, places_of
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.source_kinds import Request, Source
 from libdnsapi._sources.forecast.hosts import Forecast, forecast
-from libdnsapi._sources.forecast.outcomes import Fate, Outcome
+from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
 from libdnsapi._sources.forecast.pipelines import Pipelines
 from libdnsapi._sources.forecast.reading import ClusterReader, Edits, SourceObjects
 from libdnsapi._sources.objects.endpoints import SourceKey
@@ -138,12 +138,16 @@ class Forecaster:
         if self.is_assumed and any(place.grant for place in places):
             note = f"{outcome.name} is in no Zone that this namespace may use. {advice}"
             # Without a sign that the sources run here, the object may be for another DNS controller.
-            is_ours = meant or outcome.entries or (fate is not Fate.NOT_OURS and self.serves(outcome.source.namespace))
-            fate = Fate.REFUSED if is_ours else Fate.NOT_OURS
+            is_ours = (
+                meant
+                or outcome.entries
+                or (fate is not RequestOutcome.NOT_OURS and self.serves(outcome.source.namespace))
+            )
+            fate = RequestOutcome.REFUSED if is_ours else RequestOutcome.NOT_OURS
         elif self.is_assumed:
-            fate, note = Fate.UNKNOWN if outcome.entries else Fate.NOT_OURS, NO_ZONE
+            fate, note = RequestOutcome.UNKNOWN if outcome.entries else RequestOutcome.NOT_OURS, NO_ZONE
         elif meant and self.pipelines.table(outcome.source.namespace).candidates(outcome.source.namespace):
-            fate, note = Fate.REFUSED, f"{note}. {advice}"
+            fate, note = RequestOutcome.REFUSED, f"{note}. {advice}"
         return replace(outcome, fate=fate, cause=replace(outcome.cause, note=note))
 
 

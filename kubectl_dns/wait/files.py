@@ -12,7 +12,7 @@ from kubectl_dns.sources.forecasts import Forecaster
 from kubectl_dns.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.wait.arguments import Awaited, Need
-from libdnsapi._sources.forecast.outcomes import Fate
+from libdnsapi._sources.forecast.outcomes import RequestOutcome
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi.api.meta import ObjectKey
 
@@ -57,4 +57,6 @@ def _find_asking(cluster: Cluster, found: Manifests, keys: Sequence[SourceKey]) 
     for resource, documents in found.inputs.items():
         edits[resource] = {ObjectKey(*key): document for key, document in documents.items()}
     forecaster = Forecaster(SourceReader(cluster), [], partial(availability.read_places, cluster, []), edits)
-    return {outcome.source for outcome in forecaster.predict(keys).outcomes if outcome.fate is not Fate.NOT_OURS}
+    return {
+        outcome.source for outcome in forecaster.predict(keys).outcomes if outcome.fate is not RequestOutcome.NOT_OURS
+    }

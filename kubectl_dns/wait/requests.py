@@ -18,7 +18,7 @@ from kubectl_dns.wait import versions
 from kubectl_dns.wait.poll import Poll
 from kubectl_dns.wait.record_sets import RecordSetJudge
 from kubectl_dns.wait.rows import Row
-from libdnsapi._sources.forecast.outcomes import Fate, Outcome
+from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
 from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, INVALID_TARGET, NOT_SELECTED
 from libdnsapi._sources.pipelines.routing import UNROUTED
 from libdnsapi.api.states import State
@@ -160,10 +160,10 @@ def _begin_row(request: Request, outcome: Outcome) -> Row:
 
 def _judge_other(outcome: Outcome, row: Row) -> Row:
     """Return the row of a name that another record answers."""
-    if outcome.fate is Fate.NO_ADDRESS and outcome.cause is not None:
+    if outcome.fate is RequestOutcome.NO_ADDRESS and outcome.cause is not None:
         # That answer is not known to lead to this object.
         message = f"{outcome.cause.note}; until then, another record answers"
         return replace(row, message=message, reason=outcome.cause.reason)
-    may_get_own_record = outcome.fate is not Fate.NOT_OURS and not outcome.lacks_pipeline
+    may_get_own_record = outcome.fate is not RequestOutcome.NOT_OURS and not outcome.lacks_pipeline
     message = "another record answers for this name"
     return replace(row, state=State.LIVE, message=message, reason="", is_provisional=may_get_own_record)

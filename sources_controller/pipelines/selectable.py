@@ -8,7 +8,7 @@ from libdnsapi._sources.kinds.gateway.source import GATEWAYS
 from libdnsapi._sources.kinds.gateway.targets import through
 from libdnsapi._sources.kinds.ingress.source import INGRESSES
 from libdnsapi._sources.objects.addresses import Addresses
-from libdnsapi._sources.objects.endpoints import Through
+from libdnsapi._sources.objects.endpoints import ServedBy
 from libdnsapi._sources.objects.watches import Watch, WatchedKind
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
@@ -57,7 +57,7 @@ class Selectable:
             return "spec.gateways matches no existing Gateway"
         ingresses = self._seen(INGRESSES) if selection.ingress_classes is not None else None
         if ingresses is not None and not any(
-            selection.admits(Through(ingress_class=one.class_name)) for one in ingresses.objects()
+            selection.admits(ServedBy(ingress_class=one.class_name)) for one in ingresses.objects()
         ):
             return "spec.ingressClassNames matches no existing Ingress"
         if self._admits_nothing(pipeline):

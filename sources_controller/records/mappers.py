@@ -151,7 +151,7 @@ class PublicationMappers:
                     events.tell_outcome(source, new.key, finding, stands)
 
     def _still_stands(self, finding: SourceFinding, key: ObjectKey) -> bool:
-        return not finding.patient or still_stands(finding, self._record_sets.get(key))
+        return not finding.report_after_delay or still_stands(finding, self._record_sets.get(key))
 
     def _progressed(self, old: RecordSet, new: RecordSet) -> None:
         """Queue a host name when core's verdict on one of its RecordSets changes, because another may wait for it.

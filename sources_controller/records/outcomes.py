@@ -28,7 +28,10 @@ def outcome_findings(old: RecordSet, new: RecordSet, *, hands_over: bool = False
         if not (stops_sharing or _is_news(before, now)):
             continue
         if now.is_false:
-            warning, patient = now.reason not in PASSING | COMPARED_REASONS, now.reason == Reason.RECORD_SET_CONFLICT
+            warning, report_after_delay = (
+                now.reason not in PASSING | COMPARED_REASONS,
+                now.reason == Reason.RECORD_SET_CONFLICT,
+            )
             note = f"{_shown(new)} is not {type_}: {now.message}"
             if now.reason == Reason.RECORD_SET_CONFLICT and new.spec.set_identifier:
                 note = f"{note.removesuffix('.')}. All members of a name must come from objects of one namespace"
@@ -36,7 +39,9 @@ def outcome_findings(old: RecordSet, new: RecordSet, *, hands_over: bool = False
                 note = f"{note.removesuffix('.')}. {_HANDOVER}"
             name = new.metadata.annotations.get(HOSTNAME_ANNOTATION, "")
             subject = Subject(name, new.spec.type, new.spec.set_identifier or "")
-            findings.append(SourceFinding(now.reason, note, warning=warning, patient=patient, subject=subject))
+            findings.append(
+                SourceFinding(now.reason, note, warning=warning, report_after_delay=report_after_delay, subject=subject)
+            )
         elif now.is_true and type_ is ConditionType.PROGRAMMED:
             findings.append(live_finding(new))
     is_shared = WarningReason.SAME_VALUES in _read_warnings(new)

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from libdnsapi._sources.objects.annotations import Annotations
-from libdnsapi._sources.objects.cloudflare import CloudflareWish
+from libdnsapi._sources.objects.cloudflare import CloudflareOptions
 from libdnsapi._sources.objects.endpoints import read_options
 from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -20,7 +20,7 @@ from tests.sources_controller.world import INGRESSES, World
 
 ZONE = replace(zone("example.com"), provider=ProviderRef(name=CLOUDFLARE_PROVIDER, version="v1alpha1"))
 AT_CLOUDFLARE = ZonePlacement(replace(pipeline("main", ZONE), level=2), ZONE)
-PROXIED = CloudflareWish(proxied=True)
+PROXIED = CloudflareOptions(proxied=True)
 A = {"a": {"addresses": ["192.0.2.1"]}}
 REFUSAL = {"status": "False", "reason": "ProviderInvalidRequest", "observedGeneration": 1}
 REFUSED = {"conditions": [LIVE["conditions"][0] | REFUSAL]}
@@ -28,7 +28,7 @@ UNFIT = [{"cloudflare_record_comment": "c" * 130}, {"cloudflare_tags": "a=b"}, {
 REMEDIES = "the annotation or the pipeline's default, or ask the pipeline's owner for spec.compatibility.level: 2"
 
 
-def wish(**annotations: str) -> CloudflareWish:
+def wish(**annotations: str) -> CloudflareOptions:
     named = {
         f"external-dns.alpha.kubernetes.io/cloudflare-{name.replace('_', '-')}": text
         for name, text in annotations.items()
@@ -45,7 +45,7 @@ def at_cloudflare(world: World, level: int | None) -> None:
 
 def test_annotations_are_read() -> None:
     assert wish(proxied="true") == PROXIED
-    assert wish(record_comment=" shop ", tags="team:web, env:prod") == CloudflareWish(
+    assert wish(record_comment=" shop ", tags="team:web, env:prod") == CloudflareOptions(
         None, "shop", ("team:web", "env:prod")
     )
 
@@ -53,19 +53,19 @@ def test_annotations_are_read() -> None:
 @pytest.mark.parametrize(
     ("own", "default", "expected"),
     [
-        (CloudflareWish(), CloudflareWish(), {"ttl": 300, **A}),
-        (PROXIED, CloudflareWish(), {**A, "options": {"ttl": "Auto", "proxied": True}}),
-        (CloudflareWish(), PROXIED, {**A, "options": {"ttl": "Auto", "proxied": True}}),
-        (CloudflareWish(proxied=False), PROXIED, {"ttl": 300, **A}),
+        (CloudflareOptions(), CloudflareOptions(), {"ttl": 300, **A}),
+        (PROXIED, CloudflareOptions(), {**A, "options": {"ttl": "Auto", "proxied": True}}),
+        (CloudflareOptions(), PROXIED, {**A, "options": {"ttl": "Auto", "proxied": True}}),
+        (CloudflareOptions(proxied=False), PROXIED, {"ttl": 300, **A}),
         (
-            CloudflareWish(comment="x"),
-            CloudflareWish(tags=("a:b",)),
+            CloudflareOptions(comment="x"),
+            CloudflareOptions(tags=("a:b",)),
             {"ttl": 300, **A, "options": {"comment": "x", "tags": ["a:b"]}},
         ),
     ],
 )
 def test_an_object_wins_over_its_pipeline(
-    own: CloudflareWish, default: CloudflareWish, expected: dict[str, Any]
+    own: CloudflareOptions, default: CloudflareOptions, expected: dict[str, Any]
 ) -> None:
     placement = replace(AT_CLOUDFLARE, pipeline=replace(AT_CLOUDFLARE.pipeline, cloudflare=default))
     assert merged(endpoint("A", "192.0.2.1", cloudflare=own), placement=placement)[0] == {"A": expected}
@@ -106,15 +106,19 @@ def test_a_ttl_of_one_means_auto_at_cloudflare_only(own: int | None, default: in
 @pytest.mark.parametrize(
     ("own", "options", "is_changed"),
     [
-        (CloudflareWish(comment="c" * 130), {"comment": "c" * 100}, True),
-        (CloudflareWish(comment="one\r\ntwo"), {"comment": "one two"}, True),
-        (CloudflareWish(comment="é  " + "c" * 97), {"comment": "é  " + "c" * 97}, False),
-        (CloudflareWish(tags=("a=b", "a b:c", ":c", "n" * 33, "a:" + "v" * 101, "ü:x y")), {"tags": ["ü:x y"]}, True),
-        (CloudflareWish(tags=tuple(map(str, range(21)))), {"tags": [*map(str, range(20))]}, True),
+        (CloudflareOptions(comment="c" * 130), {"comment": "c" * 100}, True),
+        (CloudflareOptions(comment="one\r\ntwo"), {"comment": "one two"}, True),
+        (CloudflareOptions(comment="é  " + "c" * 97), {"comment": "é  " + "c" * 97}, False),
+        (
+            CloudflareOptions(tags=("a=b", "a b:c", ":c", "n" * 33, "a:" + "v" * 101, "ü:x y")),
+            {"tags": ["ü:x y"]},
+            True,
+        ),
+        (CloudflareOptions(tags=tuple(map(str, range(21)))), {"tags": [*map(str, range(20))]}, True),
     ],
 )
 def test_a_comment_or_tag_that_does_not_fit_never_blocks_the_address(
-    own: CloudflareWish, options: dict[str, Any], *, is_changed: bool
+    own: CloudflareOptions, options: dict[str, Any], *, is_changed: bool
 ) -> None:
     found, reasons = merged(endpoint("A", "192.0.2.1", cloudflare=own), placement=AT_CLOUDFLARE)
     assert (found, reasons) == ({"A": {"ttl": 300, **A, "options": options}}, ["OptionAdjusted"] * is_changed)

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from libdnsapi._sources.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey, Wish
+from libdnsapi._sources.objects.endpoints import EndpointOptions, RequestedPipelines, SourceEndpoint, SourceKey
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable, TargetZone
 from libdnsapi._sources.pipelines.routing import route
 from libdnsapi.api.dns.bodies import RecordType
@@ -29,7 +29,7 @@ def table(*pipelines: Pipeline) -> PipelineTable:
 
 
 def endpoint(name: str, namespace: str = "apps", providers: str = "", cluster: str = "") -> SourceEndpoint:
-    wish = Wish(tuple(filter(None, providers.split(","))), tuple(filter(None, cluster.split(","))))
+    wish = RequestedPipelines(tuple(filter(None, providers.split(","))), tuple(filter(None, cluster.split(","))))
     source = SourceKey("HTTPRoute", namespace, "r")
     return SourceEndpoint(name, RecordType.A, ("192.0.2.1",), source, options=EndpointOptions(wish=wish))
 

@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.endpoints import read_options
-from libdnsapi._sources.objects.routing_options import RoutingWish, RoutingWishError
+from libdnsapi._sources.objects.routing_options import RoutingOptions, RoutingWishError
 from libdnsapi._sources.records.object_names import RecordIdentity
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
@@ -16,7 +16,7 @@ CONTINENT, COUNTRY, STATE = (f"aws-geolocation-{part}-code" for part in ("contin
 MULTIVALUE = "aws-multi-value-answer"
 
 
-def wish(annotations: dict[str, str]) -> RoutingWish:
+def wish(annotations: dict[str, str]) -> RoutingOptions:
     given = {PREFIX + name: text for name, text in {"set-identifier": "blue", **annotations}.items()}
     return read_options(Annotations(given))[0].routing
 

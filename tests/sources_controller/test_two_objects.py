@@ -8,7 +8,7 @@ from itertools import combinations, product
 import pytest
 
 from e2e.repetitions import repeated
-from libdnsapi._sources.objects.cloudflare import CloudflareWish
+from libdnsapi._sources.objects.cloudflare import CloudflareOptions
 from libdnsapi._sources.objects.endpoints import HostKey, SourceEndpoint, SourceKey
 from libdnsapi._sources.records.plan import Create, Delete, HostSnapshot, Update
 from libdnsapi._sources.records.previews import plan_host
@@ -111,7 +111,7 @@ class Name:
 
     def _play_round(self) -> "Name | None":
         target = replace(zone("example.com"), provider=ProviderRef(name=self.setting.provider, version="v1alpha1"))
-        defaults = CloudflareWish(proxied=self.setting.is_proxied)
+        defaults = CloudflareOptions(proxied=self.setting.is_proxied)
         pipelines = table(pipeline("main", target, level=self.setting.level, cloudflare=defaults))
         snapshot = HostSnapshot(HOST, self.endpoints, pipelines, self.record_sets)
         plan = plan_host(snapshot)

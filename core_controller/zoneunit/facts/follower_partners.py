@@ -17,7 +17,7 @@ from libdnsapi.dns._followers import asks_together
 
 
 @dataclass(frozen=True, slots=True)
-class Twin:
+class ServingPartner:
     """A Zone with its ZoneUnit, if the caches have that."""
 
     zone: Zone
@@ -70,7 +70,7 @@ class Twin:
         """Its provider's own name servers. Empty while they are not reported."""
         return server_names(self.report.name_servers) - server_names(self.additional)
 
-    def servers_beside(self, other: "Twin") -> frozenset[str]:
+    def servers_beside(self, other: "ServingPartner") -> frozenset[str]:
         """Return its servers without those that are evidently the other's.
 
         A DNS server reports all of its apex NS that its ledger has not added, so after a lost ledger also the other's.
@@ -80,40 +80,40 @@ class Twin:
         theirs = {other.answers.primary} - {self.answers.primary}
         return self.servers if self.servers < other.servers else self.servers.difference(theirs)
 
-    def lists(self, other: "Twin") -> bool:
+    def lists(self, other: "ServingPartner") -> bool:
         """Return True if its apex has the other Zone's name servers, and keeps them."""
         kept = server_names(self.apex.added) & server_names(self.additional)
         return bool(other.servers) and other.servers <= self.servers | kept
 
 
 @dataclass(frozen=True, slots=True)
-class Twins:
+class ServingPartners:
     """The Zones of one namespace and domain, by name. Empty unless one of them follows or serves together."""
 
-    zones: Mapping[str, Twin] = field(default_factory=dict)
+    zones: Mapping[str, ServingPartner] = field(default_factory=dict)
 
-    def wants(self, one: Twin) -> bool:
+    def wants(self, one: ServingPartner) -> bool:
         """Return True for a follower that asks for Together, unless it or its leader is being deleted."""
         asked, leader = one.zone.leader_key, self.zones.get(one.leader, one)
         is_asked = asks_together(one.zone) and asked is not None and asked.name == one.leader != one.name
         return is_asked and not (one.zone.metadata.deleting or leader.zone.metadata.deleting)
 
-    def has_joined(self, one: Twin) -> bool:
+    def has_joined(self, one: ServingPartner) -> bool:
         """Return True for a follower that has joined and stays. If its ledger was lost, the leader's shows that."""
         leader = self.zones.get(one.leader, one)
         is_known = not one.members and one.name in leader.members and leader.lists(one)
         return self.wants(one) and (one.additional is not None or is_known)
 
-    def is_leaving(self, one: Twin) -> bool:
+    def is_leaving(self, one: ServingPartner) -> bool:
         """Return True for a follower that has joined, and does not stay."""
         return one.name in one.members[1:] and not self.wants(one)
 
-    def is_forced(self, one: Twin) -> bool:
+    def is_forced(self, one: ServingPartner) -> bool:
         """Return True if the owner has told a Zone or its leader not to wait for the others."""
         both = (one, self.zones.get(one.leader, one))
         return any(is_true(each.zone.metadata.annotations.get(IGNORE_DELEGATIONS_ANNOTATION)) for each in both)
 
-    def members(self, one: Twin) -> tuple[str, ...]:
+    def members(self, one: ServingPartner) -> tuple[str, ...]:
         """Return the names that a Zone's ledger should have. A missing Zone stays a member."""
         names = {each.name for each in self.zones.values() if each.name in each.members and each.leader == one.leader}
         for name in one.members[1:]:
@@ -122,7 +122,7 @@ class Twins:
         followers = sorted((names | {one.name}) - {one.leader})
         return (one.leader, *followers) if followers else ()
 
-    def additional(self, one: Twin) -> tuple[str, ...]:
+    def additional(self, one: ServingPartner) -> tuple[str, ...]:
         """Return the servers that a Zone's apex should add. While some are unknown, the stored ones stay."""
         if not self._stays(one, one):
             return ()
@@ -135,7 +135,7 @@ class Twins:
         kept = server_names(one.additional) - _servers(left) if len(known) < len(staying) else frozenset()
         return tuple(sorted((_servers(known) | kept) - one.servers))[:MAX_SERVERS]
 
-    def is_listed(self, one: Twin) -> bool:
+    def is_listed(self, one: ServingPartner) -> bool:
         """Return True if the apexes of a follower and its leader both have the other's servers."""
         leader = self.zones.get(one.leader)
         return leader is not None and self.has_joined(one) and leader.lists(one) and one.lists(leader)
@@ -150,9 +150,9 @@ class Twins:
         serving = (each for each in staying if is_serving and (each.name == one.leader or self.is_listed(each)))
         return _servers(serving) | _servers(staying).union(self.additional(one)).intersection(published)
 
-    def _stays(self, other: Twin, one: Twin) -> bool:
+    def _stays(self, other: ServingPartner, one: ServingPartner) -> bool:
         return other.name == one.leader or (other.leader == one.leader and self.wants(other))
 
 
-def _servers(twins: Iterable[Twin]) -> frozenset[str]:
-    return frozenset(server for one in twins for server in one.servers)
+def _servers(serving_partners: Iterable[ServingPartner]) -> frozenset[str]:
+    return frozenset(server for one in serving_partners for server in one.servers)

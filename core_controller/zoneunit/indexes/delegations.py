@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from core_controller.zoneunit.facts.follower_partners import Twin, Twins
+from core_controller.zoneunit.facts.follower_partners import ServingPartner, ServingPartners
 from core_controller.zoneunit.indexes.caches import (
     BY_CHILD,
     BY_DOMAIN,
@@ -44,15 +44,19 @@ def same_domain(caches: CoreCaches, zone: Zone) -> tuple[Zone, ...]:
     return tuple(filter(None, (caches.zones.fitting(key) for key in keys if key != zone.key)))
 
 
-def twins_of(caches: CoreCaches, zone: Zone | None, unit: ZoneUnit | None) -> Twins:
+def find_serving_partners(caches: CoreCaches, zone: Zone | None, unit: ZoneUnit | None) -> ServingPartners:
     """Return a Zone with those that it may serve together with."""
     if zone is None:
-        return Twins()
+        return ServingPartners()
     near = [one for one in same_domain(caches, zone) if one.key.namespace == zone.key.namespace]
-    if not (Twin(zone, unit).members or any(asks_together(one) or one.status.following for one in (zone, *near))):
-        return Twins()
+    if not (
+        ServingPartner(zone, unit).members or any(asks_together(one) or one.status.following for one in (zone, *near))
+    ):
+        return ServingPartners()
     pairs = ((zone, unit), *((one, caches.units.fitting(one.key)) for one in near))
-    return Twins({one.key.name: Twin(one, its if its and keeps(its, one) else None) for one, its in pairs})
+    return ServingPartners(
+        {one.key.name: ServingPartner(one, its if its and keeps(its, one) else None) for one, its in pairs}
+    )
 
 
 def parent_claims(caches: CoreCaches, child: Zone) -> Iterator[ParentClaim]:
@@ -107,7 +111,7 @@ class Delegations:
                 self._mark(key, ())
         for zone in filter(None, (change.old, change.new)):
             self._mark_deleted_children(zone)
-            self._mark_twins(same_domain(self._caches, zone))
+            self._mark_partners(same_domain(self._caches, zone))
 
     def _record_set(self, change: Change[RecordSet]) -> None:
         for claim in filter(None, (change.old, change.new)):
@@ -118,9 +122,9 @@ class Delegations:
         self._content_changed(change.key)
         zone = self._caches.zones.fitting(change.key)
         if zone is not None and any(b'"servingZones"' in (raw or b"") for raw in (change.before, change.after)):
-            self._mark_twins((zone, *same_domain(self._caches, zone)))
+            self._mark_partners((zone, *same_domain(self._caches, zone)))
 
-    def _mark_twins(self, zones: tuple[Zone, ...]) -> None:
+    def _mark_partners(self, zones: tuple[Zone, ...]) -> None:
         for zone in zones:
             self._mark(zone.key, ())
             self._mark_followers(zone.key)

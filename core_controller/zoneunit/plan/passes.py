@@ -61,7 +61,7 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
         actions,
         _requeue(core, decided),
         awaiting,
-        (*children, *_changed_twins(snapshot)),
+        (*children, *_changed_partners(snapshot)),
         snapshot.zone if deletes else None,
         namespaces=assumed_namespaces(snapshot.groups),
         left_waiting=_left_waiting(decided),
@@ -93,10 +93,10 @@ def _restore_first(snapshot: UnitSnapshot, core: Verdict | None, actions: tuple[
     return UnitPlan((*edits, *others), awaiting=tuple(group.name for group in snapshot.groups) if marks else ())
 
 
-def _changed_twins(snapshot: UnitSnapshot) -> Iterator[Zone]:
+def _changed_partners(snapshot: UnitSnapshot) -> Iterator[Zone]:
     """Yield the Zone and its twins if this pass changes which of them serve together."""
     if snapshot.unit is not None and with_servers(snapshot, snapshot.unit.spec.zone) != snapshot.unit.spec.zone:
-        yield from (one.zone for one in snapshot.twins.zones.values())
+        yield from (one.zone for one in snapshot.serving_partners.zones.values())
 
 
 def _followed_children(decision: ClaimDecision) -> Iterator[Zone]:
@@ -106,7 +106,7 @@ def _followed_children(decision: ClaimDecision) -> Iterator[Zone]:
         return
     stored = [(values_in(place.item), place.item.is_leaving) for place in facts.placed if place.item is not None]
     if (values_in(item), item.is_leaving) not in stored:
-        yield from [one.zone for one in facts.child.twins.zones.values()] or [facts.child.zone]
+        yield from [one.zone for one in facts.child.serving_partners.zones.values()] or [facts.child.zone]
 
 
 def _core_verdict(snapshot: UnitSnapshot) -> Verdict | None:

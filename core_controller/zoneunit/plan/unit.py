@@ -133,10 +133,10 @@ def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
 
 def _leaving(snapshot: UnitSnapshot) -> Verdict | None:
     """Return why a deleted Zone stays while a ledger says that it serves together, or None."""
-    own = snapshot.twin
+    own = snapshot.own_partner
     if own is None or own.unit is None or not snapshot.zone_deleting:
         return None
-    if not any(own.name in one.members for one in snapshot.twins.zones.values()):
+    if not any(own.name in one.members for one in snapshot.serving_partners.zones.values()):
         return None
     followers = ", ".join(own.members[1:]) if own.name == own.leader else own.name
     return pending(f"The Zone waits until Leaving is over; see status.following of {followers or own.name}. {WAY_OUT}")

@@ -85,6 +85,6 @@ class Renewal:
             decided = plan(replace(snapshot, renews=True))
             # The Zone's own pass writes its status. From here, an older one could arrive later.
             writes = tuple(action for action in decided.actions if isinstance(action, WriteRecordSetStatus))
-            await self._applier.tell(claim.zone_key, replace(decided, actions=writes))
+            await self._applier.write_statuses(claim.zone_key, replace(decided, actions=writes))
         except DnsapiError as error:
             log.debug("status could not be updated", key=str(key), error=type(error).__name__)

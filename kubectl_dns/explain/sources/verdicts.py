@@ -20,7 +20,7 @@ from kubectl_dns.explain.view import View
 from kubectl_dns.objects.claims import ALIAS
 from kubectl_dns.objects.source_kinds import Request
 from kubectl_dns.terminal.commands import omit_identity, spell_dns
-from libdnsapi._sources.forecast.outcomes import DELIBERATE, Fate, Outcome
+from libdnsapi._sources.forecast.outcomes import DELIBERATE, Outcome, RequestOutcome
 from libdnsapi._sources.objects.endpoints import NOT_SELECTED
 from libdnsapi._sources.pipelines.routing import UNROUTED
 from libdnsapi.api.advice import AUTHOR, OPERATOR
@@ -55,7 +55,7 @@ class Verdict:
     def passes(self) -> bool:
         """True if the cause may end without help: a load balancer, or the sources, may only be slow."""
         outcome = self.request.outcome
-        return self.reason == NOT_WRITTEN or (outcome is not None and outcome.fate is Fate.NO_ADDRESS)
+        return self.reason == NOT_WRITTEN or (outcome is not None and outcome.fate is RequestOutcome.NO_ADDRESS)
 
 
 class RequestCheck:
@@ -74,20 +74,20 @@ class RequestCheck:
             return Verdict(request, Result.NOT_WANTED)
         if outcome.stored:
             return self._judge_published(request, outcome)
-        if outcome.is_tls_wildcard or (outcome.has_opted_out and outcome.fate is Fate.NOT_OURS):
+        if outcome.is_tls_wildcard or (outcome.has_opted_out and outcome.fate is RequestOutcome.NOT_OURS):
             return Verdict(request, Result.NOT_WANTED)
         if outcome.lacks_pipeline:
             lack = setup.explain_lack(request.source.kind, outcome, self._find_place(request))
             return self._judge_overlooked(request, outcome, lack)
-        if outcome.fate is Fate.NOT_OURS:
+        if outcome.fate is RequestOutcome.NOT_OURS:
             if outcome.fault is None or outcome.fault.reason != "NoTarget":
                 return Verdict(request, Result.NOT_WANTED)
             return self._judge_overlooked(request, outcome, self._explain_cause(request, outcome))
-        if outcome.cause is None or outcome.fate is Fate.UNKNOWN:
+        if outcome.cause is None or outcome.fate is RequestOutcome.UNKNOWN:
             if self._is_new(request):
                 return Verdict(request, Result.ON_ITS_WAY)
             return self._judge_unwritten(request, outcome)
-        if outcome.fate is Fate.NO_ADDRESS:
+        if outcome.fate is RequestOutcome.NO_ADDRESS:
             return self._judge_without_address(request, outcome)
         if outcome.has_same_target and self._is_answered(outcome):
             return Verdict(request, Result.OTHER_RECORD)
@@ -102,14 +102,14 @@ class RequestCheck:
 
     def _judge_published(self, request: Request, outcome: Outcome) -> Verdict:
         """Judge a request that has RecordSets. They may show an earlier version of the object."""
-        if outcome.fate is Fate.NOT_OURS:
+        if outcome.fate is RequestOutcome.NOT_OURS:
             return Verdict(request, Result.OWN_RECORD)
-        if outcome.fate is Fate.WRITTEN:
+        if outcome.fate is RequestOutcome.WRITTEN:
             return self._judge_stale(request, outcome) if outcome.is_stale else self._judge_current(request, outcome)
-        if outcome.fate is Fate.UNKNOWN:
+        if outcome.fate is RequestOutcome.UNKNOWN:
             return self._judge_unwritten(request, outcome)
         is_reported = any(tuple(record_set.key) in self._troubled for record_set in outcome.stored)
-        if outcome.fate is Fate.NO_ADDRESS and is_reported:
+        if outcome.fate is RequestOutcome.NO_ADDRESS and is_reported:
             return Verdict(request, Result.OWN_RECORD)
         return Verdict(request, Result.MISSING, self._explain_cause(request, outcome))
 
@@ -171,7 +171,7 @@ class RequestCheck:
         if can_compare and any(answer.answers and _fits(answer, outcome) for answer in answers):
             return Verdict(request, Result.OTHER_RECORD)
 
-        is_guess = forecaster.is_assumed or outcome.fate is Fate.UNKNOWN
+        is_guess = forecaster.is_assumed or outcome.fate is RequestOutcome.UNKNOWN
         if is_guess and (told := events.cause(request, self._reader, has_lost=bool(rival))):
             return self._judge_event(request, outcome, told)
         if not can_compare and outcome.cause is not None:

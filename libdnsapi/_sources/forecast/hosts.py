@@ -8,16 +8,23 @@ from libdnsapi._sources.forecast.choices import with_choices
 from libdnsapi._sources.forecast.outcomes import (
     OTHER_CONTROLLER,
     UNKNOWN_ADDRESS,
-    Fate,
     Outcome,
     PlannedHost,
+    RequestOutcome,
     group_requests,
     judge_request,
 )
 from libdnsapi._sources.forecast.pipelines import Pipelines
 from libdnsapi._sources.forecast.reading import SourceObjects
 from libdnsapi._sources.objects.annotations import UNSUPPORTED, SourceFinding
-from libdnsapi._sources.objects.endpoints import UNREADABLE, HostKey, Lack, SourceEndpoint, SourceEvaluation, SourceKey
+from libdnsapi._sources.objects.endpoints import (
+    UNREADABLE,
+    HostKey,
+    MissingValue,
+    SourceEndpoint,
+    SourceEvaluation,
+    SourceKey,
+)
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi._sources.records.plan import Action, Create, Delete, HostSnapshot, Mark, Update
@@ -101,7 +108,7 @@ class _Run:
         if source in self._objects.dismissed:
             cause = SourceFinding(OTHER_CONTROLLER, "its annotation `controller` assigns it to another controller")
             for request, _ in group_requests([self._objects.dismissed[source]]):
-                dismissed = replace(request, fate=Fate.NOT_OURS, cause=cause, fault=cause, has_opted_out=True)
+                dismissed = replace(request, fate=RequestOutcome.NOT_OURS, cause=cause, fault=cause, has_opted_out=True)
                 self.result.outcomes.append(dismissed)
             return
         if evaluation is not None and evaluation.hold == UNREADABLE:
@@ -116,7 +123,7 @@ class _Run:
             outcome = self._judge(request, endpoints, versions) if endpoints else request
             outcome = with_choices(outcome, endpoints, evaluation.metadata or SourceMetadata(), table)
             is_ours = not is_ignored and (endpoints or table.candidates(source.namespace))
-            self.result.outcomes.append(outcome if is_ours else replace(outcome, fate=Fate.NOT_OURS))
+            self.result.outcomes.append(outcome if is_ours else replace(outcome, fate=RequestOutcome.NOT_OURS))
         if not is_ignored:
             self.result.remarks[source] = [*_find_remarks(versions[0], table)]
 
@@ -132,8 +139,8 @@ class _Run:
             return replace(outcome, fault=None)
         note = f"you may not read the {' or '.join(sorted(unread))} that gives {request.name} its address"
         if outcome.stored:
-            return replace(outcome, fate=Fate.WRITTEN, cause=None, fault=None)
-        return replace(outcome, fate=Fate.UNKNOWN, cause=SourceFinding(UNREAD_INPUT, note), fault=None)
+            return replace(outcome, fate=RequestOutcome.WRITTEN, cause=None, fault=None)
+        return replace(outcome, fate=RequestOutcome.UNKNOWN, cause=SourceFinding(UNREAD_INPUT, note), fault=None)
 
     def _with_addresses(self, evaluation: SourceEvaluation) -> SourceEvaluation:
         return replace(evaluation, withheld=tuple(map(self._with_address, evaluation.withheld)))
@@ -149,7 +156,7 @@ class _Run:
         has_values = any(
             one.values and not one.withheld for one in self._find_endpoints(host) if one.type in ADDRESS_TYPES
         )
-        if not (endpoint.lack is Lack.ADDRESS or is_unread) or has_record or has_values:
+        if not (endpoint.lack is MissingValue.ADDRESS or is_unread) or has_record or has_values:
             return endpoint
         return replace(endpoint, type=RecordType.A, values=(UNKNOWN_ADDRESS,), withheld=None, lack=None, written=False)
 

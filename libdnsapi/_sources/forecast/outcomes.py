@@ -11,7 +11,7 @@ from libdnsapi._sources.objects.endpoints import (
     INVALID_TARGET,
     LEFT_OUT_BY_FILTER,
     NOT_SELECTED,
-    Lack,
+    MissingValue,
     SourceEndpoint,
     SourceEvaluation,
     SourceKey,
@@ -56,7 +56,7 @@ _FIELDS = {
 """The field of a DNSEndpoint's entry that a reason is about."""
 
 
-class Fate(Enum):
+class RequestOutcome(Enum):
     """What becomes of a request."""
 
     WRITTEN = auto()
@@ -82,7 +82,7 @@ class Outcome:
     entries: tuple[int, ...] = ()
     values: tuple[str, ...] = ()
     digest: str = ""
-    fate: Fate = Fate.REFUSED
+    fate: RequestOutcome = RequestOutcome.REFUSED
     cause: SourceFinding | None = None
     """Why it is not WRITTEN."""
     fault: SourceFinding | None = None
@@ -169,7 +169,7 @@ def _find_lacking(evaluation: SourceEvaluation, names: set[str]) -> Iterator[Out
     """Yield a request for each other name that lacks a target. A kind without addresses has no endpoint for it."""
     for finding in evaluation.findings:
         if finding.reason == "NoTarget" and finding.subject.name not in names:
-            fate = Fate.NOT_OURS if finding.quiet else Fate.REFUSED
+            fate = RequestOutcome.NOT_OURS if finding.quiet else RequestOutcome.REFUSED
             yield Outcome(evaluation.source, finding.subject.name, fate=fate, cause=finding, fault=finding)
 
 
@@ -202,17 +202,17 @@ def judge_request(
     refusals = [one.refusal for one in wanted if one.refusal is not None]
     refusals += [one for one in findings if one.reason == "WaitsForHeldObject"]
     if wanted and not refusals and (request.values or is_replaced):
-        fate = Fate.NO_ADDRESS if UNKNOWN_ADDRESS in request.values else Fate.WRITTEN
+        fate = RequestOutcome.NO_ADDRESS if UNKNOWN_ADDRESS in request.values else RequestOutcome.WRITTEN
         remarks = tuple(one for one in findings if not (one.quiet or one.lacks_targets))
         return replace(judged, fate=fate, wanted=tuple(wanted), remarks=remarks)
     causes = _find_causes([*refusals, *findings], endpoints, versions, host.table)
     cause, fault = causes[0], next((one for one in causes if one.reason in _ANY_PIPELINE), None)
     fate = _fate_of(cause, endpoints[0], host.table)
-    rests_on_pipeline = cause.reason not in _ANY_PIPELINE or endpoints[0].lack is Lack.TARGET
-    if is_assumed and rests_on_pipeline and fate is Fate.REFUSED:
+    rests_on_pipeline = cause.reason not in _ANY_PIPELINE or endpoints[0].lack is MissingValue.TARGET
+    if is_assumed and rests_on_pipeline and fate is RequestOutcome.REFUSED:
         if any(map(request.is_followed_by, judged.stored)):  # the sources have shown what the real pipeline does
-            return replace(judged, fate=Fate.WRITTEN)
-        fate = Fate.UNKNOWN
+            return replace(judged, fate=RequestOutcome.WRITTEN)
+        fate = RequestOutcome.UNKNOWN
     remarks = tuple(one for one in findings if not one.refuses and one != cause)
     has_same_target = cause.reason == "TargetOfAnotherObject" and _has_all_values(host.wanted, request)
     return replace(judged, fate=fate, cause=cause, fault=fault, remarks=remarks, has_same_target=has_same_target)
@@ -269,10 +269,10 @@ def _find_causes(
     return [*(one for one in findings if one.refuses), *withheld, *holds, *findings] or [fallback]
 
 
-def _fate_of(cause: SourceFinding, endpoint: SourceEndpoint, table: PipelineTable) -> Fate:
+def _fate_of(cause: SourceFinding, endpoint: SourceEndpoint, table: PipelineTable) -> RequestOutcome:
     is_no_warning = cause.quiet or not cause.warning
     is_foreign = cause.reason == UNROUTED and (is_no_warning or not table.candidates(endpoint.source.namespace))
     if is_foreign or cause.reason in DELIBERATE:
-        return Fate.NOT_OURS
-    lacks_address = endpoint.lack is Lack.ADDRESS or cause.reason in _NO_ADDRESS
-    return Fate.NO_ADDRESS if lacks_address and route(endpoint, table).placements else Fate.REFUSED
+        return RequestOutcome.NOT_OURS
+    lacks_address = endpoint.lack is MissingValue.ADDRESS or cause.reason in _NO_ADDRESS
+    return RequestOutcome.NO_ADDRESS if lacks_address and route(endpoint, table).placements else RequestOutcome.REFUSED

@@ -2,7 +2,7 @@
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, Targets, Through
+from libdnsapi._sources.objects.endpoints import ServedBy, SourceEvaluation, SourceHold, Targets
 
 
 def at_targets(
@@ -11,7 +11,7 @@ def at_targets(
     given: Targets | SourceHold,
     rules: Rules,
     findings: tuple[SourceFinding, ...] = (),
-    through: Through | None = None,
+    through: ServedBy | None = None,
 ) -> SourceEvaluation:
     """Return the endpoints of the names, or the hold that keeps the published records. `findings` concern the names."""
     findings += claimant.options()[1]

@@ -106,7 +106,7 @@ class Claimants:
             lambda reference: self._look(key, namespace, reference, reading),
             namespace=namespace,
             legacy_ingress=legacy_ingress,
-            wide=reading.is_compatible,
+            allows_any_name=reading.is_compatible,
         )
 
     def begin(self, key: SourceKey) -> None:

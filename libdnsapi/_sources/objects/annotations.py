@@ -85,7 +85,7 @@ class SourceFinding:
     warning: bool = True
     pipelines: str = ""
     quiet: bool = False
-    patient: bool = False
+    report_after_delay: bool = False
     difference: Difference | None = None
     """The deliberate difference from ExternalDNS that it reports."""
     lacks_targets: bool = False

@@ -12,14 +12,14 @@ from libdnsapi._sources.objects.endpoints import (
     INVALID_HOSTNAME,
     LEFT_OUT_BY_FILTER,
     EndpointOptions,
-    Lack,
+    MissingValue,
+    ServedBy,
     SourceEndpoint,
     SourceEvaluation,
     SourceHold,
     SourceKey,
     TargetNets,
     Targets,
-    Through,
     WithheldCause,
     endpoints_of,
     legal_hostnames,
@@ -112,11 +112,11 @@ class Claimant:
 
     def legal(self, names: Iterable[str]) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
         """Return the canonical host names that are valid under `spec.compatibility`, and a finding for each other."""
-        return legal_hostnames(names, wide=self.reading.is_compatible)
+        return legal_hostnames(names, allows_any_name=self.reading.is_compatible)
 
     def targets(self, values: Iterable[str]) -> tuple[Targets, tuple[SourceFinding, ...]]:
         """Return the targets that are valid under `spec.compatibility`, and a finding for each other one."""
-        return sort_targets(values, wide=self.reading.is_compatible)
+        return sort_targets(values, allows_any_name=self.reading.is_compatible)
 
     @property
     def dismissed(self) -> SourceEvaluation | None:
@@ -185,7 +185,7 @@ class Claimant:
         return Targets() if isinstance(targets, SourceHold) and self.is_over(targets) else targets
 
     def publish(
-        self, wanted: Mapping[str, Targets], rules: Rules, through: Through | None = None, *, written: bool = False
+        self, wanted: Mapping[str, Targets], rules: Rules, through: ServedBy | None = None, *, written: bool = False
     ) -> tuple[SourceEndpoint, ...]:
         """Return the endpoints of names and their targets, without addresses that may not be published.
 
@@ -200,7 +200,7 @@ class Claimant:
         return tuple(made)
 
     def held_back(
-        self, names: Iterable[str], targets: Targets | SourceHold, through: Through | None = None
+        self, names: Iterable[str], targets: Targets | SourceHold, through: ServedBy | None = None
     ) -> tuple[SourceEndpoint, ...]:
         """Return withheld endpoints for names without targets."""
         if not isinstance(targets, SourceHold):
@@ -209,7 +209,7 @@ class Claimant:
         return self.withheld(names, cause, through, lack=targets.lack)
 
     def left_out(
-        self, wanted: Mapping[str, Targets], rules: Rules, through: Through | None = None
+        self, wanted: Mapping[str, Targets], rules: Rules, through: ServedBy | None = None
     ) -> tuple[SourceEndpoint, ...]:
         """Return the endpoints that the network filters exclude."""
         out = {name: left for name, targets in wanted.items() if (left := rules.nets.without(targets))}
@@ -221,9 +221,9 @@ class Claimant:
         self,
         names: Iterable[str],
         cause: WithheldCause,
-        through: Through | None = None,
+        through: ServedBy | None = None,
         targets: Targets | None = None,
-        lack: Lack | None = None,
+        lack: MissingValue | None = None,
     ) -> tuple[SourceEndpoint, ...]:
         """Return endpoints that say why the object does not get these names. They include the targets, if known."""
         options, _ = self.options()

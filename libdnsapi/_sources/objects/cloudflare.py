@@ -20,7 +20,7 @@ _TAG_NAME = re.compile(r"[\w-]+")
 
 
 @dataclass(frozen=True, slots=True)
-class CloudflareWish:
+class CloudflareOptions:
     """The Cloudflare settings of an object or a pipeline. None and empty mean "not set"."""
 
     proxied: bool | None = None
@@ -33,17 +33,17 @@ class CloudflareWish:
         tags = (tag.strip() for tag in (get(TAGS) or "").split(","))
         return cls(yes_or_no(get(PROXIED)), (get(COMMENT) or "").strip(), tuple(dict.fromkeys(filter(None, tags))))
 
-    def over(self, other: "CloudflareWish") -> "CloudflareWish":
+    def over(self, other: "CloudflareOptions") -> "CloudflareOptions":
         """Return these Cloudflare settings, with `other` as the default for unset fields."""
         proxied = other.proxied if self.proxied is None else self.proxied
-        return CloudflareWish(proxied, self.comment or other.comment, self.tags or other.tags)
+        return CloudflareOptions(proxied, self.comment or other.comment, self.tags or other.tags)
 
 
-NOTHING = CloudflareWish()
+NOTHING = CloudflareOptions()
 
 
 def with_options(
-    type_: RecordType, fields: JsonObject, wishes: Iterable[CloudflareWish]
+    type_: RecordType, fields: JsonObject, wishes: Iterable[CloudflareOptions]
 ) -> tuple[JsonObject, list[str]]:
     """Return the fields of a record set with its options, and what had to be adjusted. Earlier settings have priority.
 
@@ -70,7 +70,7 @@ def with_options(
     return {**fields, "options": options} if options else fields, adjusted
 
 
-def _fitted(wish: CloudflareWish) -> tuple[CloudflareWish, list[str]]:
+def _fitted(wish: CloudflareOptions) -> tuple[CloudflareOptions, list[str]]:
     """Return settings that a RecordSet may have, and what had to be adjusted."""
     comment = re.sub(r"[\r\n]+", " ", wish.comment)[:MAX_COMMENT].rstrip()
     valid = [tag for tag in wish.tags if re.fullmatch(TAG_PATTERN, tag) and _TAG_NAME.fullmatch(tag.partition(":")[0])]
@@ -81,4 +81,4 @@ def _fitted(wish: CloudflareWish) -> tuple[CloudflareWish, list[str]]:
             f"{len(left)} of {TAGS} are left out, such as {left[0][:40]!r}: write at most {MAX_TAGS} tags as"
             " name:value, with up to 32 letters, digits, - and _ in a name, and up to 100 characters in a value"
         )
-    return CloudflareWish(wish.proxied, comment, tags), adjusted
+    return CloudflareOptions(wish.proxied, comment, tags), adjusted

@@ -8,10 +8,10 @@ from enum import Enum, auto
 from typing import Self
 
 from libdnsapi._sources.objects.annotations import Annotations, SourceFinding, Subject, ttl_seconds, yes_or_no
-from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareWish
+from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareOptions
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.readings import Reading
-from libdnsapi._sources.objects.routing_options import ANNOTATION, SIMPLE, RoutingWish
+from libdnsapi._sources.objects.routing_options import ANNOTATION, SIMPLE, RoutingOptions
 from libdnsapi._sources.objects.underscores import ALLOWED_WITH, narrow_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
@@ -81,7 +81,7 @@ class HostKey:
 
 
 @dataclass(frozen=True, slots=True)
-class Wish:
+class RequestedPipelines:
     """The pipelines that an object names. If it names none, the domain filters decide."""
 
     providers: tuple[str, ...] = ()
@@ -111,9 +111,9 @@ class EndpointOptions:
     pinned_zone_id: str | None = field(default=None, kw_only=True)
     """The id of the only hosted zone that may get the names."""
     evaluate_target_health: bool | None = None
-    cloudflare: CloudflareWish = NOTHING
-    routing: RoutingWish = field(default=SIMPLE, kw_only=True)
-    wish: Wish = field(default_factory=Wish)
+    cloudflare: CloudflareOptions = NOTHING
+    routing: RoutingOptions = field(default=SIMPLE, kw_only=True)
+    wish: RequestedPipelines = field(default_factory=RequestedPipelines)
     asked: bool = False
     metadata: SourceMetadata = field(default_factory=SourceMetadata)
     differences: tuple[Difference, ...] = ()
@@ -140,7 +140,7 @@ ALREADY_REPORTED = WithheldCause("NoTarget", "the object has no target for it", 
 """The cause for a name without targets, if the object's hold or findings already say why."""
 
 
-class Lack(Enum):
+class MissingValue(Enum):
     """The one thing that keeps an endpoint from having values."""
 
     ADDRESS = auto()
@@ -150,7 +150,7 @@ class Lack(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Through:
+class ServedBy:
     """The Gateway or the class of Ingress that serves an object: pipelines select by it.
 
     `tls_only` says that an Ingress has the name only in `spec.tls`. For such a wildcard, the planner sets
@@ -181,12 +181,12 @@ class SourceEndpoint:
     source: SourceKey
     created: datetime | None = None
     options: EndpointOptions = field(default_factory=EndpointOptions)
-    through: Through | None = None
+    through: ServedBy | None = None
     written: bool | None = None
     withheld: WithheldCause | None = None
     reading: Reading | None = None
     """Set if the pipelines of the name read the object differently."""
-    lack: Lack | None = None
+    lack: MissingValue | None = None
     entry_digest: str = ""
     """The digest of its entries in a DNSEndpoint."""
     incomplete: bool = False
@@ -211,8 +211,9 @@ class SourceHold:
     """Leave an object's records as they are: create, change and delete none.
 
     One that `expires` ends after the grace time; then the object publishes what it has now, which may be nothing. Equal
-    holds share a grace time, all others have their own. A `quiet` hold is normal and causes no Event; a `patient` one
-    causes an Event only if it lasts. A hold of `lost_names` covers only names that the object has no endpoints for.
+    holds share a grace time, all others have their own. A `quiet` hold is normal and causes no Event; a
+    `report_after_delay` one causes an Event only if it lasts. A hold of `lost_names` covers only names that the object
+    has no endpoints for.
     """
 
     reason: str
@@ -220,8 +221,8 @@ class SourceHold:
     expires: bool = False
     quiet: bool = False
     lost_names: bool = False
-    patient: bool = False
-    lack: Lack | None = None
+    report_after_delay: bool = False
+    lack: MissingValue | None = None
 
     def as_cause(self) -> WithheldCause:
         """Return this hold as the cause for withholding a name. The hold itself tracks the grace time."""
@@ -324,9 +325,9 @@ def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[Sourc
         alias_hosted_zone_id=annotations.get("alias-hosted-zone-id") or annotations.get("aws-target-hosted-zone"),
         pinned_zone_id=annotations.get("aws-hosted-zone-id"),
         evaluate_target_health=annotations.flag("aws-evaluate-target-health"),
-        cloudflare=CloudflareWish.read(annotations.get),
-        routing=RoutingWish.read(annotations.get("set-identifier") or "", ANNOTATION, annotations.even_blank),
-        wish=Wish(annotations.items("provider"), annotations.items("cluster-provider")),
+        cloudflare=CloudflareOptions.read(annotations.get),
+        routing=RoutingOptions.read(annotations.get("set-identifier") or "", ANNOTATION, annotations.even_blank),
+        wish=RequestedPipelines(annotations.items("provider"), annotations.items("cluster-provider")),
         asked=annotations.ask_for_dns,
     )
     return options, tuple(findings)
@@ -339,17 +340,19 @@ def alias_wish(text: str | None) -> tuple[bool | None, frozenset[RecordType]]:
     return True if types else yes_or_no(asked), types
 
 
-def legal_hostnames(names: Iterable[str], *, wide: bool = False) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
+def legal_hostnames(
+    names: Iterable[str], *, allows_any_name: bool = False
+) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
     """Return the names in canonical form, each once, and a finding for each that is not a valid host name.
 
-    `wide` allows every name that a RecordSet may have.
+    `allows_any_name` allows every name that a RecordSet may have.
     """
     legal: dict[str, None] = {}
     findings = []
     for name in names:
         host = canonical(name)
         problem = hostname_problem(host)
-        if problem is None or (wide and is_record_name(host)):
+        if problem is None or (allows_any_name and is_record_name(host)):
             legal[host] = None
         else:
             problem += ALLOWED_WITH if is_record_name(host) else ""
@@ -381,7 +384,7 @@ def outside(targets: Targets, cluster_domain: str) -> Targets:
     return replace(targets, names=tuple(name for name in targets.names if not any(is_subdomain(name, o) for o in own)))
 
 
-def sort_targets(values: Iterable[str], *, wide: bool = False) -> tuple[Targets, tuple[SourceFinding, ...]]:
+def sort_targets(values: Iterable[str], *, allows_any_name: bool = False) -> tuple[Targets, tuple[SourceFinding, ...]]:
     """Sort values into IPv4 (A), IPv6 (AAAA) and host names (CNAME), with a finding for each that is none of these."""
     ipv4: set[str] = set()
     ipv6: set[str] = set()
@@ -392,7 +395,7 @@ def sort_targets(values: Iterable[str], *, wide: bool = False) -> tuple[Targets,
         address = target_address(text)
         if address is not None:
             (ipv4 if address.version == 4 else ipv6).add(str(address))  # noqa: PLR2004 — the protocol's version
-        elif is_host_target(text) and (wide or narrow_problem(text, underscores=True) is None):
+        elif is_host_target(text) and (allows_any_name or narrow_problem(text, underscores=True) is None):
             names.add(text)
         else:
             note = f'target "{value[:80]}" is neither an IP address nor a host name'

@@ -45,7 +45,7 @@ class RoutingWishError(ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class RoutingWish:
+class RoutingOptions:
     """The set identifier and the routing settings of an object, as written; both empty for a simple record."""
 
     identifier: str = ""
@@ -59,12 +59,12 @@ class RoutingWish:
         settings = tuple((name, text.strip()) for name, text in given if text is not None)
         return cls(identifier, tuple((name, text) for name, text in settings if text or name == _MULTIVALUE), prefix)
 
-    def over(self, other: "RoutingWish") -> "RoutingWish":
+    def over(self, other: "RoutingOptions") -> "RoutingOptions":
         """Return these routing settings, with `other` as the default for unset fields."""
         if not self.identifier and not self.settings:
             return other
         settings = dict(other.settings) | dict(self.settings)
-        return RoutingWish(self.identifier or other.identifier, tuple(settings.items()), self.prefix)
+        return RoutingOptions(self.identifier or other.identifier, tuple(settings.items()), self.prefix)
 
     @property
     def written(self) -> list[str]:
@@ -132,4 +132,4 @@ class RoutingWish:
         return f"set only one of {', '.join(policies)}" if len(policies) > 1 else None
 
 
-SIMPLE = RoutingWish()
+SIMPLE = RoutingOptions()

@@ -11,7 +11,7 @@ from enum import Enum
 from functools import lru_cache
 
 from libdnsapi._sources.objects.annotations import Annotations
-from libdnsapi._sources.objects.endpoints import Lack, SourceHold, Targets, sort_targets
+from libdnsapi._sources.objects.endpoints import MissingValue, SourceHold, Targets, sort_targets
 from libdnsapi._sources.objects.public_fields import (
     LOAD_BALANCER_PATHS,
     is_public_field,
@@ -129,7 +129,7 @@ def declared_targets(
     *,
     namespace: str = "",
     legacy_ingress: bool = False,
-    wide: bool = False,
+    allows_any_name: bool = False,
 ) -> Targets | SourceHold | None:
     """Return the targets from an object's own annotations, or None if the source must provide them.
 
@@ -138,7 +138,7 @@ def declared_targets(
     """
     literal = annotations.items("target")
     if literal:
-        targets, findings = sort_targets(literal, wide=wide)
+        targets, findings = sort_targets(literal, allows_any_name=allows_any_name)
         return SourceHold(findings[0].reason, findings[0].note) if findings else targets
     text = annotations.written("target-from")
     if text is None and legacy_ingress and (name := annotations.get("ingress")) is not None:
@@ -170,7 +170,7 @@ def _note_missing_address(
     reference: Reference, document: JsonObject, found: Targets | SourceHold
 ) -> Targets | SourceHold:
     if isinstance(found, SourceHold) and found.expires and _lacks_address(reference, document):
-        return replace(found, lack=Lack.ADDRESS)
+        return replace(found, lack=MissingValue.ADDRESS)
     return found
 
 

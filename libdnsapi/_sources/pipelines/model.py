@@ -5,11 +5,11 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Literal
 
-from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareWish
+from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareOptions
 from libdnsapi._sources.objects.endpoints import (
     ALIAS_TYPES,
     TARGET_TYPES,
-    Lack,
+    MissingValue,
     SourceEndpoint,
     SourceEvaluation,
     SourceKey,
@@ -122,7 +122,7 @@ class Pipeline:
     preview: bool = field(default=False, kw_only=True)
     prefer_cname: bool = False
     evaluate_target_health: bool = True
-    cloudflare: CloudflareWish = NOTHING
+    cloudflare: CloudflareOptions = NOTHING
     selection: PipelineSelection = field(default_factory=PipelineSelection)
     rdata_types: frozenset[str] = frozenset()
     regex: RegexFilter = field(default_factory=RegexFilter)
@@ -222,7 +222,9 @@ class Pipeline:
         if not self.default_targets or endpoint.type not in TARGET_TYPES:
             return False
         is_complete = bool(endpoint.values) and endpoint.withheld is None
-        return endpoint.lack is Lack.TARGET or (self.forces_targets and (is_complete or endpoint.lack is Lack.ADDRESS))
+        return endpoint.lack is MissingValue.TARGET or (
+            self.forces_targets and (is_complete or endpoint.lack is MissingValue.ADDRESS)
+        )
 
     def publishes(self, type_: RecordType) -> bool:
         """Return True if the pipeline publishes a type.
@@ -342,7 +344,7 @@ def pipeline_of(
         exclude=tuple(map(_suffix, (filters.exclude if filters is not None else None) or ())),
         policy=spec.policy or "sync",
         ttl=defaults.ttl or DEFAULT_TTL,
-        default_targets=sort_targets(defaults.targets or (), wide=True)[0],
+        default_targets=sort_targets(defaults.targets or (), allows_any_name=True)[0],
         forces_targets=bool(defaults.force_targets),
         labels=tuple(sorted((defaults.labels or {}).items())),
         copied_labels=defaults.copy_labels or (),
@@ -351,7 +353,7 @@ def pipeline_of(
         preview=bool(spec.preview),
         prefer_cname=config.get("aws-prefer-cname") == "true",
         evaluate_target_health=config.get("aws-evaluate-target-health", "true") == "true",
-        cloudflare=CloudflareWish.read(config.get),
+        cloudflare=CloudflareOptions.read(config.get),
         selection=PipelineSelection() if problem else selection_of(spec, source.metadata.namespace, running or {}),
         rdata_types=frozenset((*(spec.rdata_types or ()), *(spec.managed_record_types or ()))),
         regex=RegexFilter(filters.regex_include, filters.regex_exclude) if filters is not None else RegexFilter(),

@@ -83,7 +83,9 @@ def _pinned(endpoint: SourceEndpoint, found: Routing) -> Routing:
         " is published, and published records stay. Correct aws-hosted-zone-id, or ask for that zone in the pipeline"
     )
     is_early = any(one.is_starting for one in pipelines)
-    finding = SourceFinding("PinnedZoneNotFound", note, pipelines=_listed(pipelines), quiet=is_early, patient=True)
+    finding = SourceFinding(
+        "PinnedZoneNotFound", note, pipelines=_listed(pipelines), quiet=is_early, report_after_delay=True
+    )
     return replace(found, findings=(*found.findings, finding), frozen=(*found.frozen, *(one.zone for one in excluded)))
 
 
@@ -168,7 +170,7 @@ def _unrouted(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
         return Routing(findings=(SourceFinding(UNROUTED, note, quiet=True),))
     # The name is ours, so its team may be waiting for a record. This is no warning, because a wildcard may answer.
     note += ", so it gets no record. Ask the Zone's owner for a pipeline, as kubectl dns init --pipeline prints it"
-    return Routing(findings=(SourceFinding(UNROUTED, note, warning=False, patient=True),))
+    return Routing(findings=(SourceFinding(UNROUTED, note, warning=False, report_after_delay=True),))
 
 
 def _may_cover(pipeline: Pipeline) -> bool:
@@ -207,7 +209,7 @@ def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
         note = f"{name}: {shown} has no {only}Zone for it"
         # Patient, because a pipeline and its Zone are often applied together.
         finding = SourceFinding(
-            "ZoneNotFound", note, pipelines=pipeline.full_name, quiet=pipeline.is_starting, patient=True
+            "ZoneNotFound", note, pipelines=pipeline.full_name, quiet=pipeline.is_starting, report_after_delay=True
         )
         return Routing(kept=True, findings=(finding,))
     refused = {zone: found for zone in choice.chosen if (found := policy_refusal(endpoint, pipeline, zone))}

@@ -6,7 +6,7 @@ As with ExternalDNS's flags, Gateways restrict only routes, and classes and `spe
 import ipaddress
 from dataclasses import dataclass, field, replace
 
-from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint, TargetNets, Through
+from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, ServedBy, SourceEndpoint, TargetNets
 from libdnsapi._sources.pipelines.object_filter import ObjectFilter, RunningSources, object_filter_of
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsprovider import GatewaySelection, PipelineSpec
@@ -49,13 +49,13 @@ class PipelineSelection:
         values = tuple(value for value in endpoint.values if self.nets.admits(value))
         return replace(endpoint, values=values) if values else None
 
-    def admits(self, through: Through) -> bool:
+    def admits(self, through: ServedBy) -> bool:
         """Return True if the pipeline selects this Gateway or class of Ingress."""
         if through.gateway is not None:
             return self.gateways is None or self._selects(self.gateways, through.gateway, through)
         return self.ingress_classes is None or through.ingress_class in self.ingress_classes
 
-    def _selects(self, wanted: GatewaySelection, key: ObjectKey, through: Through) -> bool:
+    def _selects(self, wanted: GatewaySelection, key: ObjectKey, through: ServedBy) -> bool:
         matches = []
         if wanted.refs:
             matches.append(key in {ref.key(self.home or key.namespace) for ref in wanted.refs})

@@ -37,10 +37,12 @@ def _finding(pipeline: Pipeline, name: str, zones: tuple[TargetZone, ...]) -> So
     waits = f"Zone {unknown.key} does not say yet whether it is public or private; see its status" if unknown else ""
     if len(zones) == 1:
         note = f"{name}: {waits}. Published records stay as they are"
-        return SourceFinding("ZoneVisibilityUnknown", note, warning=False, pipelines=pipeline.full_name, patient=True)
+        return SourceFinding(
+            "ZoneVisibilityUnknown", note, warning=False, pipelines=pipeline.full_name, report_after_delay=True
+        )
     counted = f"{len(zones)} Zones" if unknown else f"{len(zones)} {zones[0].visibility} Zones"
     note = (
         f"{name}: {pipeline.kind} {pipeline.key.name} has {counted} for {zones[0].domain}, so nothing new is published"
         f" there. {waits or 'Select one with spec.zones or spec.zoneIDFilter'}"
     )
-    return SourceFinding("AmbiguousZone", note, pipelines=pipeline.full_name, patient=unknown is not None)
+    return SourceFinding("AmbiguousZone", note, pipelines=pipeline.full_name, report_after_delay=unknown is not None)

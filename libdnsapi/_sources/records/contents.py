@@ -72,7 +72,7 @@ class Merged:
     refused: set[tuple[SourceKey, RecordType]] = field(default_factory=set)
     live: tuple[RecordSet, ...] = ()
     """The RecordSets that exist at the name. Their values may stay, even if a new RecordSet could not have them."""
-    wide: bool = False
+    allows_any_name: bool = False
     """True if the pipeline publishes every name that a RecordSet may have."""
 
     def tell(self, sources: Iterable[SourceKey], reason: str, note: str, type_: str = "", step: str = "") -> None:
@@ -102,7 +102,7 @@ def merge(
 
     They go to this placement. `live` are the RecordSets that exist there now.
     """
-    merged = Merged(live=tuple(live), wide=placement.pipeline.reading.is_compatible)
+    merged = Merged(live=tuple(live), allows_any_name=placement.pipeline.reading.is_compatible)
     by_type: dict[RecordType, list[SourceEndpoint]] = {}
     asked = tuple(endpoints)
     unable = frozenset(one for one in asked if one.type is RecordType.CNAME and not _can_stand(name, placement, one))
@@ -348,7 +348,7 @@ def _add(
     problem = _problem(merged, name, type_, fields, _AT_CLOUDFLARE if placement.zone.is_cloudflare else frozenset())
     if problem is None:
         merged.contents.append(_for_cloudflare(merged, name, placement, Content(type_, fields, sources), same))
-    elif _problem(replace(merged, wide=True), name, type_, fields) is None:
+    elif _problem(replace(merged, allows_any_name=True), name, type_, fields) is None:
         note = f"{name} {type_}: {problem}{ALLOWED_WITH}"
         merged.refuse(sources, type_, "InvalidRecord", note, Difference.UNUSUAL_NAMES)
     else:
@@ -374,7 +374,7 @@ def _for_cloudflare(
 def _problem(
     merged: Merged, name: str, type_: RecordType, fields: JsonObject, disabled: frozenset[str] = frozenset()
 ) -> str | None:
-    wrong = record_name_problem(name, type_) or (None if merged.wide else owner_problem(name, type_))
+    wrong = record_name_problem(name, type_) or (None if merged.allows_any_name else owner_problem(name, type_))
     return wrong or _content_problem(merged, name, type_, fields, disabled)
 
 
@@ -391,7 +391,7 @@ def _content_problem(
     stored = (one.spec for one in merged.live)
     problems = (
         *content_problems(name, type_, content, disabled),
-        *(() if merged.wide else target_problems(content)),
+        *(() if merged.allows_any_name else target_problems(content)),
         *new_value_problems(content, stored),
     )
     return str(problems[0]) if problems else None

@@ -19,7 +19,7 @@ UNKNOWN_MEMBER = "\U0010ffff"
 """Stands for the identifier of a deleted member that may still answer. It sorts last, so real ones are named first."""
 
 
-def even_out(
+def drop_incomplete_families(
     merged: Merged,
     endpoints: Sequence[SourceEndpoint],
     live: Sequence[RecordSet],
@@ -76,4 +76,6 @@ def _finding(name: str, type_: RecordType, member: str, *, is_published: bool) -
     note = f"{name}: member {member!r} has no {family}, so {result}. Give all members the same address families"
     if member == UNKNOWN_MEMBER:
         note = f"{name}: {type_} records wait for the Zone's delayed deletions, as one may be a member without {family}"
-    return SourceFinding(UNEVEN, note, warning=is_published, patient=True, difference=Difference.UNEVEN_FAMILIES)
+    return SourceFinding(
+        UNEVEN, note, warning=is_published, report_after_delay=True, difference=Difference.UNEVEN_FAMILIES
+    )

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.endpoints import TARGET_TYPES, Lack, SourceEndpoint, SourceKey
+from libdnsapi._sources.objects.endpoints import TARGET_TYPES, MissingValue, SourceEndpoint, SourceKey
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.pipelines.routing import route
 from libdnsapi._sources.pipelines.unselected import unselected
@@ -38,7 +38,7 @@ def missing_addresses(
     """Return for whom a RecordSet stays. `others` are the RecordSets of its name, with members that people wrote."""
     found, key = MissingAddresses(), pipeline_key(old)
     pipeline = table.get(key) if key is not None else None
-    asking = [one for one, _ in wanted.withheld if one.lack is Lack.ADDRESS and comes_from(old, one.source)]
+    asking = [one for one, _ in wanted.withheld if one.lack is MissingValue.ADDRESS and comes_from(old, one.source)]
     if not asking or pipeline is None or old.metadata.deleting or old.spec.type not in TARGET_TYPES:
         return found
     if not pipeline.protects(old.zone_key) or _is_answered(old, wanted, others):

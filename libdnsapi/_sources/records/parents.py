@@ -97,4 +97,4 @@ def _undelegated(name: str, parent: TargetZone, child: TargetZone, *, in_both: b
         f"{name} {result}, because {parent.domain} does not delegate {child.domain} to the name servers of Zone"
         f" {child.key}. Ask its owner for the NS record"
     )
-    return SourceFinding(WarningReason.NOT_DELEGATED, note, warning=not in_both, patient=not in_both)
+    return SourceFinding(WarningReason.NOT_DELEGATED, note, warning=not in_both, report_after_delay=not in_both)

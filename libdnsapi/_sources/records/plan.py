@@ -282,7 +282,7 @@ def _waiting(
         " name must stay for now; see the events there"
     )
     waits = (source for source in wanted.contributors if str(source) not in keepers)
-    return [(source, SourceFinding("WaitsForHeldObject", note, patient=True)) for source in waits]
+    return [(source, SourceFinding("WaitsForHeldObject", note, report_after_delay=True)) for source in waits]
 
 
 def _takes_out(existing: RecordSet, wanted: DesiredRecordSet, lasting: Collection[str]) -> bool:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.endpoints import HostKey, Lack, SourceEndpoint, SourceKey, interchangeable
+from libdnsapi._sources.objects.endpoints import HostKey, MissingValue, SourceEndpoint, SourceKey, interchangeable
 from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable, TargetZone
 from libdnsapi._sources.pipelines.routing import Routing, ZonePlacement, published_as, route
@@ -18,7 +18,7 @@ from libdnsapi._sources.records.coexistence import note_flattening
 from libdnsapi._sources.records.contents import Content
 from libdnsapi._sources.records.differences import differences_annotation
 from libdnsapi._sources.records.entries import entries_annotation, incomplete_sources
-from libdnsapi._sources.records.families import even_out
+from libdnsapi._sources.records.families import drop_incomplete_families
 from libdnsapi._sources.records.kept_ttls import with_kept_ttl
 from libdnsapi._sources.records.members import merge_members
 from libdnsapi._sources.records.object_names import RecordIdentity, object_name
@@ -160,7 +160,9 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         live = standing_in(placement.pipeline.key, placement.zone.key, existing)
         merged = merge_members(relative, note_flattening(placement, relative, same), rejoined(same), live)
         answering = live + standing_in(placement.pipeline.key, placement.zone.key, deleted)
-        even_out(merged, same, answering, _waiting_members(result, placement.pipeline), complete=complete)
+        drop_incomplete_families(
+            merged, same, answering, _waiting_members(result, placement.pipeline), complete=complete
+        )
         result.findings += merged.findings
         result.kept |= merged.refused
         contents = _of_selected_types(result, placement.pipeline, same, merged.contents)
@@ -184,7 +186,7 @@ def _routed(result: Desired, endpoint: SourceEndpoint, table: PipelineTable) -> 
         filled = (one for one in found.placements if is_complete or one.pipeline.replaces_targets(endpoint))
         found = replace(found, placements=tuple(filled))
         _note(result, endpoint, found)
-    if endpoint.lack is Lack.TARGET and found.placements:
+    if endpoint.lack is MissingValue.TARGET and found.placements:
         result.placed[endpoint.source] = frozenset(one.pipeline.key for one in found.placements)
     elif not is_complete and endpoint.withheld is None:
         result.kept.add((endpoint.source, endpoint.type))

@@ -84,7 +84,9 @@ class Succession:
                     f"{one.set_key.at(hostname)} is not published, so the old {' and '.join(types)} record stays."
                     f" RecordSet {one.key.name}: {cause.message}"
                 )
-                findings += [(source, SourceFinding(cause.reason, note, patient=True)) for source in one.contributors]
+                findings += [
+                    (source, SourceFinding(cause.reason, note, report_after_delay=True)) for source in one.contributors
+                ]
         return findings
 
     def kept_by_policy(self, old: RecordSet) -> list[tuple[SourceKey, SourceFinding]]:
@@ -98,7 +100,7 @@ class Succession:
                     f" Delete RecordSet {old.key.name} to let {one.set_key} replace it"
                 )
                 findings += [
-                    (source, SourceFinding("KeptByPolicy", note, patient=not comes_from(old, source)))
+                    (source, SourceFinding("KeptByPolicy", note, report_after_delay=not comes_from(old, source)))
                     for source in one.contributors
                 ]
         return findings
@@ -116,7 +118,10 @@ class Succession:
             note = (
                 f"RecordSet {old.key.name} stays in Zone {old.zone_key}, whose zone is gone. See the pipeline's status"
             )
-        return [(source, SourceFinding("LeftInFormerZone", note, patient=True)) for source in sorted(sources, key=str)]
+        return [
+            (source, SourceFinding("LeftInFormerZone", note, report_after_delay=True))
+            for source in sorted(sources, key=str)
+        ]
 
     def _in_its_zone(self, old: RecordSet) -> list[DesiredRecordSet]:
         return [one for one in self.wanted if one.key != old.key and one.competes_with(old)]

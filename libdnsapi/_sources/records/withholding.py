@@ -89,7 +89,7 @@ def _reasons(name: str, one: SourceEndpoint, table: PipelineTable) -> Iterable[S
             return
         pipelines = ",".join(pipeline.full_name for pipeline in concerned)
         note = f"{name} is not published: {cause.note}"
-        yield SourceFinding(cause.reason, note, cause.warning, pipelines, quiet=cause.quiet, patient=True)
+        yield SourceFinding(cause.reason, note, cause.warning, pipelines, quiet=cause.quiet, report_after_delay=True)
 
 
 def _rank(one: SourceEndpoint) -> int:

@@ -86,7 +86,7 @@ class ZoneMetrics:
         changes = plan.status.state.pending_record_set_changes
         oldest = min((change.submitted_at for change in changes), default=snapshot.now)
         self.pending_age.labels(zone).set((snapshot.now - oldest).total_seconds())
-        refused = {item.key for item in matching(snapshot.restless, _is_rejected)}
+        refused = {item.key for item in matching(snapshot.unsettled_items, _is_rejected)}
         self.isolated.labels(zone).set(len(refused | (snapshot.items.keys() & (observation.rejections or {}).keys())))
         self.held.labels(zone).set(plan.status.state.deletion_guard.held_since is not None)
         self.paused.labels(zone).set(is_paused_by_owner(snapshot) and not previewed(snapshot))
@@ -144,9 +144,9 @@ class ZoneMetrics:
 
 def states(snapshot: ZoneSnapshot, plan: Plan) -> dict[str, int]:
     """Count a zone's record sets by state."""
-    said = (key for key in plan.status.items if key not in snapshot.restless)
-    tally = Tally(_state(snapshot, plan, key) for key in snapshot.unsteady(said, is_served))
-    for part in summaries(snapshot.restless, _unserved_states):
+    said = (key for key in plan.status.items if key not in snapshot.unsettled_items)
+    tally = Tally(_state(snapshot, plan, key) for key in snapshot.select_unsettled(said, is_served))
+    for part in summaries(snapshot.unsettled_items, _unserved_states):
         tally.update(part)
     tally["programmed"] += len(snapshot.items) - tally.total()
     return {state: tally[state] for state in STATES}
@@ -169,7 +169,7 @@ def _is_rejected(item: Item) -> bool:
 
 
 def _failed(snapshot: ZoneSnapshot, plan: Plan) -> Iterator[tuple[ObjectKey, str]]:
-    for key in snapshot.unsteady(plan.status.items, is_served):
+    for key in snapshot.select_unsettled(plan.status.items, is_served):
         if _state(snapshot, plan, key) == "failed" and (fact := _programmed(snapshot, plan, key)):
             yield key, fact.reason
 

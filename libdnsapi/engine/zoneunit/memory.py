@@ -28,8 +28,8 @@ _FORWARDED = {
         reading writing tagging circumstances retried
     """,
     "content": """
-        tags networks records doubtful changed rereads attention lists markers marker_names tags_read names_in_doubt
-        names_changed names_read batch_listed
+        tags networks records doubtful:stale_names changed rereads attention lists markers marker_names tags_read
+        names_in_doubt names_changed names_read batch_listed
     """,
     "comparison": """
         version outdated refresh_at list_at listing request compared_at version_read list_began list_failed schedule

@@ -3,7 +3,9 @@
 from libdnsapi.engine._zone.model.attempts import Rejection, Repeat
 from libdnsapi.engine._zone.model.items import AdjustedTtl, ConditionValue, Item, ItemFacts, LedgerObject, Mark
 from libdnsapi.engine._zone.model.items import ConditionValue as Fact
-from libdnsapi.engine._zone.model.observation import NetworkSight, Observation, RetryAfter, ZoneSight
+from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
+from libdnsapi.engine._zone.model.observation import ObservedNetworks as NetworkSight
+from libdnsapi.engine._zone.model.observation import ObservedZone as ZoneSight
 from libdnsapi.engine._zone.model.observation import RetryAfter as Hold
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine.zone_settings import ZoneUnitSettings

@@ -37,8 +37,8 @@ def test_only_changed_ledger_objects_are_searched_again() -> None:
 
 def test_an_item_that_moves_is_found_once() -> None:
     deleted = replace(item("a"), leaving=True)
-    _, restless = merge([piece("one", deleted), piece("two", deleted)])
-    assert [each.key for each in matching(restless, is_leaving)] == [deleted.key]
+    _, unsettled_items = merge([piece("one", deleted), piece("two", deleted)])
+    assert [each.key for each in matching(unsettled_items, is_leaving)] == [deleted.key]
 
 
 @pytest.mark.parametrize("preview", [False, True])

@@ -85,8 +85,8 @@
   story: test_a_follower_is_listed_only_once_it_has_the_records
 - rule: A follower that falls behind stays listed
   function: core.plan.acceptance.follower_serving:with_servers
-  old: twins.has_joined(own) or
-  new: (twins.has_joined(own) and snapshot.is_equal) or
+  old: serving_partners.has_joined(own) or
+  new: (serving_partners.has_joined(own) and snapshot.is_equal) or
   provider: followers
   story: test_falling_behind_removes_no_server
 - rule: A follower that leaves removes only added servers

@@ -4,7 +4,7 @@ from typing import Any
 
 from libdnsapi._sources.kinds.gateway.evaluation import evaluate_route
 from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayRoute
-from libdnsapi._sources.kinds.gateway.parents import GatewayFilters, Surroundings
+from libdnsapi._sources.kinds.gateway.parents import GatewayFilters, RouteParents
 from libdnsapi._sources.kinds.gateway.targets import RouteView
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import Claimant, Rules
@@ -76,5 +76,5 @@ def evaluate(  # noqa: PLR0913 — each row names only what it is about
         lapsed=lapsed(grace_over=grace_over),
     )
     found = {one.key: one for one in (gateways or (gateway(),))}
-    around = Surroundings(found, labels or {}, filters or GatewayFilters())
+    around = RouteParents(found, labels or {}, filters or GatewayFilters())
     return evaluate_route(RouteView(claimant, route, around), rules or Rules())

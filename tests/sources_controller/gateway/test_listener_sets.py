@@ -6,7 +6,7 @@ import pytest
 
 from libdnsapi._sources.kinds.gateway.evaluation import evaluate_route
 from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayRoute, ListenerSet
-from libdnsapi._sources.kinds.gateway.parents import GatewayFilters, ListenerSets, Surroundings
+from libdnsapi._sources.kinds.gateway.parents import GatewayFilters, ListenerSets, RouteParents
 from libdnsapi._sources.kinds.gateway.targets import RouteView
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import Claimant, Rules
@@ -62,7 +62,7 @@ def evaluate(
     read = ListenerSet.model_validate(listener_set() if made is None else made)
     sets = ListenerSets({read.key: read}, {"teams": {"team": "a"}}, seen)
     found = {one.key: one for one in map(Gateway.model_validate, gateways)}
-    around = Surroundings(found, {"team": "b"}, filters or GatewayFilters(), sets)
+    around = RouteParents(found, {"team": "b"}, filters or GatewayFilters(), sets)
     claimant = Claimant(SourceKey("HTTPRoute", "apps", "r"), Annotations({}))
     return evaluate_route(RouteView(claimant, route, around), Rules())
 

@@ -26,7 +26,9 @@ def child_values(facts: ClaimFacts) -> tuple[str, ...]:
         return ()
     values = _offered_ds(facts, child.zone) if is_ds(facts.claim) else name_servers(child.zone)
     if values and not is_ds(facts.claim):
-        values = tuple(sorted(child.twins.delegated(child.zone.key.name, placed_values(facts)).union(values)))
+        values = tuple(
+            sorted(child.serving_partners.delegated(child.zone.key.name, placed_values(facts)).union(values))
+        )
     is_doubtful = child.zone.metadata.deleting or is_failing(child.zone)
     return () if is_doubtful and set(values) != set(placed_values(facts)) else values
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from core_controller.zoneunit.facts.follower_partners import Twin
+from core_controller.zoneunit.facts.follower_partners import ServingPartner
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api._providers import wildcards_cover_empty_names
@@ -33,7 +33,7 @@ def find_differences(snapshot: UnitSnapshot, zone: Zone) -> Iterator[ZoneDiffere
     """Yield them in the order in which the owner should mend them."""
     if snapshot.leader is None:
         return
-    own, leader = Twin(zone, snapshot.unit), Twin(snapshot.leader, snapshot.leader_unit)
+    own, leader = ServingPartner(zone, snapshot.unit), ServingPartner(snapshot.leader, snapshot.leader_unit)
     if (found := leader.report.unmanaged) and found.count:
         yield ZoneDifference(found.count, found.examples, "unmanaged", _UNMANAGED)
     for server in snapshot.unaddressed_servers:
@@ -47,7 +47,7 @@ def find_differences(snapshot: UnitSnapshot, zone: Zone) -> Iterator[ZoneDiffere
             yield ZoneDifference(one.answers.uncovered, one.answers.uncovered_examples, cause, _WILDCARD)
 
 
-def describe_listed_servers(first: Twin, second: Twin) -> str:
+def describe_listed_servers(first: ServingPartner, second: ServingPartner) -> str:
     """Return which servers a person must remove so that neither apex lists the other Zone, or ""."""
     unclear = first.servers_beside(second) & second.servers_beside(first)
     steps = [

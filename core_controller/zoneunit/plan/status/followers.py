@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from core_controller.zoneunit.facts.follower_partners import Twin
+from core_controller.zoneunit.facts.follower_partners import ServingPartner
 from core_controller.zoneunit.plan.acceptance.follower_answers import describe_listed_servers, find_differences
 from core_controller.zoneunit.plan.acceptance.follower_serving import WAY_OUT, leaving_until, obstacles, removals
 from core_controller.zoneunit.plan.actions import EmitEvent
@@ -28,8 +28,8 @@ STATE_CHANGED = "FollowerStateChanged"
 
 def following(snapshot: UnitSnapshot, zone: Zone) -> Following | None:
     """Return `status.following`. It stays as it is while core starts."""
-    own = snapshot.twin
-    leaving = own if own is not None and snapshot.twins.is_leaving(own) else None
+    own = snapshot.own_partner
+    leaving = own if own is not None and snapshot.serving_partners.is_leaving(own) else None
     if zone.spec.follows is None and leaving is None:
         return None
     now = snapshot.now.replace(microsecond=0)
@@ -43,7 +43,7 @@ def following(snapshot: UnitSnapshot, zone: Zone) -> Following | None:
     return new if new.state is old.state else new.model_copy(update={"since": now})
 
 
-def _leaving(snapshot: UnitSnapshot, own: Twin, compared: Following) -> Following:
+def _leaving(snapshot: UnitSnapshot, own: ServingPartner, compared: Following) -> Following:
     removal = next(removals(snapshot, own), None)
     text = f"{removal} {WAY_OUT}" if removal else _CACHED
     until = leaving_until(snapshot, own)
@@ -54,10 +54,10 @@ def _leaving(snapshot: UnitSnapshot, own: Twin, compared: Following) -> Followin
 
 def _together(snapshot: UnitSnapshot, zone: Zone, compared: Following, shown: tuple[str, ...]) -> Following:
     """Add the name servers of a follower that serves, or why it does not. Only Leaving takes them away."""
-    twins, own = snapshot.twins, snapshot.twin
-    is_listed, servers = own is not None and twins.is_listed(own), None
-    if own is not None and twins.wants(own) and (is_listed or shown):
-        servers = tuple(sorted(twins.delegated(own.name, shown).union(own.servers or shown)))[:MAX_SERVERS]
+    serving_partners, own = snapshot.serving_partners, snapshot.own_partner
+    is_listed, servers = own is not None and serving_partners.is_listed(own), None
+    if own is not None and serving_partners.wants(own) and (is_listed or shown):
+        servers = tuple(sorted(serving_partners.delegated(own.name, shown).union(own.servers or shown)))[:MAX_SERVERS]
     state = FollowerState.SERVING if is_listed and compared.state is FollowerState.EQUAL else compared.state
     is_standby = state is FollowerState.EQUAL and not asks_together(zone)
     note = " ".join(_describe_standby(snapshot)) if is_standby else next(obstacles(snapshot, zone), "")
@@ -89,9 +89,12 @@ def _compared(snapshot: UnitSnapshot, zone: Zone, progress: CopyProgress, old: F
     )
 
 
-def _find_public_pair(snapshot: UnitSnapshot) -> tuple[Twin, Twin] | None:
+def _find_public_pair(snapshot: UnitSnapshot) -> tuple[ServingPartner, ServingPartner] | None:
     """Return a follower and its leader if a delegation can lead to either."""
-    own, leader = snapshot.twin, snapshot.twins.zones.get(snapshot.leader.key.name) if snapshot.leader else None
+    own, leader = (
+        snapshot.own_partner,
+        snapshot.serving_partners.zones.get(snapshot.leader.key.name) if snapshot.leader else None,
+    )
     if own and leader and {visibility_of(own.zone), visibility_of(leader.zone)} == {ZoneVisibility.PUBLIC}:
         return own, leader
     return None

@@ -25,8 +25,8 @@ def delegation_advice(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
     """Yield the warnings about the name servers that resolvers get for a Zone. A leader gets those of its domain."""
     if not any(one.key == zone.leader_key for one in snapshot.same_domain):
         yield from undelegated_advice(zone, status, snapshot.zones_above, snapshot.same_domain)
-    for name in snapshot.twin.members[1:] if snapshot.twin is not None else ():
-        if name not in snapshot.twins.zones:
+    for name in snapshot.own_partner.members[1:] if snapshot.own_partner is not None else ():
+        if name not in snapshot.serving_partners.zones:
             yield Advice(
                 WarningReason.DELEGATION_OUTDATED,
                 f"The follower {name} is missing, and its name servers stay in the apex NS. Restore it, or remove them "
@@ -40,19 +40,22 @@ def delegation_advice(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
 
 
 def undelegated_advice(
-    zone: Zone, status: ZoneStatus, above: Iterable[Zone], twins: tuple[Zone, ...] = ()
+    zone: Zone, status: ZoneStatus, above: Iterable[Zone], serving_partners: tuple[Zone, ...] = ()
 ) -> Iterator[Advice]:
     """Yield the warning `NotDelegated` if the parent zone does not delegate to this Zone's name servers.
 
     `above` begins with the nearest Zone. The message has only what public DNS shows. The delegation may also name
-    `twins`, the domain's other Zones, or only this Zone's followers.
+    `serving_partners`, the domain's other Zones, or only this Zone's followers.
     """
     domain, servers = zone.spec.domain_name, with_vanity_servers(status.name_servers, zone.spec.dnssec)
     reports = [(one, report) for one in above for report in current_reports(one) if report.domain_name == domain]
     if not servers or zone.metadata.deleting or not reports:
         return
-    known = {*servers, *(server for one in twins if not is_gone(one) for server in name_servers(one))}
-    equal = {*servers, *(server for one in twins if one.leader_key == zone.key for server in name_servers(one))}
+    known = {*servers, *(server for one in serving_partners if not is_gone(one) for server in name_servers(one))}
+    equal = {
+        *servers,
+        *(server for one in serving_partners if one.leader_key == zone.key for server in name_servers(one)),
+    }
     if any(report.leads_to(known) and report.reaches(equal) for _, report in reports):
         return
     parent, report = reports[0]

@@ -14,12 +14,12 @@ from libdnsapi._sources.objects.annotations import (
     yes_or_no,
 )
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.cloudflare import COMMENT, PROXIED, TAGS, CloudflareWish
+from libdnsapi._sources.objects.cloudflare import COMMENT, PROXIED, TAGS, CloudflareOptions
 from libdnsapi._sources.objects.endpoints import (
     ALIAS_TYPES,
     TARGET_TYPES,
     EndpointOptions,
-    Lack,
+    MissingValue,
     SourceEndpoint,
     SourceEvaluation,
     Targets,
@@ -29,7 +29,7 @@ from libdnsapi._sources.objects.endpoints import (
     unpublished,
 )
 from libdnsapi._sources.objects.readings import COMPATIBLE, WITH_OPT_IN, Reading
-from libdnsapi._sources.objects.routing_options import PROPERTY, SETTINGS, RoutingWish
+from libdnsapi._sources.objects.routing_options import PROPERTY, SETTINGS, RoutingOptions
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
@@ -62,7 +62,7 @@ PROPERTIES = frozenset(
 def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of all entries, with findings for those that cannot be published."""
     if (dismissed := claimant.dismissed) is not None:
-        names, _ = legal_hostnames((entry.dns_name for entry in source.spec.endpoints), wide=True)
+        names, _ = legal_hostnames((entry.dns_name for entry in source.spec.endpoints), allows_any_name=True)
         return dismissed.omitting(names, Difference.ENDPOINT_CONTROLLER)
     if claimant.annotations.ask_for_dns:
         claimant = claimant.differing(Difference.ENDPOINT_ANNOTATIONS)
@@ -108,7 +108,7 @@ def _entry(
     refused = refusal(entry)
     if refused is not None:
         kept = (one for name in names for one in unpublished(name, _types(entry), claimant.key, claimant.created, own))
-        lack = Lack.TARGET if refused.lacks_targets else None
+        lack = MissingValue.TARGET if refused.lacks_targets else None
         finding = SourceFinding(refused.reason, refused.note, lacks_targets=refused.lacks_targets)
         return [replace(one, lack=lack) for one in kept], (*findings, finding)
     findings += _remarks(entry, claimant.reading)
@@ -219,8 +219,8 @@ def _options(entry: EndpointEntry, options: EndpointOptions, reading: Reading) -
         alias_hosted_zone_id=properties.get("aws/target-hosted-zone", "").strip() or options.alias_hosted_zone_id,
         pinned_zone_id=properties.get("aws/hosted-zone-id", "").strip() or options.pinned_zone_id,
         evaluate_target_health=health if health is not None else options.evaluate_target_health,
-        cloudflare=CloudflareWish.read(lambda name: properties.get(CLOUDFLARE + name)).over(options.cloudflare),
-        routing=RoutingWish.read(entry.set_identifier, PROPERTY, properties.get).over(options.routing),
+        cloudflare=CloudflareOptions.read(lambda name: properties.get(CLOUDFLARE + name)).over(options.cloudflare),
+        routing=RoutingOptions.read(entry.set_identifier, PROPERTY, properties.get).over(options.routing),
         asked=True,
         differences=(*options.differences, *_differences(entry, reading)),
     )

@@ -21,7 +21,7 @@ from libdnsapi._sources.kinds.gateway.model import (
 )
 from libdnsapi._sources.kinds.gateway.parents import (
     Parent,
-    Surroundings,
+    RouteParents,
     admits,
     find_parent,
     is_listener_set,
@@ -61,7 +61,7 @@ class Attached:
     withheld: tuple[Attachment, ...] = ()
 
 
-def attached(route: GatewayRoute, kind: str, around: Surroundings) -> Attached:
+def attached(route: GatewayRoute, kind: str, around: RouteParents) -> Attached:
     """Return a route's attachments, and the reasons to keep its published records for now."""
     relevant = _judgements(route, around)
     stale = [parent.parent_ref for parent in relevant if _is_outdated(parent, route, around)]
@@ -94,7 +94,7 @@ def _missing(ref: ParentRef, parent: Parent | None, route: GatewayRoute) -> tupl
     return ()
 
 
-def _refused(route: GatewayRoute, others: list[ParentRef], around: Surroundings) -> tuple[SourceHold, ...]:
+def _refused(route: GatewayRoute, others: list[ParentRef], around: RouteParents) -> tuple[SourceHold, ...]:
     """Return a reason to keep a route's records for the grace time, for each parent that does not accept the route."""
     known = {_identity(ref, route) for ref in others}
     refs = [ref for ref in route.spec.parent_refs if is_selected(ref, route, around)]
@@ -117,21 +117,21 @@ def _outdated(ref: ParentRef, route: GatewayRoute) -> SourceHold:
         "RouteStatusOutdated",
         f"{_shown(ref, route)} has not seen generation {route.metadata.generation} of the route yet; published records"
         " stay until it has",
-        patient=True,
+        report_after_delay=True,
     )
 
 
-def _is_outdated(parent: RouteParent, route: GatewayRoute, around: Surroundings) -> bool:
+def _is_outdated(parent: RouteParent, route: GatewayRoute, around: RouteParents) -> bool:
     """Whether a parent's status is older than the route and will be updated."""
     return _is_stale(parent, route.metadata.generation) and not _is_gone(parent.parent_ref, route, around)
 
 
-def _is_gone(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> bool:
+def _is_gone(ref: ParentRef, route: GatewayRoute, around: RouteParents) -> bool:
     """Whether a parent does not exist, so that its status will never be updated."""
     return (around.sets.seen or not is_listener_set(ref)) and find_parent(ref, route, around) is None
 
 
-def _judgements(route: GatewayRoute, around: Surroundings) -> list[RouteParent]:
+def _judgements(route: GatewayRoute, around: RouteParents) -> list[RouteParent]:
     """Return the status entries that count: those of parents that are in the spec and pass the filters.
 
     An old entry is dropped if another controller has written a newer one for the same parent. A Gateway that changed
@@ -171,7 +171,7 @@ def _is_stale(parent: RouteParent, generation: int) -> bool:
 
 
 def _attach(
-    ref: ParentRef, parent: Parent, route: GatewayRoute, kind: str, around: Surroundings
+    ref: ParentRef, parent: Parent, route: GatewayRoute, kind: str, around: RouteParents
 ) -> tuple[Attachment, ...]:
     """Return the listeners that a reference selects: those that serve the route, and the others grouped by cause."""
     by_cause: dict[WithheldCause | None, list[Listener]] = {}
@@ -196,7 +196,7 @@ def is_tcp_at_tls(kind: str, listener: Listener) -> bool:
 
 
 def _objection(
-    listener: Listener, parent: Parent, route: GatewayRoute, kind: str, around: Surroundings
+    listener: Listener, parent: Parent, route: GatewayRoute, kind: str, around: RouteParents
 ) -> WithheldCause | None:
     """Say why a listener does not serve a route: its protocol, or the kinds and namespaces that it admits."""
     where = f"listener {listener.name} of Gateway {parent.gateway.key}"

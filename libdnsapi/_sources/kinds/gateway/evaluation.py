@@ -9,7 +9,7 @@ from libdnsapi._sources.kinds.gateway.names import names_by_attachment
 from libdnsapi._sources.kinds.gateway.targets import Reached, RouteView, targets_at, through
 from libdnsapi._sources.kinds.gateway.withheld import withheld
 from libdnsapi._sources.objects.claimant import PICKED, UNNAMED, Claimant, Rules
-from libdnsapi._sources.objects.endpoints import SourceEndpoint, SourceEvaluation, SourceHold, Targets, Through
+from libdnsapi._sources.objects.endpoints import ServedBy, SourceEndpoint, SourceEvaluation, SourceHold, Targets
 from libdnsapi._sources.objects.readings import COMPATIBLE
 from libdnsapi.api.externaldns._differences import Difference
 
@@ -70,7 +70,7 @@ def _given(
 
     A Gateway with unknown targets holds the published records. The other Gateways can still publish new names.
     """
-    given: dict[tuple[Through, bool], dict[str, Targets]] = {}
+    given: dict[tuple[ServedBy, bool], dict[str, Targets]] = {}
     lacking: list[SourceHold] = []
     for attachment, names in served:
         found = targets_at(view, attachment, rules) if names else Reached(Targets())

@@ -36,7 +36,7 @@ class ListenerSets:
 
 
 @dataclass(frozen=True, slots=True)
-class Surroundings:
+class RouteParents:
     """The Gateways that a route names, itself or through ListenerSets, and the labels of its namespace."""
 
     gateways: Mapping[ObjectKey, Gateway]
@@ -90,7 +90,7 @@ def is_parent(ref: ParentRef) -> bool:
     return is_gateway(ref) or is_listener_set(ref)
 
 
-def is_selected(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> bool:
+def is_selected(ref: ParentRef, route: GatewayRoute, around: RouteParents) -> bool:
     """Return True if a reference leads to a Gateway that passes the filters, as far as that is known."""
     if not is_parent(ref):
         return False
@@ -98,7 +98,7 @@ def is_selected(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> bo
     return key is None or around.filters.admit(key, around.gateways.get(key))
 
 
-def find_parent(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> Parent | None:
+def find_parent(ref: ParentRef, route: GatewayRoute, around: RouteParents) -> Parent | None:
     """Resolve a reference. Return None if its ListenerSet or its Gateway does not exist."""
     key = _gateway_key(ref, route, around)
     gateway = around.gateways.get(key) if key is not None else None
@@ -152,7 +152,7 @@ def admits(rule: RouteNamespaces, own: str, other: str, labels: Labels) -> bool:
             return False
 
 
-def _gateway_key(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> ObjectKey | None:
+def _gateway_key(ref: ParentRef, route: GatewayRoute, around: RouteParents) -> ObjectKey | None:
     if is_gateway(ref):
         return parent_key(ref, route)
     found = around.sets.found.get(parent_key(ref, route))

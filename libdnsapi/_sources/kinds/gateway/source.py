@@ -14,7 +14,7 @@ from libdnsapi._sources.kinds.gateway.model import (
 )
 from libdnsapi._sources.kinds.gateway.parents import (
     ListenerSets,
-    Surroundings,
+    RouteParents,
     parent_gateways,
     parent_listener_sets,
 )
@@ -96,14 +96,14 @@ class _Routes:
         by_gateways, by_sets = (self._declared(claimant, some) for some in (around.gateways, around.sets.found))
         return evaluate_route(RouteView(claimant, route, around, by_gateways, by_sets), rules)
 
-    def _around(self, route: GatewayRoute, rules: Rules, reading: Reading) -> Surroundings:
+    def _around(self, route: GatewayRoute, rules: Rules, reading: Reading) -> RouteParents:
         """Return the objects that decide where a route is attached."""
         sets = {one.key: one for one in self._listener_sets.objects(parent_listener_sets(route))}
         behind = {key for one in sets.values() if (key := one.gateway_key) is not None}
         gateways = {one.key: one for one in self._gateways.objects(parent_gateways(route) | behind)}
         labels = {key.namespace: self._labels(key.namespace) for key in sets}
         found = ListenerSets(sets, labels, self._listener_sets.seen)
-        return Surroundings(gateways, self._labels(route.metadata.namespace), rules.gateways, found, reading)
+        return RouteParents(gateways, self._labels(route.metadata.namespace), rules.gateways, found, reading)
 
     def _labels(self, namespace: str) -> dict[str, str]:
         found = self._sources.namespaces.get(ObjectKey("", namespace))

@@ -6,9 +6,9 @@ from functools import lru_cache
 
 from libdnsapi._sources.kinds.gateway.attachment import Attachment
 from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayRoute
-from libdnsapi._sources.kinds.gateway.parents import Surroundings
+from libdnsapi._sources.kinds.gateway.parents import RouteParents
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import Lack, SourceHold, Targets, Through, outside, sort_targets
+from libdnsapi._sources.objects.endpoints import MissingValue, ServedBy, SourceHold, Targets, outside, sort_targets
 from libdnsapi.api.meta import ObjectKey
 
 REACHED_BY = frozenset({"IPAddress", "Hostname"})
@@ -21,7 +21,7 @@ class RouteView:
 
     claimant: Claimant
     route: GatewayRoute
-    around: Surroundings
+    around: RouteParents
     declared: Mapping[ObjectKey, Targets | SourceHold] = field(default_factory=dict)
     declared_by_sets: Mapping[ObjectKey, Targets | SourceHold] = field(default_factory=dict)
 
@@ -34,16 +34,16 @@ class Reached:
     written: bool = False
 
 
-def through(gateway: Gateway) -> Through:
+def through(gateway: Gateway) -> ServedBy:
     """Return the facts about a Gateway that pipelines select by."""
     labels = tuple(sorted(gateway.metadata.labels.items()))
     return _shared(gateway.key, gateway.spec.gateway_class_name, labels)
 
 
 @lru_cache(maxsize=1024)
-def _shared(key: ObjectKey, class_name: str, labels: tuple[tuple[str, str], ...]) -> Through:
+def _shared(key: ObjectKey, class_name: str, labels: tuple[tuple[str, str], ...]) -> ServedBy:
     """Return one object for all routes of a Gateway, so that thousands of them take no more memory."""
-    return Through(key, class_name, labels)
+    return ServedBy(key, class_name, labels)
 
 
 def gateway_targets(gateway: Gateway, rules: Rules) -> Targets | SourceHold:
@@ -51,7 +51,9 @@ def gateway_targets(gateway: Gateway, rules: Rules) -> Targets | SourceHold:
     found, _ = sort_targets(one.value for one in gateway.status.addresses if one.type in REACHED_BY)
     if targets := outside(found, rules.cluster_domain):
         return targets
-    return SourceHold("GatewayWithoutAddress", f"Gateway {gateway.key} has no address", expires=True, lack=Lack.ADDRESS)
+    return SourceHold(
+        "GatewayWithoutAddress", f"Gateway {gateway.key} has no address", expires=True, lack=MissingValue.ADDRESS
+    )
 
 
 def targets_at(view: RouteView, attachment: Attachment, rules: Rules) -> Reached:

@@ -8,7 +8,14 @@ from libdnsapi._sources.kinds.same_targets import at_targets
 from libdnsapi._sources.kinds.service.model import LoadBalancerStatus
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import Lack, SourceEndpoint, SourceEvaluation, SourceHold, Targets, Through
+from libdnsapi._sources.objects.endpoints import (
+    MissingValue,
+    ServedBy,
+    SourceEndpoint,
+    SourceEvaluation,
+    SourceHold,
+    Targets,
+)
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
 
@@ -61,7 +68,7 @@ def evaluate_ingress(claimant: Claimant, ingress: Ingress, rules: Rules) -> Sour
         claimant = claimant.differing(Difference.UNUSABLE_TARGETS)
     names, findings = _names(claimant, ingress.spec, rules)
     given = _native(ingress, rules) if claimant.declared is None else claimant.declared
-    found = at_targets(claimant, names, given, rules, findings, Through(ingress_class=ingress.class_name))
+    found = at_targets(claimant, names, given, rules, findings, ServedBy(ingress_class=ingress.class_name))
     endpoints, withheld = (_with_tls_only(some, claimant, ingress, rules) for some in (found.endpoints, found.withheld))
     return replace(found, endpoints=endpoints, withheld=withheld)
 
@@ -73,7 +80,7 @@ def _with_tls_only(
     if not ingress.spec.tls or not endpoints:
         return endpoints
     others = set(_names(claimant, IngressSpec(rules=ingress.spec.rules), rules)[0])
-    through = Through(ingress_class=ingress.class_name, tls_only=True)
+    through = ServedBy(ingress_class=ingress.class_name, tls_only=True)
     return tuple(
         one if one.name in others or one.through is None else replace(one, through=through) for one in endpoints
     )
@@ -103,5 +110,5 @@ def _native(ingress: Ingress, rules: Rules) -> Targets | SourceHold:
         f"Ingress {ingress.metadata.name} has no address",
         expires=True,
         quiet=True,
-        lack=Lack.ADDRESS,
+        lack=MissingValue.ADDRESS,
     )

@@ -13,7 +13,7 @@ from libdnsapi._sources.kinds.same_targets import at_targets
 from libdnsapi._sources.kinds.service.model import KubernetesService
 from libdnsapi._sources.objects.claimant import CLUSTER_DOMAIN, Claimant, Rules
 from libdnsapi._sources.objects.endpoints import (
-    Lack,
+    MissingValue,
     SourceEvaluation,
     SourceHold,
     Targets,
@@ -86,7 +86,7 @@ class IstioGatewayView:
         if found:
             return found
         note = f"Istio Gateway {self.gateway.key} has no address"
-        return SourceHold("GatewayWithoutAddress", note, expires=True, quiet=True, lack=Lack.ADDRESS)
+        return SourceHold("GatewayWithoutAddress", note, expires=True, quiet=True, lack=MissingValue.ADDRESS)
 
 
 @dataclass(frozen=True, slots=True)
@@ -165,7 +165,7 @@ def _given(view: VirtualServiceView, name: str) -> list[Targets | SourceHold]:
     return [one.targets() for one in _serving(view, name)] if declared is None else [declared]
 
 
-def _lack(view: VirtualServiceView, name: str) -> Lack | None:
+def _lack(view: VirtualServiceView, name: str) -> MissingValue | None:
     return next((one.lack for one in _given(view, name) if isinstance(one, SourceHold) and one.lack), None)
 
 

@@ -8,7 +8,7 @@ from libdnsapi._sources.kinds.same_targets import at_targets
 from libdnsapi._sources.objects.claimant import Claimant, Rules
 from libdnsapi._sources.objects.endpoints import (
     LEFT_OUT_BY_FILTER,
-    Lack,
+    MissingValue,
     SourceEvaluation,
     SourceHold,
     Targets,
@@ -84,7 +84,7 @@ def _without_router(claimant: Claimant, route: OpenShiftRoute, rules: Rules) -> 
     """
     cause = _cause(route, rules.openshift_router)
     # A router that refuses a Route says so. Without any report, the status was cleared or is not written yet.
-    lack = Lack.ADDRESS if route.admitting(rules.openshift_router) or not route.status.ingress else None
+    lack = MissingValue.ADDRESS if route.admitting(rules.openshift_router) or not route.status.ingress else None
     hold = SourceHold(cause.reason, cause.note, expires=True, quiet=True, lack=lack)
     hosts, _ = legal_hostnames(filter(None, (route.spec.host,)))
     if claimant.declared is None:
@@ -110,7 +110,7 @@ def _evaluation(
 def _address(router: RouteIngress, rules: Rules) -> Targets | SourceHold:
     targets = outside(sort_targets((router.router_canonical_hostname,))[0], rules.cluster_domain)
     note = f"the routerCanonicalHostname of router {router.router_name[:80]} is not a public host name"
-    return targets or SourceHold("RouterWithoutAddress", note, expires=True, quiet=True, lack=Lack.ADDRESS)
+    return targets or SourceHold("RouterWithoutAddress", note, expires=True, quiet=True, lack=MissingValue.ADDRESS)
 
 
 def _cause(route: OpenShiftRoute, router_name: str) -> WithheldCause:

@@ -12,7 +12,7 @@ from libdnsapi._sources.objects.annotations import Annotations, SourceFinding
 from libdnsapi._sources.objects.claimant import LEFT_OUT_ANNOTATION, Claimant, Rules
 from libdnsapi._sources.objects.endpoints import (
     ALREADY_REPORTED,
-    Lack,
+    MissingValue,
     SourceEndpoint,
     SourceEvaluation,
     SourceHold,
@@ -143,7 +143,7 @@ def _without_address(service: KubernetesService) -> SourceHold:
         f"the load balancer of Service {name} has no address",
         expires=True,
         quiet=True,
-        lack=Lack.ADDRESS,
+        lack=MissingValue.ADDRESS,
     )
 
 

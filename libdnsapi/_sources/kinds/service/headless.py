@@ -14,7 +14,7 @@ _ACCESS = {HOST_IP: PRIVATE, "nodeexternalip": PUBLIC}
 PODS_NOT_READ = SourceHold(
     "PodsNotRead",
     "its ready pods cannot be read or found; published records are kept. The sources must list and watch pods",
-    patient=True,
+    report_after_delay=True,
 )
 PODS_IGNORED = SourceFinding(
     NEEDS_COMPATIBILITY,
@@ -57,7 +57,7 @@ def _with_pods(view: ServiceView) -> list[tuple[SliceEndpoint, Pod | None]] | No
 def _declared(pod: Pod | None) -> Targets | SourceHold | None:
     if pod is None:
         return None
-    targets, findings = sort_targets(Annotations(pod.metadata.annotations).items("target"), wide=True)
+    targets, findings = sort_targets(Annotations(pod.metadata.annotations).items("target"), allows_any_name=True)
     return SourceHold(findings[0].reason, f"pod {pod.metadata.name}: {findings[0].note}") if findings else targets
 
 

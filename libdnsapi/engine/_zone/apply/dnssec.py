@@ -5,8 +5,8 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._zone.model.dnssec import SigningCall, SigningSight
-from libdnsapi.engine._zone.model.observation import ZoneSight
+from libdnsapi.engine._zone.model.dnssec import ObservedSigning, SigningCall
+from libdnsapi.engine._zone.model.observation import ObservedZone
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.dnssec import Switch
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -26,10 +26,10 @@ class SigningCalls:
     """Queues the ZoneUnit for its next plan."""
     clock: Clock
     settings: ZoneUnitSettings
-    sights: dict[ObjectKey, SigningSight] = field(default_factory=dict)
-    _next: dict[ObjectKey, tuple[SigningCall, Service, SigningSight | None]] = field(default_factory=dict)
+    sights: dict[ObjectKey, ObservedSigning] = field(default_factory=dict)
+    _next: dict[ObjectKey, tuple[SigningCall, Service, ObservedSigning | None]] = field(default_factory=dict)
 
-    def request(self, key: ObjectKey, call: SigningCall, service: Service, basis: SigningSight | None) -> None:
+    def request(self, key: ObjectKey, call: SigningCall, service: Service, basis: ObservedSigning | None) -> None:
         """Queue a call. It is dropped if there is a newer result than the one that it was planned from."""
         self._next[key] = call, service, basis
         self.enqueue(key)
@@ -52,8 +52,8 @@ class SigningCalls:
             self.done(key)
         return Result()
 
-    async def _made(self, call: SigningCall, service: Service, before: SigningSight | None) -> SigningSight:
-        sight = SigningSight(call, None, ds_found_at=before.ds_found_at if before else None)
+    async def _made(self, call: SigningCall, service: Service, before: ObservedSigning | None) -> ObservedSigning:
+        sight = ObservedSigning(call, None, ds_found_at=before.ds_found_at if before else None)
         if before is not None and (before.call.circumstances, before.call.wanted) == (call.circumstances, call.wanted):
             sight = replace(before, call=call, signing=None, read_error=None, again_at=None, has_propagated=False)
         if call.switches:
@@ -71,12 +71,12 @@ class SigningCalls:
         return replace(sight, attempts=sight.attempts + 1, again_at=self.clock.now() + pause)
 
 
-def _is_reached(sight: SigningSight) -> bool:
+def _is_reached(sight: ObservedSigning) -> bool:
     wanted, seen = sight.call.wanted, sight.signing
     return wanted is None or seen is None or seen.switch is (Switch.ON if wanted else Switch.OFF)
 
 
-async def _switched(sight: SigningSight, service: Service, now: datetime) -> SigningSight:
+async def _switched(sight: ObservedSigning, service: Service, now: datetime) -> ObservedSigning:
     try:
         change_id = await _send(sight.call, service)
     except ServiceError as error:
@@ -86,7 +86,7 @@ async def _switched(sight: SigningSight, service: Service, now: datetime) -> Sig
 
 async def _send(call: SigningCall, service: Service) -> str:
     signed = call.wanted is not False
-    if not signed and call.has_tags and ZoneSight(tags=await service.tags(call.zone_id)).is_shared:
+    if not signed and call.has_tags and ObservedZone(tags=await service.tags(call.zone_id)).is_shared:
         raise ServiceError(Failure.INVALID_REQUEST, "Several clusters share the zone now", advice="it stays signed")
     name, content = call.active_record
     if name and await service.read_txt(call.zone_id, name, Priority.USER) != content:
@@ -97,7 +97,7 @@ async def _send(call: SigningCall, service: Service) -> str:
     return await service.set_signing(call.zone_id, call.key, signed=signed)
 
 
-async def _read(sight: SigningSight, service: Service) -> SigningSight:
+async def _read(sight: ObservedSigning, service: Service) -> ObservedSigning:
     if not hasattr(service, "signing"):  # an older provider that does not inherit from Service
         return sight
     try:

@@ -9,7 +9,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
-from libdnsapi.engine._zone.plan.sending.refused_batches import Offence
+from libdnsapi.engine._zone.plan.sending.refused_batches import RefusedChange
 from libdnsapi.engine.errors import Cause
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import doubled
@@ -21,17 +21,21 @@ _UNDONE = "The old record was put back. Each try leaves the name empty for a mom
 _DOUBTFUL = frozenset({Cause.STALE, Cause.MALFORMED, Cause.OTHER})
 
 
-def note_offence(offence: Offence, memory: ZoneMemory, now: datetime, settings: ZoneUnitSettings) -> None:
+def note_refused_change(
+    refused_change: RefusedChange, memory: ZoneMemory, now: datetime, settings: ZoneUnitSettings
+) -> None:
     """Remember why the provider refused a name's changes: our data was stale, or the content is wrong."""
-    if offence.cause in _DOUBTFUL:
-        memory.content.names_in_doubt([offence.group.name])
-    at_fault = list(_at_fault(offence))
+    if refused_change.cause in _DOUBTFUL:
+        memory.content.names_in_doubt([refused_change.group.name])
+    at_fault = list(_at_fault(refused_change))
     suspects = tuple((each.key, each.digest) for each in at_fault if each.digest) if len(at_fault) > 1 else ()
-    stale = tuple(old.key for old in offence.group.before if offence.cause is Cause.STALE)
+    stale = tuple(old.key for old in refused_change.group.before if refused_change.cause is Cause.STALE)
     for affected in at_fault:
-        if offence.cause is Cause.STALE and memory.attempts.item_stale(affected.key) < STALE_LIMIT:
+        if refused_change.cause is Cause.STALE and memory.attempts.item_stale(affected.key) < STALE_LIMIT:
             continue
-        rejection = _rejection(memory.attempts.of(affected.key).rejection, affected.digest, offence, now, settings)
+        rejection = _rejection(
+            memory.attempts.of(affected.key).rejection, affected.digest, refused_change, now, settings
+        )
         memory.attempts.item_refused(affected.key, replace(rejection, suspects=suspects, stale=stale))
 
 
@@ -53,28 +57,36 @@ def _undone(known: Rejection | None, digest: str, now: datetime) -> Rejection:
 
 
 def _rejection(
-    before: Rejection | None, digest: str, offence: Offence, now: datetime, settings: ZoneUnitSettings
+    before: Rejection | None, digest: str, refused_change: RefusedChange, now: datetime, settings: ZoneUnitSettings
 ) -> Rejection:
     failures = before.failures + 1 if before is not None and before.digest == digest else 1
     wait = doubled(settings.later_first, failures, settings.drift_interval)
-    if offence.cause is Cause.UNPROVEN:
+    if refused_change.cause is Cause.UNPROVEN:
         wait /= 2  # earlier than the record sets with a proven cause, so that it is soon sent without them
-    elif offence.cause is Cause.UNDONE:
+    elif refused_change.cause is Cause.UNDONE:
         wait = doubled(FIRST_REST, failures, LONGEST_REST)
-    retry_at = None if offence.cause is Cause.MALFORMED and digest else now + wait  # nobody can edit a deletion
-    return Rejection(digest, offence.reason, offence.message, retry_at, failures, over_quota=offence.over_quota)
+    retry_at = None if refused_change.cause is Cause.MALFORMED and digest else now + wait  # nobody can edit a deletion
+    return Rejection(
+        digest, refused_change.reason, refused_change.message, retry_at, failures, over_quota=refused_change.over_quota
+    )
 
 
-def _at_fault(offence: Offence) -> Iterable[Affected]:
+def _at_fault(refused_change: RefusedChange) -> Iterable[Affected]:
     """Return the items that caused the refusal.
 
     If new content is wrong, a deletion in the same group is not at fault and may be sent alone.
     """
-    affected = offence.group.affected
-    if offence.group.removal or (offence.cause not in (Cause.MALFORMED, Cause.UNDONE) and not _blames_members(offence)):
+    affected = refused_change.group.affected
+    if refused_change.group.removal or (
+        refused_change.cause not in (Cause.MALFORMED, Cause.UNDONE) and not _blames_members(refused_change)
+    ):
         return affected
-    return (each for each in affected if each.digest and (not offence.culprits or each.set_key in offence.culprits))
+    return (
+        each
+        for each in affected
+        if each.digest and (not refused_change.culprits or each.set_key in refused_change.culprits)
+    )
 
 
-def _blames_members(offence: Offence) -> bool:
-    return offence.cause is Cause.OTHER and any(key.set_identifier for key in offence.culprits)
+def _blames_members(refused_change: RefusedChange) -> bool:
+    return refused_change.cause is Cause.OTHER and any(key.set_identifier for key in refused_change.culprits)

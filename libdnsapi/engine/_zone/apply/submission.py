@@ -12,7 +12,7 @@ from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.apply.active_passive import confirm_role
-from libdnsapi.engine._zone.apply.rejections import after_put_backs, note_offence
+from libdnsapi.engine._zone.apply.rejections import after_put_backs, note_refused_change
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import Notice, SubmitChanges
 from libdnsapi.engine._zone.model.capacity import count_growth, needs_room
@@ -286,8 +286,8 @@ class Submission:
         return not (error.wrote_a_part and batch[0].bound)  # the name may be empty, so it is read first
 
     def _note_all(self, isolation: Isolation) -> None:
-        for offence in isolation.offences:
-            note_offence(offence, self.memory, self.now, self.settings)
+        for refused_change in isolation.offences:
+            note_refused_change(refused_change, self.memory, self.now, self.settings)
 
     def _isolation(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> Isolation:
         """Return which groups to remove from a refused batch, and what to send next.

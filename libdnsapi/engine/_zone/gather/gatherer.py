@@ -65,13 +65,13 @@ class Gatherer:
         state = memory.ledger_cache.state_of(unit.metadata.resource_version, lambda: unit_state(unit))
         memory.note_role(state.find_role(unit.metadata.uid))
         objects = await self._objects(unit, memory, now)
-        items, restless = merge(objects.values())
+        items, unsettled_items = merge(objects.values())
         zone_class = self._stores.classes.get(unit.spec.zone.zone_class_ref.key)
         parameters = await self._read_parameters(zone_class)
         zone = self._stores.zones.digest(unit.spec.zone.ref.key)
         holder = self._holder(unit, state)
         identity: Identity | None = None if zone_class is None else self._stores.identities.get(zone_class.identity_key)
-        terminating = self._terminating(restless)
+        terminating = self._terminating(unsettled_items)
         children = self.relatives.below(unit.spec.zone.domain_name)
         return ZoneSnapshot(
             now=now,
@@ -81,7 +81,7 @@ class Gatherer:
             state=state,
             objects=objects,
             items=items,
-            restless=restless,
+            unsettled_items=unsettled_items,
             zone_class=zone_class,
             parameters=_verdict(parameters) if isinstance(parameters, ParametersProblem) else parameters,
             parameters_retry=isinstance(parameters, ParametersProblem) and parameters.retry,

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from libdnsapi.engine._zone.memory.retries import RetryState
-from libdnsapi.engine._zone.model.observation import ActiveRecordSight
+from libdnsapi.engine._zone.model.observation import ObservedActiveRecord
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
@@ -61,7 +61,7 @@ class ActiveRecordMemory:
         if error is not None:
             self.writing.note(error, now, settings)
 
-    def sight(self, now: datetime) -> ActiveRecordSight:
+    def sight(self, now: datetime) -> ObservedActiveRecord:
         """Return what a plan may know."""
         failure = self.writing.hold if self.writing.rests(now) else None
-        return ActiveRecordSight(self.found, failure, is_awaited=self.awaited_until is not None)
+        return ObservedActiveRecord(self.found, failure, is_awaited=self.awaited_until is not None)

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.memory.retries import AT_ONCE
 from libdnsapi.engine._zone.model.attempts import Attempt, Rejection, Repeat
-from libdnsapi.engine._zone.model.capacity import Room
+from libdnsapi.engine._zone.model.capacity import ZoneCapacity
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item, LedgerObject
 from libdnsapi.engine._zone.model.marker_survey import is_marker
@@ -42,7 +42,7 @@ class Attempts:
     """With `Traits.bulk`: the search for the wrong record sets of failed batches."""
     sent_at: datetime | None = None
     """When the last batch was sent."""
-    room: Room | None = None
+    room: ZoneCapacity | None = None
     """None unless the provider has said that the zone is full."""
     drifted: dict[ObjectKey, str] = field(default_factory=dict)
     repairs: dict[tuple[ObjectKey, str], datetime] = field(default_factory=dict)
@@ -123,7 +123,7 @@ class Attempts:
     def note_full_zone(self, now: datetime, *, was_trial: bool) -> None:
         """Note that the zone had no room for a batch."""
         earlier = self.room.failed_trials if self.room and not self.room.size else 0
-        self.room = Room(now, earlier + 1 if was_trial else 0)
+        self.room = ZoneCapacity(now, earlier + 1 if was_trial else 0)
 
     def note_growth(self, growths: Iterable[int]) -> None:
         """Note how much each accepted change has added to the zone, or taken from it."""

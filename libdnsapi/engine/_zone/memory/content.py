@@ -18,7 +18,7 @@ from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.hosts import HostIndex, UncoveredHosts
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
-from libdnsapi.engine._zone.model.observation import ZoneSight
+from libdnsapi.engine._zone.model.observation import ObservedZone
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine.records import Records
@@ -38,10 +38,10 @@ class ZoneContent:
     """The zone's record sets by name. None before the first complete list."""
     losses: Losses = field(default_factory=Losses)
     """The record sets that have disappeared from `records`."""
-    doubtful: set[str] = field(default_factory=set)
+    stale_names: set[str] = field(default_factory=set)
     """Names that must be read again, because their record sets may have changed."""
     interrupted: frozenset[str] = frozenset()
-    """Names that the last read of doubtful names did not reach."""
+    """Names that the last read of stale names did not reach."""
     changed: set[str] = field(default_factory=set)
     """Names that we have changed since they were read."""
     just_read: set[str] | None = field(default_factory=set)
@@ -61,8 +61,8 @@ class ZoneContent:
     """The confirmed takeovers for which the names were read again."""
     questions: frozenset[tuple[str, datetime]] = frozenset()
     """The domains and `askedAt` of the child Zones for which a new read was scheduled."""
-    known_doubts: frozenset[str] = field(default=frozenset(), kw_only=True)
-    """The names that were doubtful at the last decision about records."""
+    known_stale_names: frozenset[str] = field(default=frozenset(), kw_only=True)
+    """The names that were stale at the last decision about records."""
     apex: ApexMemory = field(default_factory=ApexMemory, kw_only=True)
     active_record: ActiveRecordMemory = field(default_factory=ActiveRecordMemory, kw_only=True)
     rechecks: Rechecks = field(default_factory=Rechecks, kw_only=True)
@@ -77,7 +77,7 @@ class ZoneContent:
     @property
     def is_shared(self) -> bool:
         """True if the zone's tag says that several clusters write to it."""
-        return ZoneSight(tags=self.tags).is_shared
+        return ObservedZone(tags=self.tags).is_shared
 
     @property
     def marker_names(self) -> frozenset[str]:
@@ -108,7 +108,7 @@ class ZoneContent:
 
     def names_in_doubt(self, names: Iterable[str]) -> None:
         """Schedule a new read of these names."""
-        self.doubtful.update(names)
+        self.stale_names.update(names)
 
     def note_confirmations(self, confirmations: object) -> bool:
         """Store the state of the owner's confirmations. Return True if it is new."""
@@ -122,7 +122,7 @@ class ZoneContent:
     def names_read(self, found: Records) -> None:
         """Store the record sets of these names. A name without any is removed."""
         self._store(found)
-        self.doubtful.difference_update(found)
+        self.stale_names.difference_update(found)
         self.changed.difference_update(found)
         if self.just_read is not None:
             self.just_read.update(found)
@@ -173,7 +173,7 @@ class ZoneContent:
         self.attention.forget()
         self.changed.clear()
         self.rechecks.schedule(None)
-        self.doubtful = listing.left_in_doubt(self.doubtful)
+        self.stale_names = listing.left_in_doubt(self.stale_names)
 
     def change_ended(self, names: frozenset[str], *, confirmed: bool) -> None:
         """Schedule a read of a finished change's names.
@@ -181,9 +181,9 @@ class ZoneContent:
         If a confirmed change needs a read, all other names that we have changed are read with it.
         """
         if not confirmed:
-            self.doubtful |= names
+            self.stale_names |= names
         elif not names.isdisjoint(self.changed):
-            self.doubtful |= self.changed
+            self.stale_names |= self.changed
             self.changed.clear()
 
     def planned(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
@@ -191,7 +191,7 @@ class ZoneContent:
         self.attention.note_decided(snapshot.objects, plan.open_names)
         if plan.open_names is not None:
             self.markers, self.unowned = plan.status.markers, plan.status.unowned
-            self.known_doubts, self.neighbours = frozenset(self.doubtful), set()
+            self.known_stale_names, self.neighbours = frozenset(self.stale_names), set()
         self.rechecks.note_edits(snapshot)
         self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
 

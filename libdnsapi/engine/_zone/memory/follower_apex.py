@@ -7,7 +7,7 @@ from datetime import datetime
 
 from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.engine._zone.memory.retries import RetryState
-from libdnsapi.engine._zone.model.observation import ApexRead, ApexSight
+from libdnsapi.engine._zone.model.observation import ApexRead, ObservedApex
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import consequence
@@ -102,7 +102,7 @@ class ApexMemory:
         settings = snapshot.settings
         self.open_until = snapshot.now + settings.unconfirmed_wait + settings.longest_call + snapshot.propagation
 
-    def sight(self) -> ApexSight:
+    def sight(self) -> ObservedApex:
         """Return what the planner needs."""
         failure = self.reading.hold or self.writing.hold
-        return ApexSight(self.read, self.open_until is not None, failure, self.again_at, self.is_signed)
+        return ObservedApex(self.read, self.open_until is not None, failure, self.again_at, self.is_signed)

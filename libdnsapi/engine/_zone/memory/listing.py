@@ -15,12 +15,12 @@ from libdnsapi.engine.records import Records, by_name
 class RecordListing:
     """The record sets read so far, by name, and where the next page starts.
 
-    `request` is the reconcile request that this list answers. `doubtful` are the names that already needed another read
-    when it began. `touched` are the names that we have changed since.
+    `request` is the reconcile request that this list answers. `stale_names` are the names that already needed another
+    read when it began. `touched` are the names that we have changed since.
     """
 
     request: str = ""
-    doubtful: frozenset[str] = frozenset()
+    stale_names: frozenset[str] = frozenset()
     found: Records = field(default_factory=dict)
     touched: set[str] = field(default_factory=set)
     version: str = ""
@@ -36,6 +36,6 @@ class RecordListing:
             self.found[name] = (*self.found.get(name, ()), *record_sets)
         self.start, self.complete = page.next, page.next is None
 
-    def left_in_doubt(self, doubtful: Iterable[str]) -> set[str]:
+    def left_in_doubt(self, stale_names: Iterable[str]) -> set[str]:
         """Return the names that still need another read after this complete list."""
-        return (set(doubtful) - self.doubtful) | self.touched
+        return (set(stale_names) - self.stale_names) | self.touched

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from libdnsapi.engine._zone.memory.retries import RetryState
-from libdnsapi.engine._zone.model.observation import NetworkSight
+from libdnsapi.engine._zone.model.observation import ObservedNetworks
 from libdnsapi.engine.adapter import Network
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
@@ -82,9 +82,9 @@ class NetworkMemory:
         if consequence(error).maybe_applied:
             self.unanswered_until = now + settings.unconfirmed_wait
 
-    def sight(self) -> NetworkSight:
+    def sight(self) -> ObservedNetworks:
         """Return the state of the zone's networks for the planner."""
         failures = {network: each.hold for network, each in self.changing.items() if each.hold is not None}
-        return NetworkSight(
+        return ObservedNetworks(
             self.authorized, self.in_doubt, self.look_at, self.reading.hold, failures, self.unanswered_until
         )

@@ -28,12 +28,14 @@ class Rechecks:
         """Remember new and edited passive items. The active cluster may apply the same commit a little later."""
         oldest = snapshot.now - snapshot.settings.drift_interval
         self._edited = {key: at for key, at in self._edited.items() if at > oldest}
-        self._edited.update((item.key, snapshot.now) for item in matching(snapshot.restless, _is_new_and_passive))
+        self._edited.update(
+            (item.key, snapshot.now) for item in matching(snapshot.unsettled_items, _is_new_and_passive)
+        )
 
     def choose_names(self, snapshot: ZoneSnapshot, repeated: Container[ObjectKey]) -> frozenset[str]:
         """Return the names to read. An interrupted read is finished first. `repeated` writes have their own reads."""
-        names = {item.name for item in matching(snapshot.restless, _is_in_conflict) if item.key not in repeated}
-        for item in filter(None, map(snapshot.restless.get, self._edited)):
+        names = {item.name for item in matching(snapshot.unsettled_items, _is_in_conflict) if item.key not in repeated}
+        for item in filter(None, map(snapshot.unsettled_items.get, self._edited)):
             if item.facts.programmed is None or item.facts.programmed.cause != WaitCause.PASSIVE_EQUAL:
                 names.add(item.name)
         return self.unread & names or frozenset(names | list_names_above_tokens(snapshot))

@@ -21,7 +21,7 @@ from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import LedgerObject
-from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
+from libdnsapi.engine._zone.model.observation import Observation, ObservedZone
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.plan.sending.choice import DRIFTED
@@ -108,7 +108,7 @@ class ZoneMemory:
     def note_request(self, snapshot: ZoneSnapshot) -> None:
         """After a new reconcile request, try everything again that the provider has refused."""
         if self.backoffs.take_request(snapshot):
-            self.attempts.retry([*self.attempts.by_item, *snapshot.restless], snapshot.items)
+            self.attempts.retry([*self.attempts.by_item, *snapshot.unsettled_items], snapshot.items)
 
     def planned(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
         """Note that all changes so far have a plan, and which names need another decision or another read."""
@@ -116,7 +116,7 @@ class ZoneMemory:
         self.content.planned(snapshot, plan)
         for key in (notice.key for notice in plan.notices if notice.reason == DRIFTED):
             self.attempts.note_drift(snapshot.items[key], self.content.records or {}, snapshot.dialect)
-        if not self.content.doubtful or self.next_read(snapshot.now) != snapshot.now:
+        if not self.content.stale_names or self.next_read(snapshot.now) != snapshot.now:
             self.content.reading_rests()
 
     # The zone
@@ -208,9 +208,9 @@ class ZoneMemory:
 
     # What plans see
 
-    def sight(self) -> ZoneSight:
+    def sight(self) -> ObservedZone:
         """Return the last known state of the provider's zone, without its records."""
-        return ZoneSight(
+        return ObservedZone(
             self.lookup.zone,
             self.lookup.missing,
             self.lookup.same_name,
@@ -233,14 +233,16 @@ class ZoneMemory:
 
         A change counts as complete only after its names have been read again. These names then get a decision.
         """
-        settled = {ref: names for ref, names in self.polling.settled.items() if names.isdisjoint(self.content.doubtful)}
+        settled = {
+            ref: names for ref, names in self.polling.settled.items() if names.isdisjoint(self.content.stale_names)
+        }
         fresh = self.content.attention.fresh
         return Observation(
             zone=self.sight(),
             records=self.content.records,
             request=self.comparison.request,
-            doubtful=frozenset(self.content.doubtful),
-            known_doubts=self.content.known_doubts,
+            stale_names=frozenset(self.content.stale_names),
+            known_stale_names=self.content.known_stale_names,
             fresh=None if fresh is None else fresh.union(*settled.values()),
             settled=frozenset(settled),
             rejections=self.attempts.rejections(),
@@ -277,7 +279,7 @@ class ZoneMemory:
             return self.backoffs.reading.hold.until
         if not self.lookup.is_managed:
             return self.lookup.look_again_at
-        is_reading = bool(self.content.doubtful) or self.comparison.listing is not None
+        is_reading = bool(self.content.stale_names) or self.comparison.listing is not None
         if is_reading and not self.content.deferred:
             return now
         times = [

@@ -23,7 +23,7 @@ EARLY_TRIALS, LATE_PAUSE = 10, timedelta(minutes=2)
 
 
 @dataclass(frozen=True, slots=True)
-class Room:
+class ZoneCapacity:
     """The last refusal of a full zone, and what followed."""
 
     refused_at: datetime
@@ -68,5 +68,5 @@ def waits_for_room(item: Item) -> bool:
 def find_waiting_for_room(snapshot: ZoneSnapshot, results: Mapping[ObjectKey, RecordOutcome]) -> Iterator[ObjectKey]:
     """Yield the items that wait for room once these results are stored."""
     causes = {key: result.programmed.cause for key, result in results.items() if result.programmed}
-    yield from (item.key for item in matching(snapshot.restless, waits_for_room) if item.key not in causes)
+    yield from (item.key for item in matching(snapshot.unsettled_items, waits_for_room) if item.key not in causes)
     yield from (key for key, cause in causes.items() if cause == WaitCause.ROOM)

@@ -85,7 +85,7 @@ class Chain:
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class SigningSight:
+class ObservedSigning:
     """The result of a `SigningCall`. `signing` is None if the read has failed, or the provider cannot tell."""
 
     call: "SigningCall"

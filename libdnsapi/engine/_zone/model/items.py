@@ -240,7 +240,7 @@ class Item:
         return Mark(zone_id, self.name, self.type, self.set_identifier)
 
     @property
-    def calm(self) -> bool:
+    def is_settled(self) -> bool:
         """True if the status shows that the record set is ours and programmed, and nothing else needs attention."""
         facts = self.facts
         if facts.mark is None or facts.rejected or facts.deletion_completed or self.leaving or not self.allowed:
@@ -320,16 +320,16 @@ class LedgerObject:
         return frozenset(item.key for item in self.items if item.acme_tokens or item.disposable)
 
     @cached_property
-    def restless(self) -> tuple[ObjectKey, ...]:
+    def unsettled_keys(self) -> tuple[ObjectKey, ...]:
         """The keys of the items that are not programmed, or need attention for another reason."""
-        return tuple(item.key for item in self.items if not item.calm)
+        return tuple(item.key for item in self.items if not item.is_settled)
 
     @cached_property
-    def restless_by_key(self) -> Mapping[ObjectKey, Item]:
-        """The items that `restless` names."""
-        return {key: self.by_key[key] for key in self.restless}
+    def unsettled_by_key(self) -> Mapping[ObjectKey, Item]:
+        """The items that `unsettled_keys` names."""
+        return {key: self.by_key[key] for key in self.unsettled_keys}
 
     @cached_property
     def findings(self) -> dict[Hashable, object]:
-        """The results of searches in the restless items. Only `restless.py` uses them."""
+        """The results of searches in the unsettled items. Only `unsettled.py` uses them."""
         return {}

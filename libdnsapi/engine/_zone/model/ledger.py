@@ -28,7 +28,7 @@ from libdnsapi.dns.names import APEX, fqdn
 from libdnsapi.engine._zone.model.items import AdjustedTtl, ConditionValue, Item, ItemFacts, LedgerObject, Mark
 from libdnsapi.engine._zone.model.restored import read_restored
 from libdnsapi.engine._zone.model.state import UnitState
-from libdnsapi.engine._zone.model.unsettled import RestlessItems
+from libdnsapi.engine._zone.model.unsettled import UnsettledItems
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
 from libdnsapi.engine.dialect import parsed
 from libdnsapi.ledger._restores import is_from_backup
@@ -121,12 +121,12 @@ def merge(objects: Collection[LedgerObject]) -> tuple[dict[ObjectKey, Item], dic
     for ledger_object in objects:
         items.update(ledger_object.by_key)
     if len(items) == sum(len(ledger_object.items) for ledger_object in objects):
-        return items, RestlessItems(objects)
+        return items, UnsettledItems(objects)
     items.clear()
     for item in (item for ledger_object in objects for item in ledger_object.items):
         other = items.get(item.key)
         items[item.key] = item if other is None else _merged(other, item)
-    return items, {key: item for key, item in items.items() if not item.calm}
+    return items, {key: item for key, item in items.items() if not item.is_settled}
 
 
 def _merged(one: Item, two: Item) -> Item:

@@ -9,8 +9,8 @@ from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine._zone.model.attempts import Rejection, Repeat
-from libdnsapi.engine._zone.model.capacity import Room
-from libdnsapi.engine._zone.model.dnssec import SigningSight
+from libdnsapi.engine._zone.model.capacity import ZoneCapacity
+from libdnsapi.engine._zone.model.dnssec import ObservedSigning
 from libdnsapi.engine._zone.model.hosts import HostIndex
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
@@ -26,14 +26,14 @@ DeletedTargets = Mapping[ObjectKey, tuple[str, ...] | None]
 
 
 @dataclass(frozen=True, slots=True)
-class ZoneSight:
+class ObservedZone:
     """What is known about the zone at the provider. `same_name` is None before the zones were listed."""
 
     zone: ProviderZone | None = None
     missing: str = ""
     """The id of a zone that does not exist."""
     same_name: tuple[ProviderZone, ...] | None = None
-    burned: Mapping[str, datetime] = field(default_factory=dict)
+    used_tokens: Mapping[str, datetime] = field(default_factory=dict)
     """Tokens that were already used to create a zone, each with the time when we learned that."""
     tried_at: datetime | None = None
     """The latest time at which a zone may have been created without our knowledge."""
@@ -60,7 +60,7 @@ class RetryAfter:
 
 
 @dataclass(frozen=True, slots=True)
-class NetworkSight:
+class ObservedNetworks:
     """What is known about the networks of a private zone, besides its associations."""
 
     authorized: frozenset[Network] | None = None
@@ -87,7 +87,7 @@ class ApexRead:
 
 
 @dataclass(frozen=True, slots=True)
-class ApexSight:
+class ObservedApex:
     """What is known about the apex NS. `read` is None while a change propagates, or a read is due."""
 
     read: ApexRead | None = None
@@ -100,7 +100,7 @@ class ApexSight:
 
 
 @dataclass(frozen=True, slots=True)
-class ActiveRecordSight:
+class ObservedActiveRecord:
     """What is known about the record that names the active ledger. `found` is None until it is read."""
 
     found: tuple[RecordSet, ...] | None = None
@@ -113,15 +113,15 @@ class ActiveRecordSight:
 class Observation:
     """What is known about the provider. `records` has all types by name. It is None before the first complete list.
 
-    `doubtful` names must be read again before a decision. `settled` are the refs of changes that are complete and whose
+    `stale_names` must be read again before a decision. `settled` are the refs of changes that are complete and whose
     names have been read since.
     """
 
-    zone: ZoneSight = ZoneSight()
+    zone: ObservedZone = ObservedZone()
     records: Mapping[str, tuple[RecordSet, ...]] | None = None
     request: str | None = None
     """The reconcile request that the last complete list answers. None before the first list."""
-    doubtful: frozenset[str] = frozenset()
+    stale_names: frozenset[str] = frozenset()
     fresh: frozenset[str] | None = None
     """Names that were read since the last decision about records. None: all."""
     settled: frozenset[str] = frozenset()
@@ -152,14 +152,14 @@ class Observation:
     """The names whose copies of a wildcard have just entered the ledger or begun to leave it."""
     members_edited_at: Mapping[str, datetime] = field(default_factory=dict, kw_only=True)
     """When the recent edits of a routing group's members began, by DNS name."""
-    networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)
+    networks: ObservedNetworks = field(default_factory=ObservedNetworks, kw_only=True)
     compared_at: datetime | None = field(default=None, kw_only=True)
     """When the last complete list was read."""
     just_read: AbstractSet[str] | None = field(default=None, kw_only=True)
     """The recently read names. Unlike `fresh`, it covers all rounds of a read that edits have interrupted."""
-    known_doubts: frozenset[str] = field(default=frozenset(), kw_only=True)
-    """The names that were doubtful at the last decision about records."""
-    signing: SigningSight | None = field(default=None, kw_only=True)
+    known_stale_names: frozenset[str] = field(default=frozenset(), kw_only=True)
+    """The names that were stale at the last decision about records."""
+    signing: ObservedSigning | None = field(default=None, kw_only=True)
     questions: frozenset[tuple[str, datetime]] = field(default=frozenset(), kw_only=True)
     """The domains and `askedAt` of the child Zones for which a new read was scheduled."""
     unowned: Unowned | None = field(default=None, kw_only=True)
@@ -167,7 +167,7 @@ class Observation:
     hosts: HostIndex = field(default_factory=HostIndex, kw_only=True, compare=False)
     neighbours: frozenset[str] = field(default=frozenset(), kw_only=True)
     """The names whose warnings may have changed with the records of other names."""
-    apex: ApexSight = field(default=ApexSight(), kw_only=True)
+    apex: ObservedApex = field(default=ObservedApex(), kw_only=True)
     repaired_twice: Mapping[ObjectKey, datetime] = field(default_factory=dict, kw_only=True)
-    room: Room | None = field(default=None, kw_only=True)
-    active_record: ActiveRecordSight = field(default=ActiveRecordSight(), kw_only=True)
+    room: ZoneCapacity | None = field(default=None, kw_only=True)
+    active_record: ObservedActiveRecord = field(default=ObservedActiveRecord(), kw_only=True)

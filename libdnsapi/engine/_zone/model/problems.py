@@ -43,7 +43,7 @@ def problems(
     of_zone = _zone_reason(snapshot, observation, plan)
     reasons = dict(failed)
     for key, rejection in (observation.rejections or {}).items():  # the status says "pending" during each new try
-        if _applies(rejection, snapshot.restless.get(key)):
+        if _applies(rejection, snapshot.unsettled_items.get(key)):
             reasons[key] = QUOTA_REACHED if rejection.over_quota else rejection.reason
     without_room = [*find_waiting_for_room(snapshot, plan.status.items)]
     reasons.update(dict.fromkeys(without_room, QUOTA_REACHED))
@@ -82,5 +82,5 @@ def _is_lost(snapshot: ZoneSnapshot, reason: str) -> bool:
 
 def _is_restoring(snapshot: ZoneSnapshot) -> bool:
     """Return True if the Zone has core's warning RestoreUnfinished."""
-    unconfirmed = (item for item in matching(snapshot.restless, is_restored) if item.is_unconfirmed)
+    unconfirmed = (item for item in matching(snapshot.unsettled_items, is_restored) if item.is_unconfirmed)
     return is_in_review(snapshot.unit) or any(item.leaving or item.waiting or item.generation for item in unconfirmed)

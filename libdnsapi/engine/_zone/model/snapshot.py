@@ -45,7 +45,7 @@ class ZoneSnapshot:
 
     An item that moves between two objects is here once.
     """
-    restless: Mapping[ObjectKey, Item]
+    unsettled_items: Mapping[ObjectKey, Item]
     """The items that are not programmed, or need attention for another reason."""
     zone_class: ZoneClass | None
     parameters: ZonePolicy | Verdict
@@ -119,9 +119,11 @@ class ZoneSnapshot:
         """The Zone's generation that this ledger was written for. The zone's conditions refer to it. 0 if unknown."""
         return self.unit.spec.zone.observed_generation or 0
 
-    def unsteady(self, said: Iterable[ObjectKey], test: ItemTest | None = None) -> Mapping[ObjectKey, Item]:
+    def select_unsettled(self, said: Iterable[ObjectKey], test: ItemTest | None = None) -> Mapping[ObjectKey, Item]:
         """Return the items that need attention and pass `test`, and those whose keys are in `said`."""
-        found = self.restless if test is None else {item.key: item for item in matching(self.restless, test)}
+        found = (
+            self.unsettled_items if test is None else {item.key: item for item in matching(self.unsettled_items, test)}
+        )
         return {**found, **{key: self.items[key] for key in said}}
 
     @property

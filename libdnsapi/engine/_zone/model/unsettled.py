@@ -18,41 +18,43 @@ Items = Mapping[ObjectKey, Item]
 ItemTest = Callable[[Item], bool]
 
 
-class RestlessItems(dict[ObjectKey, Item]):
+class UnsettledItems(dict[ObjectKey, Item]):
     """The items that need attention, with their ledger objects. No item may be in two of these."""
 
     def __init__(self, objects: Iterable[LedgerObject]) -> None:
         """Collect the items in the order of their objects."""
-        self.objects = [each for each in objects if each.restless]
+        self.objects = [each for each in objects if each.unsettled_keys]
         for each in self.objects:
-            self.update(each.restless_by_key)
+            self.update(each.unsettled_by_key)
 
 
-def summaries(restless: Items, summarise: Callable[[Collection[Item]], T]) -> Iterator[T]:
+def summaries(unsettled_items: Items, summarise: Callable[[Collection[Item]], T]) -> Iterator[T]:
     """Split the items into parts, and yield a summary of each. The caller must not change it."""
-    return _once(restless, summarise, summarise)
+    return _once(unsettled_items, summarise, summarise)
 
 
-def matching(restless: Items, test: ItemTest) -> Iterator[Item]:
+def matching(unsettled_items: Items, test: ItemTest) -> Iterator[Item]:
     """Yield the items that pass a test, in their order."""
-    return chain.from_iterable(_once(restless, test, lambda items: tuple(filter(test, items))))
+    return chain.from_iterable(_once(unsettled_items, test, lambda items: tuple(filter(test, items))))
 
 
-def short_hashes(restless: Items, test: ItemTest) -> dict[ObjectKey, str]:
+def short_hashes(unsettled_items: Items, test: ItemTest) -> dict[ObjectKey, str]:
     """Return the short hashes of the items that pass a test."""
     found: dict[ObjectKey, str] = {}
-    for part in _once(restless, (test, str), lambda items: {one.key: one.short_hash for one in items if test(one)}):
+    for part in _once(
+        unsettled_items, (test, str), lambda items: {one.key: one.short_hash for one in items if test(one)}
+    ):
         found.update(part)
     return found
 
 
-def _once(restless: Items, key: Hashable, compute: Callable[[Collection[Item]], T]) -> Iterator[T]:
-    if not isinstance(restless, RestlessItems):
-        yield compute(restless.values())
+def _once(unsettled_items: Items, key: Hashable, compute: Callable[[Collection[Item]], T]) -> Iterator[T]:
+    if not isinstance(unsettled_items, UnsettledItems):
+        yield compute(unsettled_items.values())
         return
-    for each in restless.objects:
+    for each in unsettled_items.objects:
         if key not in each.findings:
-            each.findings[key] = compute(each.restless_by_key.values())
+            each.findings[key] = compute(each.unsettled_by_key.values())
         yield cast("T", each.findings[key])
 
 

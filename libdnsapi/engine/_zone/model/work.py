@@ -16,7 +16,7 @@ from libdnsapi.engine._zone.model.dnssec import Chain
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.ledger import fact
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
-from libdnsapi.engine._zone.model.observation import ZoneSight
+from libdnsapi.engine._zone.model.observation import ObservedZone
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, while_unaccepted
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
@@ -84,7 +84,7 @@ def previewed(snapshot: ZoneSnapshot) -> bool:
     return snapshot.unit.metadata.annotations.get(api_names.PREVIEW_ANNOTATION) == "true"
 
 
-def is_shared(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
+def is_shared(snapshot: ZoneSnapshot, sight: ObservedZone) -> bool:
     """Return True if the zone has the tag for shared zones, or its class is about to set it.
 
     A unit that was deleted as a shared one stays so, because core has left its delegation in place.
@@ -96,7 +96,7 @@ def is_shared(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
     return sight.is_shared or (isinstance(policy, ZonePolicy) and is_true(policy.tags.get(api_names.SHARED_TAG)))
 
 
-def is_used_by_others(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
+def is_used_by_others(snapshot: ZoneSnapshot, sight: ObservedZone) -> bool:
     """Return True if other clusters may need the zone, so that it outlasts its Zone."""
     return is_shared(snapshot, sight) or snapshot.is_passive or has_unclear_role(snapshot)
 
@@ -104,12 +104,12 @@ def is_used_by_others(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
 def is_protected(snapshot: ZoneSnapshot) -> bool:
     """Return True if the Zone is protected, or was when a deletion began that is not over."""
     has_field = snapshot.unit.spec.zone.protection is not None
-    return has_field or any(not item.skips_delay for item in matching(snapshot.restless, _has_delay))
+    return has_field or any(not item.skips_delay for item in matching(snapshot.unsettled_items, _has_delay))
 
 
 def may_have_delays(snapshot: ZoneSnapshot) -> bool:
     """Return True if core may keep deletions back. Without protection, it does so only for a successor."""
-    return snapshot.unit.spec.zone.protection is not None or any(matching(snapshot.restless, _has_delay))
+    return snapshot.unit.spec.zone.protection is not None or any(matching(snapshot.unsettled_items, _has_delay))
 
 
 def _has_delay(item: Item) -> bool:
@@ -120,7 +120,7 @@ def managed_count(snapshot: ZoneSnapshot) -> int:
     """Count our record sets, except disposable ones and our ACME tokens. With protection, no challenge counts."""
     if snapshot.unit.spec.zone.protection is not None:
         return sum(len(each.published) for each in snapshot.objects.values())
-    unmarked = set[ObjectKey]().union(*summaries(snapshot.restless, _unmarked))
+    unmarked = set[ObjectKey]().union(*summaries(snapshot.unsettled_items, _unmarked))
     token_sets = (each.token_sets for each in snapshot.objects.values() if not each.foreign)
     return len(snapshot.items) - len(unmarked.union(*token_sets))
 
@@ -130,9 +130,9 @@ def _unmarked(items: Iterable[Item]) -> set[ObjectKey]:
 
 
 def undeleted(snapshot: ZoneSnapshot, work: ZoneWork, test: ItemTest) -> dict[ObjectKey, str]:
-    """Return the short hashes of the restless items that pass a test, and whose deletion is not complete."""
-    found = short_hashes(snapshot.restless, test)
-    for key in (*work.items, *(item.key for item in matching(snapshot.restless, _says_deleted))):
+    """Return the short hashes of the unsettled items that pass a test, and whose deletion is not complete."""
+    found = short_hashes(snapshot.unsettled_items, test)
+    for key in (*work.items, *(item.key for item in matching(snapshot.unsettled_items, _says_deleted))):
         if key in found and is_deleted(snapshot.items[key], work):
             del found[key]
     return found

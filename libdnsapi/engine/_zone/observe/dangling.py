@@ -125,7 +125,7 @@ class DanglingRecords:
         )
         known = self._note(zone)
         known.snapshot = snapshot
-        known.reading &= memory.content.doubtful
+        known.reading &= memory.content.stale_names
         if changed := losses.take_changed():
             known.changed_at = snapshot.now
             self._mark(zone.key, changed)

@@ -62,7 +62,7 @@ def _unsent(snapshot: ZoneSnapshot, test: ItemTest | None = None) -> Iterator[It
     for change in snapshot.state.pending_record_set_changes:
         if change.answer in (Answer.WITH_ID, Answer.COMPLETE):
             sent.update(change.contents)
-    for item in snapshot.restless.values() if test is None else matching(snapshot.restless, test):
+    for item in snapshot.unsettled_items.values() if test is None else matching(snapshot.unsettled_items, test):
         if item.leaving:
             is_done, wanted = item.facts.deletion_completed, NOTHING
         else:

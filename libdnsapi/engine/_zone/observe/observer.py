@@ -80,7 +80,7 @@ class Observer:
         if memory.lookup.is_managed:
             await see_sharing(snapshot, memory, service)
             await self._read_content(snapshot, memory, service)
-            memory.polling.round_ended(snapshot.now, memory.content.doubtful)
+            memory.polling.round_ended(snapshot.now, memory.content.stale_names)
             await _see_active_record(snapshot, memory, service)
             await see_networks(snapshot, memory, service)
             await see_apex(snapshot, memory, service)
@@ -98,7 +98,7 @@ class Observer:
             rechecks.schedule(now + RECHECK_INTERVAL if names else None)
             return
         look, found = Look(lambda: self._is_outdated(snapshot, memory), calls=0), Records()
-        if caller.urgent or caller.has_failed or content.doubtful or not look.goes_on():
+        if caller.urgent or caller.has_failed or content.stale_names or not look.goes_on():
             rechecks.schedule(now + RECHECK_PAUSE, rechecks.unread)
             return
         with _unless_deferred(memory), suppress(ServiceError), caller.step(Priority.DRIFT):
@@ -118,7 +118,7 @@ class Observer:
     async def _read_content(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         look = Look(lambda: self._is_outdated(snapshot, memory))
         memory.content.names_in_doubt(memory.content.rereads.take_due(snapshot.now))
-        needs_reading = bool(memory.content.doubtful) or memory.content.records is None
+        needs_reading = bool(memory.content.stale_names) or memory.content.records is None
         with _unless_deferred(memory):
             if is_behind(snapshot, memory):
                 await self._catch_up(snapshot, memory, service)
@@ -129,18 +129,18 @@ class Observer:
                 await self._refresh(snapshot, memory, service, look)
                 memory.content.note_budget(deferred=False)  # the list may have left names to read at once
                 return
-        if memory.content.doubtful and memory.content.records is not None:
-            priority = priority_of(memory.content.doubtful, snapshot, memory.content.records)
+        if memory.content.stale_names and memory.content.records is not None:
+            priority = priority_of(memory.content.stale_names, snapshot, memory.content.records)
             # Between a poll and its read, an edit of these names costs one more call. So few zones stay in between.
             with _unless_deferred(memory), current_caller().step(priority, finishes=True):
                 await _see_doubtful(snapshot, memory, service, look, priority)
-                memory.content.note_budget(deferred=memory.content.deferred and not memory.content.doubtful)
+                memory.content.note_budget(deferred=memory.content.deferred and not memory.content.stale_names)
 
     async def _catch_up(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         """Reduce the backlog of unverified changes, so that a stream of new ones cannot take the whole rate limit."""
         with current_caller().insisting():
             await see_changes(snapshot, memory, service, Look(lambda: True, calls=BACKLOG).goes_on, self._random)
-            if memory.content.doubtful and memory.content.records is not None:
+            if memory.content.stale_names and memory.content.records is not None:
                 look = Look(lambda: True, calls=1 + len(memory.polling.settled) // CHANGES_PER_READ)
                 await _see_doubtful(snapshot, memory, service, look, Priority.VERIFY)
         memory.polling.went_first()
@@ -207,7 +207,7 @@ async def _see_active_record(snapshot: ZoneSnapshot, memory: ZoneMemory, service
     if known.found is None:
         with current_caller().insisting(), current_caller().step(Priority.USER):
             known.note_read(await service.read_txt(memory.zone_id, known.name, Priority.USER), snapshot.now)
-    elif known.read_at and known.read_at <= snapshot.now and not (content.deferred or content.doubtful):
+    elif known.read_at and known.read_at <= snapshot.now and not (content.deferred or content.stale_names):
         priority = Priority.USER if known.awaited_until else Priority.DRIFT
         with _unless_deferred(memory), current_caller().step(priority):
             known.note_read(await service.read_txt(memory.zone_id, known.name, priority), snapshot.now)
@@ -217,7 +217,7 @@ async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service,
     """Read the next page of the current list. If there is none, begin one by reading version, zone and tags."""
     listing, content = memory.comparison.listing, memory.content
     if listing is not None and content.lists is not None:
-        expected = None if content.doubtful or content.changed else content.records
+        expected = None if content.stale_names or content.changed else content.records
         listing.found = await content.lists.whole(service, memory.zone_id, priority, expected)
         listing.complete = True
         return
@@ -227,7 +227,7 @@ async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service,
         listing.take(await page)
         return
     listing = RecordListing(
-        snapshot.reconcile_request, frozenset(memory.content.doubtful), whole=_needs_all(snapshot, memory)
+        snapshot.reconcile_request, frozenset(memory.content.stale_names), whole=_needs_all(snapshot, memory)
     )
     if snapshot.dialect.traits.versions:
         listing.version = await service.version(memory.zone_id, priority=priority)
@@ -308,7 +308,7 @@ async def _see_doubtful(
         found = await _look_up(snapshot, memory, service, look, priority)
     else:
         found = (
-            await memory.content.lists.look_up(service, memory.zone_id, priority, memory.content.doubtful)
+            await memory.content.lists.look_up(service, memory.zone_id, priority, memory.content.stale_names)
             if look.goes_on()
             else {}
         )
@@ -335,9 +335,9 @@ async def _look_up(
     names, and each of their pages would later cost a write of every slice.
     """
     content = memory.content
-    size, names = len(content.records or ()), content.doubtful & content.interrupted or content.doubtful
+    size, names = len(content.records or ()), content.stale_names & content.interrupted or content.stale_names
     found = dict(await service.look_up(memory.zone_id, names, size, look.goes_on, priority))
-    if names <= found.keys() and (names := content.doubtful.difference(found)):
+    if names <= found.keys() and (names := content.stale_names.difference(found)):
         found.update(await service.look_up(memory.zone_id, names, size, look.goes_on, priority))
     if found:
         content.read_stopped(names.difference(found) if may_have_delays(snapshot) else ())

@@ -155,7 +155,7 @@ def _names(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot, me
     contents = change.contents
     names = [item.name for item in snapshot.items.values() if item.hash in contents]
     if len(names) < len(contents):  # the others may be markers, whose removal may have been cancelled since
-        waiting = (item.name for item in snapshot.restless.values() if item.type == "TXT")
+        waiting = (item.name for item in snapshot.unsettled_items.values() if item.type == "TXT")
         names += (
             name
             for name in {*memory.content.changed, *memory.content.marker_names, *waiting}

@@ -34,7 +34,7 @@ def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
 
 def waiting_adoptions(snapshot: ZoneSnapshot, records: Records) -> set[str]:
     """Return the names to read again when adoption becomes allowed: those of items that may adopt now, and markers."""
-    items = [item for item in snapshot.restless.values() if item.adopts and not item.leaving]
+    items = [item for item in snapshot.unsettled_items.values() if item.adopts and not item.leaving]
     return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
 
 
@@ -47,7 +47,7 @@ def confirmations(snapshot: ZoneSnapshot) -> tuple[frozenset[str], bool, bool] |
 def unowned_names(snapshot: ZoneSnapshot, records: Records, index: MarkerIndex) -> set[str]:
     """Return the names to read again before a confirmation counts: those of items that may use it, and markers."""
     names: set[str] = set()
-    for item in snapshot.restless.values():
+    for item in snapshot.unsettled_items.values():
         observed = None if item.passive else same_set(item, records.get(item.name, ()))
         if observed is not None and (item.facts.mark is None or item.restored or item.facts.adoptable):
             names.update([item.name], possible_markers(item, observed, index, snapshot.dialect))
@@ -64,7 +64,7 @@ def ended_delays(snapshot: ZoneSnapshot) -> dict[ObjectKey, object]:
     A stranger may have replaced the record since the last comparison.
     """
     token = snapshot.unit.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION)
-    ended = matching(snapshot.restless, _has_ended_delay)
+    ended = matching(snapshot.unsettled_items, _has_ended_delay)
     return {item.key: (item.due_at, item.successor, token) for item in ended}
 
 
@@ -85,10 +85,10 @@ def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) ->
 
 
 def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
-    new = list(matching(snapshot.restless, _is_new))
+    new = list(matching(snapshot.unsettled_items, _is_new))
     if not new:
         return []
-    owned = set[tuple[str, RecordSetKey]]().union(*summaries(snapshot.restless, _owned))
+    owned = set[tuple[str, RecordSetKey]]().union(*summaries(snapshot.unsettled_items, _owned))
     stored = {
         key: each for change in snapshot.state.pending_record_set_changes for key, each in change.contents.items()
     }

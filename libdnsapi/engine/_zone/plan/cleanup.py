@@ -20,7 +20,7 @@ from libdnsapi.engine._zone.model.actions import (
     ZoneOutcome,
 )
 from libdnsapi.engine._zone.model.items import ConditionValue
-from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
+from libdnsapi.engine._zone.model.observation import Observation, ObservedZone
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import ZONE_CHANGE, named
 from libdnsapi.engine._zone.model.work import (
@@ -69,11 +69,11 @@ def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
     )
 
 
-def deletes_zones(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> bool:
+def deletes_zones(snapshot: ZoneSnapshot, sight: ObservedZone | None = None) -> bool:
     """Return True if the class deletes zones together with their Zones, and this zone is not known to be shared."""
     parameters = snapshot.parameters
     deletes = isinstance(parameters, ZonePolicy) and parameters.deletes and not snapshot.kind_removed
-    return deletes and not is_used_by_others(snapshot, sight or ZoneSight())
+    return deletes and not is_used_by_others(snapshot, sight or ObservedZone())
 
 
 def deletes_now(snapshot: ZoneSnapshot, observation: Observation) -> bool:
@@ -107,10 +107,10 @@ def retains_everything(snapshot: ZoneSnapshot) -> bool:
     return zone_stays and not (leaving or _removes_servers(snapshot))
 
 
-def _removes_servers(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> bool:
+def _removes_servers(snapshot: ZoneSnapshot, sight: ObservedZone | None = None) -> bool:
     """Return True if added name servers must go first. Nothing would keep their records equal afterwards."""
     return bool(snapshot.state.added_servers) and not (
-        snapshot.kind_removed or is_used_by_others(snapshot, sight or ZoneSight())
+        snapshot.kind_removed or is_used_by_others(snapshot, sight or ObservedZone())
     )
 
 

@@ -256,7 +256,7 @@ def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> Condition
     """
     for key, rejection in (observation.rejections or {}).items():
         item = None if rejection.batch_limit else snapshot.items.get(key)
-        if item is not None and rejection.reason == Reason.PROVIDER_UNAVAILABLE and not item.calm:
+        if item is not None and rejection.reason == Reason.PROVIDER_UNAVAILABLE and not item.is_settled:
             return zone_unprogrammed(snapshot, rejection.reason, rejection.message)
     return None
 

@@ -77,11 +77,11 @@ def work_on_records(
     with_writes = [context.state_of(snapshot.items[key]) for key in context.evidence]
     plan = decide_records(found, context)
     if markers := unread_markers(_adopting(items, plan, context), observation, snapshot.dialect):
-        plan = decide_records(found, replace(context, doubtful=context.doubtful | markers))
+        plan = decide_records(found, replace(context, stale_names=context.stale_names | markers))
     plan.outcomes.update(_compare_only(previews, snapshot, context))
     plan.open_names.update(item.name for item in previews if not is_decided(item, plan.outcomes[item.key]))
     active = {item.name for item in (*items, *previews) if not _only_awaits_read(item, plan, context)}
-    plan.open_names -= (plan.open_names & observation.doubtful) - active
+    plan.open_names -= (plan.open_names & observation.stale_names) - active
     drop_settled(snapshot, observation, work, _needs_changes(with_writes, plan))
     drop_replaced(snapshot, context, work)
     work.items.update(plan.outcomes)
@@ -120,11 +120,11 @@ def _open_names(
     """Return the names that may need a decision. None: all."""
     if snapshot.open_names is None or observation.fresh is None or leaving or _denied(observation.reading):
         return None
-    names = snapshot.open_names | observation.fresh | (observation.doubtful - observation.known_doubts) | due
+    names = snapshot.open_names | observation.fresh | (observation.stale_names - observation.known_stale_names) | due
     names |= {old.name for old in snapshot.state.replaced_records} | observation.neighbours
     if len(snapshot.items) == sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
         return names
-    return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
+    return names.union(item.name for item in snapshot.unsettled_items.values() if len(item.places) > 1)
 
 
 def _keep_open(plan: RecordPlan, with_writes: Collection[RecordState], resting: set[str]) -> frozenset[str]:
@@ -185,7 +185,7 @@ def zone_context(
         dialect=snapshot.dialect,
         zone_id=snapshot.state.zone_id,
         records=observation.records or {},
-        doubtful=observation.doubtful | names_in_removal(snapshot, observation, items),
+        stale_names=observation.stale_names | names_in_removal(snapshot, observation, items),
         evidence=read_evidence(snapshot, observation, items),
         attempts=_attempts(snapshot, observation),
         replaced=usable_replaced(snapshot),
@@ -243,7 +243,9 @@ def _denied(reading: RetryAfter | None) -> ServiceError | None:
 
 
 def _leaves_anything(snapshot: ZoneSnapshot, plan: RecordPlan, leaving: frozenset[ObjectKey]) -> bool:
-    for key, item in snapshot.unsteady((*plan.outcomes, *(leaving & snapshot.items.keys())), is_leaving).items():
+    for key, item in snapshot.select_unsettled(
+        (*plan.outcomes, *(leaving & snapshot.items.keys())), is_leaving
+    ).items():
         result = plan.outcomes.get(key)
         if item.leaving and not (result.deletion_completed if result is not None else item.facts.deletion_completed):
             return True

@@ -151,6 +151,7 @@ def context_for(items: Iterable[Item], old: NameContext) -> ZoneContext:
     keys = {item.key: old.intents.get(item.key, frozenset()) | {item.digest} for item in items}
     return ZoneContext(
         **{name: getattr(old, name) for name in COMMON},
+        stale_names=old.doubtful,
         evidence={key: replace(_evidence(old, key), all_contents=contents) for key, contents in keys.items()},
         attempts={
             key: Attempt(old.rejections.get(key), old.repeats.get(key), old.edited_from.get(key)) for key in keys

@@ -5,13 +5,15 @@ from libdnsapi.engine._zone.plan.sending.refused_batches import (
     MESSAGE_LIMIT,
     Batch,
     Isolation,
-    Offence,
     Slot,
     all_wait,
     denied,
     give_up,
     is_denied,
     isolate,
+)
+from libdnsapi.engine._zone.plan.sending.refused_batches import (
+    RefusedChange as Offence,
 )
 
 __all__ = [

@@ -25,4 +25,4 @@ def plans_are_those_made_from_all_names(monkeypatch: pytest.MonkeyPatch) -> None
 
 def _without_short_cuts(snapshot: ZoneSnapshot) -> ZoneSnapshot:
     items = dict[ObjectKey, Item](snapshot.items)
-    return replace(snapshot, open_names=None, restless=items)
+    return replace(snapshot, open_names=None, unsettled_items=items)

@@ -40,7 +40,7 @@ class SmallZone:
     objects: dict[ObjectKey, LedgerObject] = field(default_factory=dict)
     records: dict[str, tuple[RecordSet, ...]] = field(default_factory=dict)
     busy: set[ObjectKey] = field(default_factory=set)
-    doubtful: set[str] = field(default_factory=set)
+    stale_names: set[str] = field(default_factory=set)
     attention: Attention = field(default_factory=Attention)
 
     def fill(self) -> None:
@@ -78,7 +78,7 @@ class SmallZone:
             case "send":
                 self.busy.symmetric_difference_update({key})
             case "doubt":
-                self.doubtful.symmetric_difference_update({full})
+                self.stale_names.symmetric_difference_update({full})
             case "list":
                 self.records = dict(self.records)
                 self.attention.forget()
@@ -89,7 +89,7 @@ class SmallZone:
             dialect=ROUTE53,
             zone_id=ZONE_ID,
             records=self.records,
-            doubtful=frozenset(self.doubtful),
+            stale_names=frozenset(self.stale_names),
             evidence=dict.fromkeys(self.busy, in_flight(CHANGE, "")),
         )
 
@@ -98,7 +98,7 @@ class SmallZone:
         items, _ = merge(self.objects.values())
         names, fresh, context = self.attention.open_names(self.objects), self.attention.fresh, self.context()
         if names is not None and fresh is not None:
-            names = names.union(fresh, self.doubtful, (items[key].name for key in self.busy if key in items))
+            names = names.union(fresh, self.stale_names, (items[key].name for key in self.busy if key in items))
         else:
             names = None
         little = decide_records(at_names(names, self.objects, items), context)
@@ -155,23 +155,26 @@ def test_an_item_in_two_ledger_objects_is_one_and_is_never_calm() -> None:
     zone = SmallZone()
     zone.fill()
     zone.put(PLACES[3], told(item("n1")))
-    items, restless = merge(zone.objects.values())
-    assert list(restless) == [ObjectKey("app", "n1")]
+    items, unsettled_items = merge(zone.objects.values())
+    assert list(unsettled_items) == [ObjectKey("app", "n1")]
     assert set(items[ObjectKey("app", "n1")].places) == {PLACES[1], PLACES[3]}
 
 
 def test_an_item_is_calm_only_while_its_status_says_that_it_is_ours_and_programmed() -> None:
-    calm = told(item("www"))
-    facts = calm.facts
-    assert calm.calm
+    settled_item = told(item("www"))
+    facts = settled_item.facts
+    assert settled_item.is_settled
     for other in (
-        replace(calm, leaving=True),
-        replace(calm, allowed=False),
-        replace(calm, facts=replace(facts, mark=None)),
-        replace(calm, facts=replace(facts, rejected="x")),
-        replace(calm, facts=replace(facts, deletion_completed=True)),
-        replace(calm, facts=replace(facts, programmed=None)),
-        replace(calm, facts=replace(facts, accepted=None)),
-        replace(calm, facts=replace(facts, programmed=programmed(calm)._replace(status=ConditionStatus.UNKNOWN.value))),
+        replace(settled_item, leaving=True),
+        replace(settled_item, allowed=False),
+        replace(settled_item, facts=replace(facts, mark=None)),
+        replace(settled_item, facts=replace(facts, rejected="x")),
+        replace(settled_item, facts=replace(facts, deletion_completed=True)),
+        replace(settled_item, facts=replace(facts, programmed=None)),
+        replace(settled_item, facts=replace(facts, accepted=None)),
+        replace(
+            settled_item,
+            facts=replace(facts, programmed=programmed(settled_item)._replace(status=ConditionStatus.UNKNOWN.value)),
+        ),
     ):
-        assert not other.calm
+        assert not other.is_settled

@@ -234,7 +234,7 @@ async def test_a_list_that_fails_in_the_middle_begins_anew() -> None:
 def test_a_change_is_over_when_its_own_names_were_read() -> None:
     memory = ZoneMemory("uid")
     memory.polling.settled = {"C1": frozenset({"a.example.com"}), "C2": frozenset({"b.example.com"})}
-    memory.content.doubtful = {"b.example.com"}
+    memory.content.stale_names = {"b.example.com"}
     world = World()
     assert memory.observation(world.clock.now()).settled == {"C1"}
 

@@ -11,7 +11,7 @@ from libdnsapi.api.dns._dnssec import MAX_ENTRIES, SigningReport
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
 from libdnsapi.dns._child_zones import with_vanity_servers
 from libdnsapi.engine._zone.model.actions import Plan
-from libdnsapi.engine._zone.model.dnssec import SigningCall, SigningSight, effective_ttl, ledger_basis
+from libdnsapi.engine._zone.model.dnssec import ObservedSigning, SigningCall, effective_ttl, ledger_basis
 from libdnsapi.engine._zone.model.observation import LASTING, Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import circumstances_of, has_unclear_role, is_shared, paused
@@ -32,7 +32,7 @@ def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *
     is_refused = plan.status.zone.accepted.status == ConditionStatus.FALSE and not ends
     wanted = None if spec is None or spec.state is None or is_refused else spec.state == SIGNED and not ends
     read, call = _read(snapshot, observation, wanted=wanted), None
-    sight = SigningSight(read, Signing(Switch.OFF)) if snapshot.state.private else observation.signing
+    sight = ObservedSigning(read, Signing(Switch.OFF)) if snapshot.state.private else observation.signing
     is_due = sight is None or sight.call != read or (sight.again_at is not None and sight.again_at <= snapshot.now)
     stored, new = _with_largest_ttl(snapshot, observation, plan, is_due=is_due), None
     if not is_served or observation.zone.lost or (observation.reading and observation.reading.failures >= LASTING):
@@ -143,7 +143,7 @@ def _answering(snapshot: ZoneSnapshot, report: SigningReport) -> SigningReport:
     return changed(report, answers=tuple(sorted(asked)[:MAX_ENTRIES]) or None)
 
 
-def _unreadable(stored: SigningReport, sight: SigningSight) -> SigningReport | None:
+def _unreadable(stored: SigningReport, sight: ObservedSigning) -> SigningReport | None:
     """Return None after a failure that may pass."""
     if sight.read_error is None:
         return told(stored, SigningState.UNKNOWN, SigningCause.REPAIR, "dnsapi has no DNSSEC for this provider.")
@@ -153,7 +153,7 @@ def _unreadable(stored: SigningReport, sight: SigningSight) -> SigningReport | N
 
 
 def _step(
-    snapshot: ZoneSnapshot, observation: Observation, stored: SigningReport, sight: SigningSight, seen: Signing
+    snapshot: ZoneSnapshot, observation: Observation, stored: SigningReport, sight: ObservedSigning, seen: Signing
 ) -> Step:
     """Return what follows from a current read."""
     wanted, spec = sight.call.wanted, snapshot.unit.spec.zone.dnssec

@@ -13,7 +13,7 @@ from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import MAX_TEXT, DSReport, SigningReport
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.dns._dnssec import fits
-from libdnsapi.engine._zone.model.dnssec import SigningSight, cached_until
+from libdnsapi.engine._zone.model.dnssec import ObservedSigning, cached_until
 from libdnsapi.engine.dnssec import Signing, Switch
 
 
@@ -27,7 +27,7 @@ class Facts:
     wanted: bool | None
     """Whether the zone should be signed. None: it is only watched."""
     seen: Signing
-    sight: SigningSight
+    sight: ObservedSigning
     parents: Sequence[ChildReport]
     ds_removed: str
     paused: bool

@@ -56,7 +56,7 @@ class ZoneContext:
     evidence: Mapping[ObjectKey, Evidence] = field(default_factory=dict)
     attempts: Mapping[ObjectKey, Attempt] = field(default_factory=dict)
     replaced: Mapping[ObjectKey, ReplacedRecord] = field(default_factory=dict)
-    doubtful: frozenset[str] = frozenset()
+    stale_names: frozenset[str] = frozenset()
     """Names that must be read again before a decision."""
     read_again: frozenset[str] = frozenset()
     """Names that were read a second time, because an earlier plan did not trust the first read."""

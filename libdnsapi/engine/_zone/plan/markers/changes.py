@@ -100,7 +100,7 @@ def together(removals: Sequence[MarkerRemoval], relied_on: Sequence[Marker], dia
 def needed_keys(snapshot: ZoneSnapshot, owner: str) -> set[RecordKey]:
     """Return the keys of this owner's markers with which items may still take over a record."""
     keys: set[RecordKey] = set()
-    for item in snapshot.restless.values():
+    for item in snapshot.unsettled_items.values():
         settings = item.marker
         if settings is None or settings.txt_owner_id != owner or item.leaving:
             continue

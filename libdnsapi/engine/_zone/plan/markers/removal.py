@@ -112,7 +112,7 @@ def _decide(
     needed = needed_keys(snapshot, owner) if known.open_names else set()
     own, changing = context.adoption.own_markers, work.state.changing
     items = at_names(known.open_names, snapshot.objects, snapshot.items)
-    busy = context.doubtful.union(group.name for group in plan.groups)
+    busy = context.stale_names.union(group.name for group in plan.groups)
     for name in sorted(known.open_names):
         seen, there = context.records.get(name, ()), items.get(name, ())
         removals: list[MarkerRemoval] = []

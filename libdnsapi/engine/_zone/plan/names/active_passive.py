@@ -32,7 +32,7 @@ def decide_passive(items: Iterable[Item], context: ZoneContext, active: str) -> 
             results[item.key] = outcomes.completed(item)
         elif item.waiting:  # without a mark, core ends the delay
             results[item.key] = outcomes.without_mark(outcomes.waiting(item, WaitCause.DELETION_DELAY))
-        elif is_current and item.name in context.doubtful:
+        elif is_current and item.name in context.stale_names:
             results[item.key] = outcomes.without_mark(outcomes.outcome(item, said))
         else:
             names.setdefault(item.name, []).append(_as_newcomer(item, context))
@@ -63,7 +63,7 @@ def _report(item: Item, draft: NameDraft, offer: Adoptable | None, context: Zone
     state, decided = context.state_of(item), draft.outcomes.get(item.key)
     said = decided.programmed if decided else None
     is_wrong = item.invalid_adoption or (said is not None and said.reason == Reason.PROVIDER_INVALID_REQUEST)
-    if decided is not None and (is_wrong or not item.allowed or item.name in context.doubtful):
+    if decided is not None and (is_wrong or not item.allowed or item.name in context.stale_names):
         return decided
     obstacle = said.message if said is not None and said.reason in _OBSTACLES else ""
     types = sorted({found.key.type for found in state.seen} - {item.type})

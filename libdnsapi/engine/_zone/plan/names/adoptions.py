@@ -170,7 +170,7 @@ def _unproven(state: RecordState, observed: RecordSet, context: ZoneContext) -> 
     settings, dialect = state.item.marker, context.dialect
     if settings is None:
         return None
-    if not context.doubtful.isdisjoint(needed_markers(state.item, context.records, dialect)):
+    if not context.stale_names.isdisjoint(needed_markers(state.item, context.records, dialect)):
         return Wait(WaitCause.READ)
     markers, owner = markers_of(observed, settings, context.records, dialect), settings.txt_owner_id
     if (first := first_marker(markers)) is None:

@@ -52,7 +52,7 @@ def unless_confirmed(
     if refusal.adoptable is None or refusal.adoptable.token not in context.adoption.confirmed:
         return refusal
     places = possible_markers(state.item, observed, context.adoption.markers, state.dialect)
-    if not context.doubtful.isdisjoint(places):
+    if not context.stale_names.isdisjoint(places):
         return Wait(WaitCause.READ)
     is_equal = refusal.adoptable.wanted is None
     return Keep(observed) if is_equal else Put(desired, overwrites=in_full(observed, state.dialect))

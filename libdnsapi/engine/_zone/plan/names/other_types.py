@@ -113,7 +113,7 @@ def find_confirmed(state: RecordState, context: ZoneContext) -> list[RecordSet]:
     confirmed = []
     for other, offer in find_other_types(state, context).items():
         places = possible_markers(state.item, other, context.adoption.markers, state.dialect)
-        is_read = context.doubtful.isdisjoint(places)
+        is_read = context.stale_names.isdisjoint(places)
         if offer.token in context.adoption.confirmed and is_read and (not is_early or _is_blocked(state, [other])):
             confirmed.append(other)
     return [] if rejected(state, context.now) or repeated(state, context.now) else confirmed

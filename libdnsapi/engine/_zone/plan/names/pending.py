@@ -25,7 +25,7 @@ def busy(states: Sequence[RecordState], context: ZoneContext) -> Sequence[Record
 
     All items wait if the name must be read again, or if its types exclude each other, as a CNAME does.
     """
-    if states[0].item.name in context.doubtful:
+    if states[0].item.name in context.stale_names:
         return states
     pending = {each.item.type for each in states if each.evidence.open and _holds_up(each.evidence.open, context)}
     types = {*(each.item.type for each in states), *(each.key.type for each in states[0].seen)} if pending else ()
@@ -43,7 +43,7 @@ def decide_busy(states: Sequence[RecordState], draft: NameDraft, context: ZoneCo
                 draft.outcomes[item.key] = outcome(item, outcomes.unseen(item, context.denied))
             case Write(phase=Phase.UNANSWERED):
                 # Retain waits for a put-back, but not for a provider that cannot be read.
-                is_owed = state.lost is not None and item.name not in context.doubtful
+                is_owed = state.lost is not None and item.name not in context.stale_names
                 draft.report(item, Wait(WaitCause.PUT_BACK if is_owed else WaitCause.LOST_ANSWER))
             case Write(content=state.wanted) as write:
                 _report_on_its_way(state, write, draft, context)

@@ -57,7 +57,7 @@ def without_history(context: ZoneContext) -> ZoneContext:
         context.dialect,
         context.zone_id,
         context.records,
-        doubtful=context.doubtful,
+        stale_names=context.stale_names,
         serving=context.serving,
         denied=context.denied,
         is_shared=context.is_shared,

@@ -81,7 +81,7 @@ def _decide_with_removals(name: str, states: Sequence[RecordState], context: Zon
 
 def _waits_for_its_change(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> bool:
     """Return True if nothing is left to do at a name until its pending changes are complete."""
-    if draft.affected or draft.retry_at is not None or context.denied is not None or draft.name in context.doubtful:
+    if draft.affected or draft.retry_at is not None or context.denied is not None or draft.name in context.stale_names:
         return False
     return all(each.evidence.open for each in states) and all(
         outcomes.says_nothing_new(each.item, draft.outcomes[each.key]) for each in states if each.key in draft.outcomes

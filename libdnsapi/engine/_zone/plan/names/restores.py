@@ -57,7 +57,7 @@ def in_review(item: Item, group: ChangeGroup, dialect: Dialect) -> RecordOutcome
 
 def without_saved_consent(snapshot: ZoneSnapshot, state: UnitState) -> UnitState:
     """Forget the owner's confirmations that came from a backup, once per restore. Held deletions get a new token."""
-    restored = matching(snapshot.restless, is_restored)
+    restored = matching(snapshot.unsettled_items, is_restored)
     newest = max((item.restored.at for item in restored if item.restored), default=None)
     if newest is None or (state.restored_at is not None and newest <= state.restored_at):
         return state
@@ -100,4 +100,4 @@ def _restoring(snapshot: ZoneSnapshot) -> bool:
 
 
 def _unmarked(snapshot: ZoneSnapshot) -> set[str]:
-    return {short_hash(key) for key, item in snapshot.restless.items() if item.facts.mark is None}
+    return {short_hash(key) for key, item in snapshot.unsettled_items.items() if item.facts.mark is None}

@@ -19,7 +19,7 @@ def is_settled(states: Sequence[RecordState], context: ZoneContext) -> bool:
 
 def _is_settled(state: RecordState, context: ZoneContext) -> bool:
     item, observed, mark = state.item, state.observed, state.item.facts.mark
-    if observed is None or mark is None or state.leaves or state.evidence.open or item.name in context.doubtful:
+    if observed is None or mark is None or state.leaves or state.evidence.open or item.name in context.stale_names:
         return False
     if not (item.allowed and outcomes.says_programmed(item) and state.has_mark and state.is_as_desired):
         return False

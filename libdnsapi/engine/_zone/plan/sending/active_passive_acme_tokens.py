@@ -18,7 +18,7 @@ from libdnsapi.engine._zone.model.work import ZoneWork
 def list_names_above_tokens(snapshot: ZoneSnapshot) -> set[str]:
     """Return the names that decide whether new tokens end a wildcard, if another cluster writes to the zone."""
     names, domain = set[str](), snapshot.unit.spec.zone.domain_name
-    for item in matching(snapshot.restless, _is_new_token) if snapshot.zone_status.shared else ():
+    for item in matching(snapshot.unsettled_items, _is_new_token) if snapshot.zone_status.shared else ():
         for host in (host for host in ancestors(item.name) if host.endswith(f".{domain}")):
             names.update((host, f"*.{host}", f"*.{domain}"))
     return names
@@ -32,8 +32,8 @@ def hold_tokens(groups: list[ChangeGroup], snapshot: ZoneSnapshot, seen: Observa
     if not (snapshot.is_passive or until > snapshot.now) or wildcards_cover_empty_names(provider):
         return held
     created = {group.name for group in groups if not group.before and len(group.affected) == 1}
-    is_read = seen.doubtful.isdisjoint(list_names_above_tokens(snapshot))
-    for item in (item for item in matching(snapshot.restless, _is_new_token) if item.name in created):
+    is_read = seen.stale_names.isdisjoint(list_names_above_tokens(snapshot))
+    for item in (item for item in matching(snapshot.unsettled_items, _is_new_token) if item.name in created):
         wildcard, top = find_wildcard(item.name, lambda name: _exists(name, snapshot, seen))
         ends = wildcard in (seen.records or {}) and top != item.name and not top.startswith("_")
         if ends or not is_read:

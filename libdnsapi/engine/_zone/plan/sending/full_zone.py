@@ -6,7 +6,13 @@ from heapq import nsmallest
 
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._zone.model.capacity import Room, count_growth, find_waiting_for_room, needs_room, waits_for_room
+from libdnsapi.engine._zone.model.capacity import (
+    ZoneCapacity,
+    count_growth,
+    find_waiting_for_room,
+    needs_room,
+    waits_for_room,
+)
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.ledger import at_names
@@ -24,7 +30,7 @@ LARGEST_USERS = 3
 def find_resting_names(found: Mapping[str, Sequence[Item]], work: ZoneWork) -> Iterator[str]:
     """Yield the names that only wait for room, and say so. Until they change, only `wake_names` plans them again."""
     for name, items in found.items():
-        only_waits = any(map(waits_for_room, items)) and all(item.calm or _can_rest(item) for item in items)
+        only_waits = any(map(waits_for_room, items)) and all(item.is_settled or _can_rest(item) for item in items)
         if only_waits and all(says_nothing_new(item, work.items[item.key]) for item in items if item.key in work.items):
             yield name
 
@@ -35,7 +41,7 @@ def _can_rest(item: Item) -> bool:
 
 def wake_names(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, *, serving: bool) -> frozenset[str]:
     """Return the names that wait for room, unless their next trial is still to come and nothing else stops them."""
-    room, waiting = observation.room, matching(snapshot.restless, _can_rest)
+    room, waiting = observation.room, matching(snapshot.unsettled_items, _can_rest)
     may_send = serving and observation.writing is None and not paused(snapshot)
     if may_send and room is not None and room.refused_at <= snapshot.now < room.opens_at and any(waiting):
         work.rest_at = earliest(work.rest_at, room.opens_at)
@@ -86,7 +92,7 @@ def _find_needs(part: ChangeGroup, dialect: Dialect) -> Iterator[tuple[str, str]
             yield from ((name, new.key.type) for name in dialect.targets(new) if name != part.name)
 
 
-def _choose_new(growing: Sequence[ChangeGroup], room: Room, dialect: Dialect) -> list[ChangeGroup]:
+def _choose_new(growing: Sequence[ChangeGroup], room: ZoneCapacity, dialect: Dialect) -> list[ChangeGroup]:
     """Return the first changes that fit, or one as a trial. Namespaces take turns, so that none blocks the trials."""
     chosen, left = [], room.size
     for part in growing:

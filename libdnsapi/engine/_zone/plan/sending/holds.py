@@ -86,7 +86,9 @@ def _add_namespaces(held: HeldDeletions, guard: DeletionGuard, snapshot: ZoneSna
         largest, count = stored.namespaces, stored.namespace_count
     else:
         hashes = frozenset(guard.held)
-        counts = Counter(sorted(key.namespace for key, item in snapshot.restless.items() if item.short_hash in hashes))
+        counts = Counter(
+            sorted(key.namespace for key, item in snapshot.unsettled_items.items() if item.short_hash in hashes)
+        )
         largest = tuple(HeldNamespace(name=name, count=n) for name, n in counts.most_common(MOST_HELD_NAMESPACES))
         count = len(counts)
     return held.model_copy(update={"namespaces": largest, "namespace_count": count}) if count else held
@@ -112,7 +114,7 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
         exempt,
         frozenset(leaving),
         _doomed(snapshot, work),
-        frozenset(item.short_hash for item in matching(snapshot.restless, is_restored) if item.is_unconfirmed),
+        frozenset(item.short_hash for item in matching(snapshot.unsettled_items, is_restored) if item.is_unconfirmed),
     )
 
 

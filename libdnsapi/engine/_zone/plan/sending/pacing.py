@@ -128,7 +128,7 @@ def status_can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
 
 def generation_can_wait(ledger_object: LedgerObject, in_bulk: frozenset[ObjectKey]) -> bool:
     """Return True if a slice's observed generation can be written later, with the results of a bulk change."""
-    if in_bulk.isdisjoint(ledger_object.restless):
+    if in_bulk.isdisjoint(ledger_object.unsettled_keys):
         return False
     is_new = not ledger_object.observed_generation
     return is_new or not any(item.needs_observed_generation for item in ledger_object.items)
@@ -149,7 +149,7 @@ def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:
     Writing "pending" into a slice costs the API server as much as ten RecordSets, and core would not pass it on during
     a bulk. Ownership does not depend on it: the stored change is the proof until the result is written.
     """
-    new = list(matching(snapshot.restless, _is_unreported))
+    new = list(matching(snapshot.unsettled_items, _is_unreported))
     if not new:
         return Unreported(frozenset(), frozenset())
     pending: set[bytes] = set()
@@ -157,7 +157,7 @@ def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:
         if change.id and change.ref not in observation.settled and abs(snapshot.now - change.submitted_at) < OVERDUE:
             pending.update(change.contents)
     sizes = Counter(
-        [key.namespace for key, item in snapshot.restless.items() if item.hash in pending] if pending else ()
+        [key.namespace for key, item in snapshot.unsettled_items.items() if item.hash in pending] if pending else ()
     )
     in_bulk, due = [], []
     for item in new:

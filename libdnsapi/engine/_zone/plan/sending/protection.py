@@ -50,7 +50,7 @@ def waiting_deletions(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
     """Return the short hashes of the delayed items whose deletion was not sent yet. The guard counts them at once."""
     found = undeleted(snapshot, work, _ends_later)
     sent = snapshot.state.deleting if found else ()
-    for item in matching(snapshot.restless, _ends_later):
+    for item in matching(snapshot.unsettled_items, _ends_later):
         if _was_sent(item, sent) or (item.moved_from and _is_copy(item, snapshot)):
             found.pop(item.key, None)
     return frozenset(found.values()).difference(find_unguarded(snapshot) if found else ())
@@ -67,7 +67,9 @@ def _ends_later(item: Item) -> bool:
 
 def _ending(snapshot: ZoneSnapshot) -> list[Item]:
     """Return the items whose record sets are going to be deleted without a successor. A moving one counts once."""
-    return [item for item in matching(snapshot.restless, _ends) if not (item.moved_from and _is_copy(item, snapshot))]
+    return [
+        item for item in matching(snapshot.unsettled_items, _ends) if not (item.moved_from and _is_copy(item, snapshot))
+    ]
 
 
 def _ends(item: Item) -> bool:

@@ -22,7 +22,7 @@ Slot = tuple[str, tuple[RecordSetKey, ...]]
 
 
 @dataclass(frozen=True, slots=True)
-class Offence:
+class RefusedChange:
     """The refused changes of one name, with the provider's reason. `culprits` are the record sets it names, if any."""
 
     group: ChangeGroup
@@ -37,7 +37,7 @@ class Offence:
 class Isolation:
     """What to do with a refused batch: remove `offences`, then send `batches`."""
 
-    offences: tuple[Offence, ...]
+    offences: tuple[RefusedChange, ...]
     batches: tuple[tuple[ChangeGroup, ...], ...]
 
 
@@ -108,7 +108,7 @@ def all_wait(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Iso
     general = next((refusal.message for refusal in refusals if not refusal.name and not refusal.about_one), "")
     message = f"{refused(dialect)} among others{f': {general}' if general else ''}"[:MESSAGE_LIMIT]
     reason = _reason(refusals[:1])
-    return Isolation(tuple(Offence(part, Cause.UNPROVEN, reason, message) for part in _parts(batch)), ())
+    return Isolation(tuple(RefusedChange(part, Cause.UNPROVEN, reason, message) for part in _parts(batch)), ())
 
 
 def is_denied(error: ServiceError) -> bool:
@@ -123,7 +123,7 @@ def denied(isolation: Isolation, error: ServiceError) -> Isolation:
     """Return `isolation` with its refused changes marked as not permitted by the credentials."""
     reason, message = consequence(error).reason, failure_message(error)
 
-    def told(each: Offence) -> Offence:
+    def told(each: RefusedChange) -> RefusedChange:
         cause = Cause.UNPROVEN if each.cause is Cause.UNPROVEN else Cause.DENIED
         return replace(each, cause=cause, reason=reason, message=message)
 
@@ -135,7 +135,7 @@ def over_quota(isolation: Isolation) -> Isolation:
     return Isolation(tuple(replace(each, over_quota=True) for each in isolation.offences), isolation.batches)
 
 
-def _offence(part: ChangeGroup, refusals: Sequence[Refusal], dialect: Dialect) -> Offence:
+def _offence(part: ChangeGroup, refusals: Sequence[Refusal], dialect: Dialect) -> RefusedChange:
     causes = {refusal.cause for refusal in refusals}
     by_rank = Cause.UNDONE, Cause.STALE, Cause.MALFORMED, Cause.DENIED
     cause = next((cause for cause in by_rank if cause in causes), Cause.OTHER)
@@ -144,7 +144,7 @@ def _offence(part: ChangeGroup, refusals: Sequence[Refusal], dialect: Dialect) -
     culprits = frozenset(new.intersection(map(_named, refusals)))
     if cause is Cause.MALFORMED and (len(new) > 1 or part.other_types) and not culprits:
         cause = Cause.OTHER  # only an edit ends that refusal, and one of these record sets needs none
-    return Offence(part, cause, _reason(refusals), f"{refused(dialect)}: {reasons}"[:MESSAGE_LIMIT], culprits)
+    return RefusedChange(part, cause, _reason(refusals), f"{refused(dialect)}: {reasons}"[:MESSAGE_LIMIT], culprits)
 
 
 def _reason(refusals: Iterable[Refusal]) -> Reason:

@@ -67,7 +67,9 @@ def drop_replaced(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) 
 
     def is_needed(key: ObjectKey) -> bool:
         state = context.state_of(snapshot.items[key])
-        return bool(state.lost or state.evidence.open or state.evidence.unseen) or state.item.name in context.doubtful
+        return (
+            bool(state.lost or state.evidence.open or state.evidence.unseen) or state.item.name in context.stale_names
+        )
 
     if work.state.replaced_records and not context.partial:
         needed = tuple(old for key, old in context.replaced.items() if is_needed(key))

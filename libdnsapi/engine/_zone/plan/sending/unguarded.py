@@ -24,7 +24,9 @@ def is_unguarded(item: Item, snapshot: ZoneSnapshot) -> bool:
 
 def find_unguarded(snapshot: ZoneSnapshot) -> set[str]:
     """Return the short hashes of the restless items whose deletion the guard ignores."""
-    return {item.short_hash for item in matching(snapshot.restless, _is_transient) if is_unguarded(item, snapshot)}
+    return {
+        item.short_hash for item in matching(snapshot.unsettled_items, _is_transient) if is_unguarded(item, snapshot)
+    }
 
 
 def flag_unguarded(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> Iterator[ChangeGroup]:

@@ -17,7 +17,7 @@ def counted(snapshot: ZoneSnapshot, guard: DeletionGuard, unmarked: Iterable[Ite
     """Return the record sets that make up the Zone's size. `unmarked` are items whose marks may not be stored yet."""
     found = _published(snapshot).union(item.record_hash for item in unmarked if not item.disposable)
     if confirmed := frozenset(guard.confirmed):
-        found -= {item.record_hash for item in snapshot.restless.values() if item.short_hash in confirmed}
+        found -= {item.record_hash for item in snapshot.unsettled_items.values() if item.short_hash in confirmed}
     return found if zone_age(snapshot.unit, snapshot.now) < DAY else found.difference(_young(snapshot, guard))
 
 
@@ -27,7 +27,7 @@ def without_ended_ages(snapshot: ZoneSnapshot, guard: DeletionGuard) -> Deletion
     if not young or snapshot.foreign:
         return guard
     changing = snapshot.state.changing
-    sent = {item.record_hash for item in snapshot.restless.values() if item.hash in changing}
+    sent = {item.record_hash for item in snapshot.unsettled_items.values() if item.hash in changing}
     gone = young.keys() - _published(snapshot) - sent
     return guard.with_young({one: at for one, at in young.items() if one not in gone}) if gone else guard
 
@@ -49,7 +49,7 @@ def with_batch_counted(snapshot: ZoneSnapshot, plan: Plan) -> Plan:
 
 
 def _young(snapshot: ZoneSnapshot, guard: DeletionGuard) -> dict[str, datetime]:
-    items = snapshot.restless.values() if guard.young else ()
+    items = snapshot.unsettled_items.values() if guard.young else ()
     return guard.young_at(snapshot.now, {item.record_hash: item.waiting_since for item in items if item.waiting_since})
 
 

@@ -24,7 +24,7 @@ def report_role(
     status = ActivePassiveStatus(role=role.effective.value, active=role.active or None, token=token)
     if not snapshot.is_passive:
         return status
-    causes = sum(summaries(snapshot.restless, _count_causes), Counter[WaitCause | None]())
+    causes = sum(summaries(snapshot.unsettled_items, _count_causes), Counter[WaitCause | None]())
     changed = {key: result.programmed for key, result in news.items() if result.programmed is not None}
     causes.subtract(_count_causes(snapshot.items[key] for key in changed))
     causes.update(condition.cause for condition in changed.values())

@@ -84,7 +84,7 @@ def assemble(
         role=report_role(snapshot, observation, news),
     )
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
-    served = snapshot.unsteady(news, is_served)
+    served = snapshot.select_unsettled(news, is_served)
     total = aggregate(zone, programmed, served, news, snapshot.unit.metadata.generation, work.in_bulk)
     if snapshot.is_passive and total.status == ConditionStatus.TRUE:
         message = "This cluster is passive, and has nothing left to write."

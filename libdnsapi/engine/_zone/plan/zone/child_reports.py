@@ -173,6 +173,6 @@ def _pending(name: _Delegation, report: DSReport) -> str | None:
 def _answers(name: _Delegation, old: DSReport, observation: Observation) -> tuple[datetime, ...] | None:
     domain = name.new.domain_name
     asked = (one.signing.asked_at for one in name.zones if one.signing and one.signing.asked_at)
-    is_read = domain not in observation.doubtful and not name.is_changing
+    is_read = domain not in observation.stale_names and not name.is_changing
     answered = {at for at in asked if at in (old.answers or ()) or (is_read and (domain, at) in observation.questions)}
     return tuple(sorted(answered)[:MAX_ENTRIES]) or None

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.actions import ChangeNetwork
 from libdnsapi.engine._zone.model.items import ConditionValue
-from libdnsapi.engine._zone.model.observation import NetworkSight
+from libdnsapi.engine._zone.model.observation import ObservedNetworks
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.zone.assembly import zone_unprogrammed
 from libdnsapi.engine.adapter import Authorizing, Network, NetworkAction
@@ -33,7 +33,7 @@ class Difference(NamedTuple):
     """Our networks that the class no longer lists. They stay until all listed ones are associated."""
 
 
-def network_condition(snapshot: ZoneSnapshot, sight: NetworkSight, found: Difference) -> ConditionValue | None:
+def network_condition(snapshot: ZoneSnapshot, sight: ObservedNetworks, found: Difference) -> ConditionValue | None:
     """Return Programmed=False with all remaining differences, or None if the zone matches its class."""
     problems = list(_problems(snapshot, sight, found))
     return zone_unprogrammed(snapshot, problems[0][0], " ".join(text for _, text in problems)) if problems else None
@@ -46,7 +46,7 @@ def named(snapshot: ZoneSnapshot, networks: Sequence[Network]) -> str:
     return f"{snapshot.dialect.words.network}{'s' if len(networks) > 1 else ''} {shown}{more}"
 
 
-def _problems(snapshot: ZoneSnapshot, sight: NetworkSight, found: Difference) -> Iterator[tuple[Reason, str]]:
+def _problems(snapshot: ZoneSnapshot, sight: ObservedNetworks, found: Difference) -> Iterator[tuple[Reason, str]]:
     word = snapshot.dialect.words.network
     failed = [change for change in found.changes if change.network in sight.failures]
     if failed:

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.actions import ChangeNetwork
 from libdnsapi.engine._zone.model.items import ConditionValue
-from libdnsapi.engine._zone.model.observation import NetworkSight, Observation
+from libdnsapi.engine._zone.model.observation import Observation, ObservedNetworks
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, pause_message, paused, previewed, zone_notice
@@ -98,7 +98,7 @@ def _give_up_unlisted(snapshot: ZoneSnapshot, work: ZoneWork, policy: ZonePolicy
     work.state = state.model_copy(update={"networks": networks, "authorizations": authorizations})
 
 
-def _is_due(change: ChangeNetwork, sight: NetworkSight, snapshot: ZoneSnapshot) -> bool:
+def _is_due(change: ChangeNetwork, sight: ObservedNetworks, snapshot: ZoneSnapshot) -> bool:
     if change.action is NetworkAction.AUTHORIZE and sight.authorized is None:
         return False  # somebody else may have authorized it
     if change.action is NetworkAction.REVOKE and sight.unanswered_until is not None:

@@ -16,7 +16,7 @@ from libdnsapi.api.dns._adoptable import Adoptable, adoption_token
 from libdnsapi.api.names import RECREATE_ZONE_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, unprogrammed
-from libdnsapi.engine._zone.model.observation import ZoneSight
+from libdnsapi.engine._zone.model.observation import ObservedZone
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.zone.acceptance import adopted_zone_id
 from libdnsapi.engine.adapter import Network, ProviderZone, ZonePolicy
@@ -98,7 +98,7 @@ Write = TakeZone | StoreReference | CreateZone | ForgetZone
 Step = Read | Write | Managed | Refused
 
 
-def zone_step(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
+def zone_step(snapshot: ZoneSnapshot, sight: ObservedZone) -> Step:
     """Return the next step for the zone."""
     target, recorded = _target(snapshot, sight), snapshot.state.zone_id
     if recorded and target and target != recorded:
@@ -113,7 +113,7 @@ def zone_step(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
     return _new(snapshot, sight)
 
 
-def _target(snapshot: ZoneSnapshot, sight: ZoneSight) -> str:
+def _target(snapshot: ZoneSnapshot, sight: ObservedZone) -> str:
     """Return the zone to adopt, or "". A name becomes an id when the zone has been read."""
     target = adopted_zone_id(snapshot.unit.spec.zone.adoption, snapshot.dialect)
     zone, recorded = sight.zone, snapshot.state.zone_id
@@ -124,7 +124,7 @@ def _target(snapshot: ZoneSnapshot, sight: ZoneSight) -> str:
     return zone.id if zone.name == target else target
 
 
-def _other_adoption(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> Step:
+def _other_adoption(snapshot: ZoneSnapshot, sight: ObservedZone, target: str) -> Step:
     """Refuse to adopt another zone as long as the ZoneUnit's own zone may exist."""
     recorded, zone = snapshot.state.zone_id, snapshot.dialect.words.zone
     if sight.zone is None and not sight.lost:
@@ -133,7 +133,7 @@ def _other_adoption(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> St
     return Refused(refused(Reason.MANAGED_RESOURCE_MISMATCH, message), again=True)
 
 
-def _replacement(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> Step:
+def _replacement(snapshot: ZoneSnapshot, sight: ObservedZone, target: str) -> Step:
     """Forget a zone that no longer exists, once the new zone in `spec.adoption` is found and matches.
 
     A name is not enough: it may be the old zone's, and then nobody has asked for the new one.
@@ -151,7 +151,7 @@ def _replacement(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> Step:
     return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True, vanished=True)
 
 
-def _known(snapshot: ZoneSnapshot, sight: ZoneSight, zone_id: str) -> Step:
+def _known(snapshot: ZoneSnapshot, sight: ObservedZone, zone_id: str) -> Step:
     if holder := snapshot.holder or snapshot.namesake_zones.get(zone_id):
         message = f"{_named(snapshot, zone_id)} is already managed for Zone {holder}."
         return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
@@ -186,7 +186,7 @@ def _type(*, private: bool) -> str:
     return "private" if private else "public"
 
 
-def _missing(snapshot: ZoneSnapshot, sight: ZoneSight, zone_id: str) -> Step:
+def _missing(snapshot: ZoneSnapshot, sight: ObservedZone, zone_id: str) -> Step:
     """Report a zone that does not exist. Create a new one only if the owner has confirmed it."""
     if not snapshot.state.zone_id:
         message = f"{_named(snapshot, zone_id)} does not exist in this account."
@@ -224,7 +224,7 @@ def _first_network(snapshot: ZoneSnapshot) -> Network | None:
     return next(iter(policy.networks), None) if isinstance(policy, ZonePolicy) and policy.private else None
 
 
-def _referenced(snapshot: ZoneSnapshot, sight: ZoneSight, reference: str) -> Step:
+def _referenced(snapshot: ZoneSnapshot, sight: ObservedZone, reference: str) -> Step:
     """Find the zone that was created with the stored idempotency token, or create it."""
     if sight.same_name is None:
         return ListZones()
@@ -234,7 +234,7 @@ def _referenced(snapshot: ZoneSnapshot, sight: ZoneSight, reference: str) -> Ste
     refusal = _creation_refused(snapshot, sight)
     if refusal is not None:
         return _unless_confirmed(snapshot, sight, refusal) if snapshot.group else refusal
-    burned_at = sight.burned.get(reference)
+    burned_at = sight.used_tokens.get(reference)
     return _used_up(snapshot, burned_at) if burned_at is not None else _unused(snapshot, reference)
 
 
@@ -265,7 +265,7 @@ def _used_up(snapshot: ZoneSnapshot, burned_at: datetime) -> Refused | StoreRefe
     return Refused(unprogrammed(Reason.PROVIDER_CHANGE_PENDING, message), again=True)
 
 
-def _new(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
+def _new(snapshot: ZoneSnapshot, sight: ObservedZone) -> Step:
     if snapshot.dialect.traits.grants_zones:
         return _granted(snapshot, sight)
     if not _may_create(snapshot):
@@ -276,7 +276,7 @@ def _new(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
     return _unless_confirmed(snapshot, sight, refusal) if refusal else StoreReference(next_reference(snapshot))
 
 
-def _unless_confirmed(snapshot: ZoneSnapshot, sight: ZoneSight, refusal: Refused) -> Step:
+def _unless_confirmed(snapshot: ZoneSnapshot, sight: ObservedZone, refusal: Refused) -> Step:
     """Offer the only zone of this name to the Zone's owner. The manifests that once created it do not have its id."""
     metadata, twins = snapshot.unit.metadata, _twins(snapshot, sight)
     if len(twins) != 1 or twins[0].id in snapshot.namesake_zones or metadata.deleting:
@@ -290,11 +290,11 @@ def _unless_confirmed(snapshot: ZoneSnapshot, sight: ZoneSight, refusal: Refused
     return replace(refusal, verdict=unprogrammed(Reason.PROVIDER_CONFLICT, message), adoptable=adoptable)
 
 
-def _twins(snapshot: ZoneSnapshot, sight: ZoneSight) -> list[ProviderZone]:
+def _twins(snapshot: ZoneSnapshot, sight: ObservedZone) -> list[ProviderZone]:
     return [zone for zone in sight.same_name or () if not zone.unfit and zone.private == snapshot.wants_private]
 
 
-def _granted(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
+def _granted(snapshot: ZoneSnapshot, sight: ObservedZone) -> Step:
     """Take over the zone that the credentials were issued for."""
     if sight.same_name is None:
         return ListZones()
@@ -311,7 +311,7 @@ def _granted(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
     return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
 
 
-def _creation_refused(snapshot: ZoneSnapshot, sight: ZoneSight) -> Refused | None:
+def _creation_refused(snapshot: ZoneSnapshot, sight: ObservedZone) -> Refused | None:
     if not _may_create(snapshot):
         return _creation_denied(snapshot)
     parameters = snapshot.parameters

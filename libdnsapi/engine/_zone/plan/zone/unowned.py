@@ -25,7 +25,7 @@ def find_unowned(
         found = tuple(
             each for each in records.get(name, ()) if each.key not in owned and not _is_bookkeeping(each, domain)
         )
-        if found and known is not None and name in observation.doubtful:
+        if found and known is not None and name in observation.stale_names:
             before = {each.key for each in old.get(name, ())}
             found = tuple(each for each in found if each.key in before)  # a slow list may show what we have deleted
         # After a complete list, equal record sets are replaced too, or each would be in memory twice.

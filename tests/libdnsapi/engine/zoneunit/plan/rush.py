@@ -183,7 +183,7 @@ def snapshot_of(items: Mapping[ObjectKey, Item], now: datetime, arrived_at: date
         state=UnitState(zone_id=ZONE_ID),
         objects={},
         items=items,
-        restless=items,
+        unsettled_items=items,
         zone_class=None,
         parameters=ZonePolicy(creates=True),
         namespace_labels={},

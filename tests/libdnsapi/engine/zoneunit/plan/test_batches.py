@@ -178,8 +178,8 @@ def test_what_is_said_of_one_record_set_is_not_told_to_those_that_wait_with_it(m
 
 def test_too_many_values_wait_for_an_edit() -> None:
     """Route 53's words where an account allows fewer values than others; they name nothing."""
-    (offence,) = isolated(BATCH[:1], ["Cannot have more than 100 records in a RRSet."]).offences
-    assert offence.cause is Cause.MALFORMED
+    (refused_change,) = isolated(BATCH[:1], ["Cannot have more than 100 records in a RRSet."]).offences
+    assert refused_change.cause is Cause.MALFORMED
 
 
 MOMENT_SECONDS = 0.5
@@ -207,7 +207,7 @@ def test_a_batch_with_a_thousand_reasons_is_read_in_a_moment(value: str, reason:
 def test_a_value_is_found_with_its_quotes_and_without(told: str) -> None:
     words = f"Invalid Resource Record: 'FATAL problem: X (Y) encountered with '{told}''"
     isolation = isolated((group("text", '"hello"'), group("www")), [words])
-    assert [offence.group for offence in isolation.offences] == [group("text", '"hello"')]
+    assert [refused_change.group for refused_change in isolation.offences] == [group("text", '"hello"')]
 
 
 @pytest.mark.spec("R53-IB-003")

@@ -63,7 +63,7 @@ def actions(plan: RecordPlan) -> list[str]:
         (item("www", ours=True, leaving=True), context(WEIGHTED), []),
         (item("www", ours=True, leaving=True, allowed=False), context(EQUAL), ["DELETE A"]),
         (item("www"), context(serving=False), []),
-        (item("www"), context(doubtful=frozenset({"www.example.com"})), []),
+        (item("www"), context(stale_names=frozenset({"www.example.com"})), []),
         (item("www"), context(evidence={ObjectKey("app", "www"): in_flight(CHANGE, "x")}), []),
         (item("www", ours=True), context(OTHER, leaving=frozenset({ObjectKey("app", "www")})), ["DELETE A"]),
     ],
@@ -257,10 +257,10 @@ def test_what_was_adopted_in_a_hosted_zone_that_is_gone_is_made_in_the_next_one(
 def test_a_name_in_doubt_is_not_said_to_hold_what_it_was_not_seen_to_hold() -> None:
     """A payload may be converted anew at the same generation."""
     facts = ItemFacts(1, programmed=outcomes.programmed(item("www")))
-    doubtful = frozenset({"www.example.com"})
+    stale_names = frozenset({"www.example.com"})
     old, new = item("www", facts=facts), item("www", "A", "192.0.2.9", facts=facts)
     seen = record_set("www")
-    assert not decided(old, given=context(seen, doubtful=doubtful)).outcomes
-    said = decided(new, given=context(seen, doubtful=doubtful)).outcomes[new.key].programmed
+    assert not decided(old, given=context(seen, stale_names=stale_names)).outcomes
+    said = decided(new, given=context(seen, stale_names=stale_names)).outcomes[new.key].programmed
     assert said is not None
     assert (said.status, said.reason) == ("False", "ProviderChangeDeferred")

@@ -11,9 +11,9 @@ from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
-from libdnsapi.engine._zone.model.dnssec import SigningCall, SigningSight
+from libdnsapi.engine._zone.model.dnssec import ObservedSigning, SigningCall
 from libdnsapi.engine._zone.model.items import ConditionValue
-from libdnsapi.engine._zone.model.observation import ApexRead, Observation, ZoneSight
+from libdnsapi.engine._zone.model.observation import ApexRead, Observation, ObservedZone
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.plan.dnssec.calls import must_unsign, with_signing
@@ -44,7 +44,7 @@ def to_be_signed(*, private: bool = False) -> ZoneSnapshot:
 
 def step(stored: SigningReport, wanted: bool | None, seen: Signing, parent: DSReport | None, token: str = "") -> Step:
     report = ChildReport(domain_name="example.net", delegated_at="example.net", name_servers=("ns",), dnssec=parent)
-    sight = SigningSight(SigningCall("id", wanted, (), ()), seen)
+    sight = ObservedSigning(SigningCall("id", wanted, (), ()), seen)
     return next_step(Facts(NOW, "example.net", ("ns",), wanted, seen, sight, [report], token, paused=False), stored)
 
 
@@ -101,11 +101,11 @@ def test_only_the_token_of_the_status_starts_the_wait_for_a_registry() -> None:
 def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
     private: bool, tags: dict, seen: Signing, obstacle: str
 ) -> None:
-    snapshot, observed = to_be_signed(private=private), Observation(ZoneSight(tags=tags), {})
+    snapshot, observed = to_be_signed(private=private), Observation(ObservedZone(tags=tags), {})
     plan = Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
 
     read = with_signing(snapshot, observed, plan, is_served=True, ends=False).signing
-    observed = replace(observed, signing=read and SigningSight(read, seen))
+    observed = replace(observed, signing=read and ObservedSigning(read, seen))
     plan = with_signing(snapshot, observed, plan, is_served=True, ends=False)
 
     assert (read is None, plan.signing is None) == (private, bool(obstacle))
@@ -117,7 +117,7 @@ def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
     ("accepted", "ends", "wanted"), [("True", False, True), ("False", False, None), ("False", True, False)]
 )
 def test_a_refused_zone_is_only_watched_until_it_is_deleted(accepted: str, ends: bool, wanted: bool | None) -> None:
-    snapshot, observed = to_be_signed(), Observation(ZoneSight(tags={}), {})
+    snapshot, observed = to_be_signed(), Observation(ObservedZone(tags={}), {})
     plan = Plan(StatusPlan(snapshot.state, ZoneOutcome(ConditionValue(accepted, "", "", 1)), {}, None))
 
     assert with_signing(snapshot, observed, plan, is_served=True, ends=ends).signing.wanted is wanted
@@ -138,10 +138,10 @@ def test_a_refused_zone_is_only_watched_until_it_is_deleted(accepted: str, ends:
 def test_a_zone_without_stored_keys_is_not_deleted_after_a_failed_read(
     seen: Signing | None, failure: Failure | None, waits: bool
 ) -> None:
-    snapshot, observed = to_be_signed(), Observation(ZoneSight(tags={}), {})
+    snapshot, observed = to_be_signed(), Observation(ObservedZone(tags={}), {})
     plan = Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
     read = with_signing(snapshot, observed, plan, is_served=True, ends=True).signing
-    sight = SigningSight(read, seen, failure and ServiceError(failure, "Failed."))
+    sight = ObservedSigning(read, seen, failure and ServiceError(failure, "Failed."))
 
     assert must_unsign(snapshot, replace(observed, signing=sight)) is waits
     # Only Route 53 itself refuses to delete a signed zone.
@@ -156,7 +156,7 @@ def test_a_zone_without_stored_keys_is_not_deleted_after_a_failed_read(
 )
 def test_signing_stops_only_when_the_follower_of_the_parent_is_clear_too(follower: DSReport, cause: str) -> None:
     parents = [ChildReport(domain_name="example.net", dnssec=one) for one in (CLEARED, follower)]
-    sight = SigningSight(SigningCall("id", wanted=False, occasion=(), circumstances=()), ON)
+    sight = ObservedSigning(SigningCall("id", wanted=False, occasion=(), circumstances=()), ON)
     facts = Facts(NOW, "example.net", ("ns",), sight.call.wanted, ON, sight, parents, "", paused=False)
 
     report, switches, _ = next_step(facts, DUE)
@@ -166,9 +166,9 @@ def test_signing_stops_only_when_the_follower_of_the_parent_is_clear_too(followe
 
 def test_signing_does_not_begin_while_the_apex_lists_another_provider() -> None:
     snapshot = replace(to_be_signed(), state=UnitState(zone_id="id", added_servers=("ns.example.org",)))
-    observed, plan = Observation(ZoneSight(tags={}), {}), Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
+    observed, plan = Observation(ObservedZone(tags={}), {}), Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
 
-    sight = SigningSight(with_signing(snapshot, observed, plan, is_served=True, ends=False).signing, OFF)
+    sight = ObservedSigning(with_signing(snapshot, observed, plan, is_served=True, ends=False).signing, OFF)
     plan = with_signing(snapshot, replace(observed, signing=sight), plan, is_served=True, ends=False)
 
     assert (plan.signing, "another provider" in plan.status.zone.signing.message) == (None, True)
@@ -180,11 +180,11 @@ def test_a_zone_that_signs_beside_another_provider_offers_no_ds(spec: dict | Non
     snapshot = replace(to_be_signed(), state=UnitState(zone_id="id", added_servers=("ns.example.org",)))
     unit = changed(snapshot.unit.to_json(), spec__zone__dnssec=spec)
     snapshot = replace(snapshot, unit=ZoneUnit.model_validate(unit))
-    observed, plan = Observation(ZoneSight(tags={}), {}), Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
+    observed, plan = Observation(ObservedZone(tags={}), {}), Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
     read = ApexRead(RecordSet(RecordKey("example.net", "NS"), 60, ()), is_signed=True, wanted=frozenset(), at=NOW)
     observed = replace(observed, apex=replace(observed.apex, read=read))
 
-    sight = SigningSight(with_signing(snapshot, observed, plan, is_served=True, ends=False).signing, seen)
+    sight = ObservedSigning(with_signing(snapshot, observed, plan, is_served=True, ends=False).signing, seen)
     plan = with_signing(snapshot, replace(observed, signing=sight), plan, is_served=True, ends=False)
 
     report = plan.status.zone.signing
@@ -194,7 +194,7 @@ def test_a_zone_that_signs_beside_another_provider_offers_no_ds(spec: dict | Non
 @pytest.mark.parametrize(("parent", "state", "ds"), [(None, "Settling", None), (WITH_DS, "Failing", (DS,))])
 def test_beside_another_provider_only_a_published_ds_stays(parent: DSReport | None, state: str, ds: object) -> None:
     parents = [ChildReport(domain_name="example.net", dnssec=parent)]
-    sight = SigningSight(SigningCall("id", None, (), ()), ON)
+    sight = ObservedSigning(SigningCall("id", None, (), ()), ON)
     facts = Facts(NOW, "example.net", ("ns",), None, ON, sight, parents, "", paused=False, serves_together=True)
 
     report = next_step(facts, READY).report
