@@ -3,7 +3,7 @@
 .PHONY: unit unit-fast unit-slow unit-route53 unit-providers unit-core unit-plugin unit-others unit-quick oldest-python long
 
 # Tests that take several seconds each by their nature (10,000 records, 20,000 requests): part of `unit-slow`, not of `check`.
-LONG_TESTS := tests/libdnsapi/engine/zoneunit/test_budget.py tests/libdnsapi/engine/zoneunit/test_faults.py \
+LONG_TESTS := tests/libdnsapi/engine/_zone/test_budget.py tests/libdnsapi/engine/_zone/test_faults.py \
   tests/webhook/test_fuzz.py
 # These have targets of their own.
 OTHER_TESTS := tests/acceptance tests/apiserver tests/charts tests/dns_servers tests/faults tests/harness/stack tests/simulation tests/upgrade
@@ -12,17 +12,17 @@ UNIT_TESTS := $(addprefix --ignore=,$(OTHER_TESTS)) tests
 UNIT := unit-providers unit-core unit-route53 unit-others unit-plugin
 PROVIDER_TESTS := $(wildcard $(patsubst providers/%,tests/%,$(wildcard providers/*_controller))) tests/dialects tests/examples \
   tests/libdnsapi/testing
-CORE_TESTS := tests/core_controller tests/sources_controller tests/golden
+CORE_TESTS := tests/core_controller tests/sources_controller tests/libdnsapi/_sources tests/golden
 ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 PLUGIN_TESTS := tests/kubectl_dns
 # `make quick` runs the unit tests with fixed input and no event loop: those of planners, rules, commands and the manual.
 # It leaves out the tests of our tooling and packaging, recorded releases, and the planner under load.
 QUICK_TESTS := -m 'not asyncio and not hypothesis'
-NOT_QUICK := tests/harness tests/tools tests/benchmarks tests/package tests/golden tests/libdnsapi/engine/zoneunit/plan/test_pace.py
+NOT_QUICK := tests/harness tests/tools tests/benchmarks tests/package tests/golden tests/libdnsapi/engine/_zone/plan/sending/test_pace.py
 # These also run on the oldest Python: they import every module, start the programs, and use TLS and proxies.
 OLDEST_TESTS := tests/package/test_modules.py tests/libdnsapi/test_names.py tests/libdnsapi/runtime/test_transport.py \
   tests/libdnsapi/runtime/test_starts.py tests/dialects tests/golden/test_route53.py tests/golden/test_sources.py \
-  tests/kubectl_dns/start/test_start.py tests/libdnsapi/engine/zoneunit/plan/test_batches.py
+  tests/kubectl_dns/start/test_start.py tests/libdnsapi/engine/_zone/plan/sending/test_batches.py
 
 # Seeded tests repeat only if sets have the same order. PYTHONHASHSEED=n tries another one.
 unit unit-fast unit-slow $(UNIT) long unit-quick: export PYTHONHASHSEED ?= 0

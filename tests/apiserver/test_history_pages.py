@@ -16,7 +16,7 @@ from libdnsapi.runtime.connection import connect
 from libdnsapi.testing.faults import refused
 from libdnsapi.testing.items import UNIT, a, leaving
 from tests.apiserver.definitions import install
-from tests.libdnsapi.engine.history.world import HistoryWorld
+from tests.libdnsapi.engine._history.world import HistoryWorld
 
 
 class LosingClient(KubernetesClient):

@@ -14,10 +14,10 @@ from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.names import API_VERSION
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.dnssec_zones import LAB, RIGHT, SERVER, WRONG, child
 from tests.kubectl_dns.explain.test_explain import resolver_at
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.kubectl_dns.name_server import serving
-from tests.kubectl_dns.signed import LAB, RIGHT, SERVER, WRONG, child
 
 FILE = Path(__file__).parents[2] / "examples" / "check" / "cronjob.yaml"
 _, ROLE, _, JOB = yaml.safe_load_all(FILE.read_text())

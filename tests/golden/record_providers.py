@@ -22,7 +22,8 @@ from e2e.polling import eventually
 from e2e.stack.stack import Stack
 from e2e.toolchain import daemons
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL
-from tests.golden import everyday, followers, pipelines, signed, sites
+from tests.golden import dnssec as signed
+from tests.golden import everyday, followers, pipelines, sites
 from tests.golden.backends import Backend, with_options
 from tests.golden.cluster import GRANTS, HISTORIES, Kinds, at_rest, await_word, claim, made
 from tests.golden.relay import GARBLED, Relay

@@ -52,7 +52,7 @@ class Mutation(NamedTuple):
     new: str
     provider: str
     story: str = ""
-    """A test in a file test_*stories.py, for a race that too few random stories have."""
+    """A test in the folder `stories`, for a race that too few random stories have."""
     seed: int = 0
     """Is played first, because its story noticed the edit last time. If it no longer does, all seeds from 0 follow."""
 
@@ -98,8 +98,8 @@ def try_out(mutation: Mutation) -> tuple[bool, str]:
 
 
 def kept_story(name: str) -> Callable[[], None]:
-    files = Path(__file__).parent.glob("test_*stories.py")
-    modules = (importlib.import_module(f"tests.simulation.{file.stem}") for file in files)
+    files = Path(__file__).with_name("stories").glob("*/test_*.py")
+    modules = (importlib.import_module(f"tests.simulation.stories.{file.parent.name}.{file.stem}") for file in files)
     return next(getattr(module, name) for module in modules if hasattr(module, name))
 
 

@@ -7,6 +7,7 @@ from typing import Self
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
 from tests.simulation.actors.account import AccountHolder
+from tests.simulation.actors.active_passive import Roles
 from tests.simulation.actors.admin import Admin
 from tests.simulation.actors.azure import Azure
 from tests.simulation.actors.backups import Backups
@@ -19,7 +20,6 @@ from tests.simulation.actors.gitops import GitOps
 from tests.simulation.actors.owner import Owner
 from tests.simulation.actors.quotas import Quotas
 from tests.simulation.actors.recoveries import Recoveries
-from tests.simulation.actors.roles import Roles
 from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
 from tests.simulation.judge.history import UNSTORED

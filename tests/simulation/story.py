@@ -12,8 +12,8 @@ from operator import attrgetter
 from traceback import extract_tb
 from typing import Any
 
+from tests.simulation.acme.simulation import ChallengeSimulation
 from tests.simulation.actors.contents import MORE_NAMES
-from tests.simulation.challenges.simulation import ChallengeSimulation
 from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.dnssec.simulation import DnssecSimulation
 from tests.simulation.followers.simulation import PairSimulation

@@ -45,7 +45,7 @@ def test_ci_plays_each_story_that_a_safety_rule_names() -> None:
     for rules in (SIMULATION / "safety_rules").glob("*.yaml"):
         named_stories |= {rule["story"] for rule in yaml.safe_load(rules.read_text()) if "story" in rule}
     repetitions = set()
-    for file in SIMULATION.glob("test_*stories.py"):
+    for file in SIMULATION.glob("stories/*/test_*.py"):
         repetitions |= read_repetitions(str(file))
 
     assert named_stories

@@ -15,7 +15,7 @@ from tests.charts.incidents.prometheus import alert
 from tests.kubectl_dns.calls import called
 from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_command_stories import SimulatedCluster
+from tests.simulation.stories.protection.test_commands import SimulatedCluster
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.quota import FULL_ZONE
 from tests.simulation.world.records import Records

@@ -6,10 +6,10 @@ import pytest
 from kubectl_dns.check import dnssec, findings, pods
 from kubectl_dns.objects.claims import Document
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.dnssec_zones import KEY, LAB, MISMATCH, OTHER_KEY, RIGHT, SERVER, WRONG, child
 from tests.kubectl_dns.explain.test_explain import resolver_at
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster
 from tests.kubectl_dns.name_server import serving
-from tests.kubectl_dns.signed import KEY, LAB, MISMATCH, OTHER_KEY, RIGHT, SERVER, WRONG, child
 
 ELSEWHERE = child(status__nameServers=["ns.example.net"])
 

@@ -15,8 +15,8 @@ from libdnsapi.api.externaldns._labels import hashed
 from tests.apiserver.manifests import ITEM, PROVIDER_OBJECT, ZONE_CLASS, ZONE_UNIT, ZONE_UNIT_SLICE, changed
 from tests.core_controller.zoneunit.objects import allow
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.dnssec_zones import DS, RIGHT, fixed
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim, zone
-from tests.kubectl_dns.signed import DS, RIGHT, fixed
 
 TIME = "2026-01-01T00:00:00Z"
 CHILD = zone("child", "www.example.com")

@@ -11,7 +11,7 @@ from kubectl_dns.console.routes import PAGES
 from kubectl_dns.explain import dns_queries
 from libdnsapi.api.printable import printable
 from tests.apiserver.manifests import changed
-from tests.kubectl_dns import followed
+from tests.kubectl_dns import follower_zones as followed
 from tests.kubectl_dns.calls import PIECES, called
 from tests.kubectl_dns.console.clients import Client, Start
 from tests.kubectl_dns.histories import RecordedCluster, a, at, page, write

@@ -7,7 +7,7 @@ import yaml
 
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.followed import ORIGINAL, manifest
+from tests.kubectl_dns.follower_zones import ORIGINAL, manifest
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.kubectl_dns.protected import PROTECTED
 

@@ -18,7 +18,7 @@ from kubectl_dns.objects import followers
 from kubectl_dns.terminal.errors import CommandError
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.followed import (
+from tests.kubectl_dns.follower_zones import (
     BEHIND,
     CLOUDFLARE,
     COPY,

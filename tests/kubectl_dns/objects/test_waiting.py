@@ -10,7 +10,7 @@ from kubectl_dns.undo.notes import Remark, Step
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION, RESTORE_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.followed import FOLLOWER
+from tests.kubectl_dns.follower_zones import FOLLOWER
 from tests.kubectl_dns.histories import RecordedCluster, a, at, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers

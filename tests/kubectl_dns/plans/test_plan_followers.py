@@ -11,7 +11,17 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.plans import followers
 from tests.apiserver.manifests import ABSENT, ZONE_CLASS, changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.followed import CLOUDFLARE, COPY, FOLLOWER, GRANTS, LEADER, ORIGINAL, OVERRIDE, alias, manifest
+from tests.kubectl_dns.follower_zones import (
+    CLOUDFLARE,
+    COPY,
+    FOLLOWER,
+    GRANTS,
+    LEADER,
+    ORIGINAL,
+    OVERRIDE,
+    alias,
+    manifest,
+)
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import member
 from tests.kubectl_dns.plans.test_plan_offline import planned

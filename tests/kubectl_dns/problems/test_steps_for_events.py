@@ -31,8 +31,8 @@ from tests.kubectl_dns.problems.installation import (
 from tests.kubectl_dns.problems.test_steps_for_faults import APP, CDN, COMMON, HOST, RARE, changed, named, pipeline
 from tests.kubectl_dns.sources import beside
 from tests.kubectl_dns.whole_zone.running import ZONE, record_set
+from tests.libdnsapi._sources.kinds.service.test_pods import PODS
 from tests.sources_controller import world as kinds
-from tests.sources_controller.test_pods import PODS
 
 Act = Document | Callable[[Installation], None]
 """An object that is applied, or something else that happens in the cluster."""

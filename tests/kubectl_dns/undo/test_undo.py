@@ -19,11 +19,11 @@ from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.objects import allow
 from tests.kubectl_dns.calls import PIECES, Ended, called
+from tests.kubectl_dns.dnssec_zones import RIGHT
 from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.histories import NOW, OLD_ZONE, PROVIDER, RecordedCluster, a, at, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PRIVATE
 from tests.kubectl_dns.protected import RESERVED
-from tests.kubectl_dns.signed import RIGHT
 
 WINDOW = f"--zone dns/public --since {at(10)}"
 DELETIONS = f"{WINDOW} --deleted-from team-a"

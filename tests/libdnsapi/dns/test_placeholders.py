@@ -13,8 +13,8 @@ from libdnsapi.dns import patterns
 from libdnsapi.dns._placeholders import parse_pattern
 from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.policy import zone_refusal
-from tests.acme.objects import zone
 from tests.core_controller.zoneunit.objects import allow
+from tests.libdnsapi._acme.objects import zone
 
 OWN, SHARED = r"(.+\.)?{namespace}\.apps", r"(.+\.)?{label:example.com/team}\.teams"
 ADMITTED = {"dns": "yes"}

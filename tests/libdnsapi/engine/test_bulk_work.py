@@ -14,7 +14,7 @@ from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Guard, Priority, RecordSet, Traits
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.items import a
-from tests.libdnsapi.engine.zoneunit.plan.builders import item
+from tests.libdnsapi.engine._zone.plan.builders import item
 from tests.libdnsapi.testing.test_memory_provider import setup_of
 
 

@@ -1,6 +1,8 @@
 """The kinds of story: the usual one for each provider, and those about one subject. Several providers take turns."""
 
+from tests.simulation.acme.author import RENEWING, ChallengesAuthor, RenewalsAuthor, WildcardAuthor
 from tests.simulation.authors import lists, policies, protection, short
+from tests.simulation.authors.active_passive import SwitchesAuthor
 from tests.simulation.authors.author import Author
 from tests.simulation.authors.azure import AzureAuthor
 from tests.simulation.authors.bridge import BridgeAuthor
@@ -9,6 +11,7 @@ from tests.simulation.authors.bulks import BulksAuthor, ProtectedBulksAuthor
 from tests.simulation.authors.choices import ChoicesAuthor
 from tests.simulation.authors.delegation import DelegationAuthor
 from tests.simulation.authors.disposables import DisposablesAuthor
+from tests.simulation.authors.dnssec_server import SigningAuthor
 from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
@@ -21,9 +24,6 @@ from tests.simulation.authors.room import RoomAuthor
 from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.authors.sight import BridgeSightAuthor, SightAuthor
-from tests.simulation.authors.signing import SigningAuthor
-from tests.simulation.authors.switches import SwitchesAuthor
-from tests.simulation.challenges.author import RENEWING, ChallengesAuthor, RenewalsAuthor, WildcardAuthor
 from tests.simulation.dnssec.author import DnssecAuthor
 from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.followers.authors import PAIR_AUTHORS

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import product
 
-from tests.simulation.enumerations.activations import set_up
+from tests.simulation.enumerations.active_passive import set_up
 from tests.simulation.story import Story, step
 
 LIMITS = ({"each": 1}, {"total": 1})

@@ -7,8 +7,8 @@ from itertools import chain
 from random import Random
 
 from tests.simulation.actors.contents import MORE_NAMES
+from tests.simulation.enumerations import active_passive as activations
 from tests.simulation.enumerations import (
-    activations,
     contests,
     deadlines,
     disposables,
@@ -20,11 +20,11 @@ from tests.simulation.enumerations import (
     quotas,
     returns,
     shifts,
-    signing,
     takeovers,
     writes,
     zones,
 )
+from tests.simulation.enumerations import dnssec as signing
 from tests.simulation.story import Step, Story, step
 
 AT_ONE_NAME = {

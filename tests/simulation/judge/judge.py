@@ -8,6 +8,8 @@ from math import inf
 
 from libdnsapi.testing.clock import START
 from tests.simulation.judge import delegation, groups, protection, statuses
+from tests.simulation.judge.active_passive import RoleJudge
+from tests.simulation.judge.active_passive_statuses import RoleStatusJudge
 from tests.simulation.judge.disposables import DisposableJudge
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.guard import GuardJudge
@@ -19,8 +21,6 @@ from tests.simulation.judge.other_types import OtherTypeJudge
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.quotas import QuotaJudge
-from tests.simulation.judge.role_statuses import RoleStatusJudge
-from tests.simulation.judge.roles import RoleJudge
 from tests.simulation.judge.shifts import half_shifts
 from tests.simulation.judge.sizes import SizeJudge
 from tests.simulation.judge.teams import early_entries, find_passed_over

@@ -1,6 +1,6 @@
 """A DNS server on the simulated zone, for the adapter's real updates. Its rules are those of RFC 2136, section 3.
 
-In a signed zone it behaves as Knot DNS 3.2 does in tests/dns_servers/test_signed.py.
+In a signed zone it behaves as Knot DNS 3.2 does in tests/dns_servers/test_dnssec_cnames.py.
 """
 
 from collections import defaultdict

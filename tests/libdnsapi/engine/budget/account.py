@@ -27,7 +27,7 @@ from libdnsapi.runtime.workqueue import WorkQueue
 from libdnsapi.testing.items import unit_document
 from libdnsapi.testing.world import PlainParameters
 from route53_controller.settings import Route53Settings
-from tests.libdnsapi.engine.zoneunit.world import World
+from tests.libdnsapi.engine._zone.world import World
 
 LATENCY = timedelta(milliseconds=60)
 CHANGE = "change_record_sets"

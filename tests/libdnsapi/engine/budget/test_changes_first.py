@@ -4,8 +4,8 @@ import pytest
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet
+from tests.libdnsapi.engine._zone.world import a
 from tests.libdnsapi.engine.budget.account import CHANGE, Account
-from tests.libdnsapi.engine.zoneunit.world import a
 
 NEW = "198.51.100.1"
 

@@ -8,7 +8,7 @@ import pytest
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
-from tests.libdnsapi.engine.zoneunit.world import UNIT, World, a
+from tests.libdnsapi.engine._zone.world import UNIT, World, a
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 ONE, TWO = ObjectKey("app", "one"), ObjectKey("app", "two")

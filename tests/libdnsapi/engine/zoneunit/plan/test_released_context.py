@@ -14,16 +14,16 @@ from libdnsapi.engine.zoneunit.plan import names, outcomes, records, refusals
 from libdnsapi.engine.zoneunit.plan.stored_changes import StoredChanges, read_changes
 from libdnsapi.engine.zoneunit.plan.zone_records import name_context
 from route53_controller.dialect import ROUTE53
-from tests.libdnsapi.engine.zoneunit.plan.builders import NOW, ZONE_ID, item
-from tests.libdnsapi.engine.zoneunit.plan.cases import (
+from tests.libdnsapi.engine._zone.plan.builders import NOW, ZONE_ID, item
+from tests.libdnsapi.engine._zone.plan.cases import (
     MARKED,
     OLD,
     Case,
     Sent,
 )
-from tests.libdnsapi.engine.zoneunit.plan.test_decisions import STAYS
-from tests.libdnsapi.engine.zoneunit.plan.test_ownership import DECIDED_BY, KINDS
-from tests.libdnsapi.engine.zoneunit.plan.test_phases import WAYS
+from tests.libdnsapi.engine._zone.plan.evidence.test_ownership import DECIDED_BY, KINDS
+from tests.libdnsapi.engine._zone.plan.evidence.test_phases import WAYS
+from tests.libdnsapi.engine._zone.plan.names.test_decisions import STAYS
 
 
 def released(case: Case) -> names.NameContext:

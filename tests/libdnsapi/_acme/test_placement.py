@@ -1,0 +1,110 @@
+"""Which name and Zone a Challenge gets, and what a team reads if it gets none."""
+
+import pytest
+import yaml
+
+from libdnsapi._acme.challenge import Challenge
+from libdnsapi._acme.placement import PlacedRecord, Unsolvable, place_record, record_of
+from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.dns.names import is_subdomain
+from tests.libdnsapi._acme.objects import FQDN, NAME, NAME_LABEL, challenge, rule, zone
+from tests.sources_controller.world import Document
+
+ANY = [rule(pattern=".*")]
+PRIVATE = {"nameServers": ["ns.example.net"], "visibility": "Private"}
+MAIN = {"zoneRef": {"namespace": "dns", "name": "main"}}
+
+
+def placed(zones: list[Document], **fields: object) -> PlacedRecord | Unsolvable:
+    record = record_of(Challenge.model_validate(challenge(**fields)))
+    if isinstance(record, Unsolvable):
+        return record
+    known = [Zone.model_validate(one) for one in zones]
+    containing = [one for one in known if is_subdomain(record.fqdn, one.spec.domain_name)]
+    named = next((one for one in known if one.key == record.zone_key), None)
+    return place_record(record, containing, {NAME_LABEL: record.namespace}, named)
+
+
+@pytest.mark.parametrize(
+    ("zones", "fields", "chosen", "name"),
+    [
+        ([zone()], {}, "main", "_acme-challenge.team-a"),
+        ([zone()], {"dns_name": "WWW.Team-A.example.com"}, "main", "_acme-challenge.www.team-a"),
+        ([zone()], {"team": "dns", "dns_name": "example.com"}, "main", "_acme-challenge"),
+        ([zone(), zone("child", NAME, ANY)], {}, "child", "_acme-challenge"),
+        ([zone(), zone("child", NAME, ANY)], {"config": MAIN}, "main", "_acme-challenge.team-a"),
+        ([zone(), zone("child", NAME, [rule("team-b")])], {}, "main", "_acme-challenge.team-a"),
+        ([zone(), zone("inside", status=PRIVATE)], {}, "main", "_acme-challenge.team-a"),
+        ([zone(), zone("never-accepted", NAME, ANY, status={})], {}, "main", "_acme-challenge.team-a"),
+        ([zone(), zone("only-tokens", FQDN, ANY)], {}, "only-tokens", "@"),
+        ([zone()], {"dns_name": "example.org", "config": {"recordName": f"Org.{NAME}."}}, "main", "org.team-a"),
+        (
+            [zone()],
+            {"dns_name": f"{'x' * 63}.{'y' * 63}.{NAME}"},
+            "main",
+            f"_acme-challenge.{'x' * 63}.{'y' * 63}.team-a",
+        ),
+    ],
+)
+def test_the_longest_public_zone_that_admits_the_namespace_gets_the_record(
+    zones: list[Document], fields: Document, chosen: str, name: str
+) -> None:
+    place = placed(zones, **fields)
+    assert (place.zone.metadata.name, place.name) == (chosen, name)
+    assert is_object_name(place.key.name)
+
+
+@pytest.mark.parametrize(
+    ("zones", "fields", "words"),
+    [
+        ([], {}, f"No public Zone that is Programmed contains {FQDN}."),
+        ([zone(status=PRIVATE)], {}, "No public Zone"),
+        ([zone(status=PRIVATE)], {"config": MAIN}, "is private"),
+        ([zone(status={})], {"config": MAIN}, "is not Programmed"),
+        ([zone(deletionTimestamp="2026-01-01T00:00:00Z")], {"config": MAIN}, "is being deleted"),
+        ([zone("other")], {"config": MAIN}, "Zone dns/main (the solver's config.zoneRef) does not exist"),
+        ([zone(), zone("twin")], {}, f"Zones dns/main and dns/twin contain {FQDN}. Choose one with config.zoneRef"),
+        ([zone()], {"team": "team-b"}, f"Zone dns/main does not allow namespace team-b the TXT record {FQDN}."),
+        ([zone(rules=[rule(types=["A"])])], {}, "Zone dns/main does not allow"),
+        ([zone(), zone("child", NAME, [rule(pattern="www")])], {}, "Zone dns/child does not allow"),
+        ([zone()], {"config": {"zoneref": {}}}, "mistake at config.zoneref."),
+        ([zone()], {"config": {"zoneRef": {"name": "main", "ns": "dns"}}}, "mistake at config.zoneRef.ns."),
+        ([zone()], {"config": "dns/main"}, "mistake at config."),
+        ([zone()], {"config": {"recordName": f"*.{NAME}"}}, "The name of the TXT record"),
+        ([zone()], {"key": "v=spf1 +all"}, "is not a DNS-01 token"),
+    ],
+)
+def test_a_refusal_names_its_cause(zones: list[Document], fields: Document, words: str) -> None:
+    assert words in placed(zones, **fields).message
+
+
+@pytest.mark.parametrize(
+    ("reference", "words"),
+    [
+        ({"name": "main"}, "does not exist. Without a namespace, zoneRef means the Certificate's."),
+        ({"namespace": "platform", "name": "main"}, "does not exist. A Zone of that name is in another namespace."),
+        ({"namespace": "dns", "name": "example.com"}, "takes the name of the Zone object, not its domain."),
+        ({"namespace": "dns", "name": "mian"}, "does not exist. The issuer's owner"),
+        ({"namespace": "dns", "name": "org"}, "is for another domain."),
+        ({"namespace": "dns", "name": "inside"}, "is private"),
+    ],
+)
+def test_each_mistake_in_zone_ref_has_its_message_and_a_correction_that_works(reference: Document, words: str) -> None:
+    zones = [zone(), zone("org", "example.org"), zone("inside", status=PRIVATE)]
+    message = placed(zones, config={"zoneRef": reference}).message
+    assert words in message
+    assert "CNAME" not in message
+    corrected = yaml.safe_load(message[message.rindex("zoneRef: ") :])
+    assert placed(zones, config=corrected).zone.metadata.name == "main"
+
+
+def test_no_zone_is_proposed_to_a_namespace_that_it_does_not_admit() -> None:
+    assert "main" not in placed([zone()], team="team-b", config={"zoneRef": {"name": "guess"}}).message
+
+
+@pytest.mark.parametrize("team", ["team-b", "123", "true"])
+def test_the_rule_in_a_refusal_allows_that_name_and_no_other(team: str) -> None:
+    asked = yaml.safe_load(placed([zone()], team=team).message.partition("allowedRecordSets: ")[2])
+    assert placed([zone(rules=[asked])], team=team).name == "_acme-challenge.team-a"
+    assert isinstance(placed([zone(rules=[asked])], team=team, dns_name=f"www.{NAME}"), Unsolvable)

@@ -1,0 +1,93 @@
+"""In a protected Zone, other namespaces neither read nor adopt a record that no RecordSet owns."""
+
+import pytest
+
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.testing.items import cname
+from tests.libdnsapi.engine._zone.plan.zone.test_shared_zones import (
+    ADOPTS,
+    CONFLICT,
+    PROGRAMMED,
+    WWW,
+    edit_by_hand,
+    publish,
+)
+from tests.libdnsapi.engine._zone.world import UNIT, World, a
+
+THEIRS = "198.51.100.7"
+
+
+async def protect(world: World) -> None:
+    await world.edit(ZONE_UNITS, UNIT, {"spec": {"zone": {"protection": {}}}})
+    await world.run()
+
+
+async def with_their_record(*, protected: bool = True) -> World:
+    world = World()
+    await world.run()
+    edit_by_hand(world, THEIRS)
+    if protected:
+        await protect(world)
+    return world
+
+
+@pytest.mark.parametrize("allowed", [None, "true"])
+@pytest.mark.parametrize(
+    "item",
+    [
+        a("www"),
+        a("www", adoption=ADOPTS),
+        a("www", adoption={**ADOPTS, "preview": True}),
+        a("www", adoption={**ADOPTS, "marker": {"txtOwnerId": "prod"}}),
+        a("www", setIdentifier="blue", options={"weight": 1}),
+        cname("www"),
+    ],
+)
+async def test_a_conflict_shows_a_tenant_no_value(item: JsonObject, allowed: str | None) -> None:
+    world = await with_their_record()
+    await world.annotate(allow_adoption=allowed)
+    await publish(world, item)
+
+    assert "A (value not shown)" in world.message("www")
+    copied = world.item_status("www").model_dump(exclude={"adoptable"})  # that field stays in the ledger
+    assert THEIRS not in f"{copied} {world.events}"
+
+
+async def test_a_tenant_adopts_an_equal_record_only_with_the_zones_permission() -> None:
+    world = await with_their_record()
+    await publish(world, a("www", adoption=ADOPTS))
+    to_a_wrong_guess = world.message("www")
+    await publish(world, a("www", THEIRS, generation=2, adoption=ADOPTS))
+    assert (world.programmed("www"), world.message("www")) == (CONFLICT, to_a_wrong_guess)
+    assert "allow-adoption" in to_a_wrong_guess
+
+    await world.annotate(allow_adoption="true")
+    await world.run()
+    assert world.programmed("www") == PROGRAMMED
+
+
+async def test_the_zones_own_namespace_sees_the_value_and_adopts() -> None:
+    world = await with_their_record()
+    own: JsonObject = {"recordSetNamespace": UNIT.namespace}
+    await publish(world, a("www") | own)
+    assert THEIRS in world.message("www", UNIT.namespace)
+    await publish(world, a("www", THEIRS, generation=2, adoption=ADOPTS) | own)
+    assert world.all_programmed() == {"www": PROGRAMMED}
+
+
+async def test_switching_protection_on_keeps_adopted_records_and_still_creates_missing_ones() -> None:
+    world = await with_their_record(protected=False)
+    await publish(world, a("www", THEIRS, adoption=ADOPTS))
+    await protect(world)
+    await publish(world, a("www", generation=2, adoption=ADOPTS), a("new", adoption=ADOPTS | {"whenMissing": "Create"}))
+
+    assert (world.all_programmed(), world.values(WWW)) == ({"www": PROGRAMMED, "new": PROGRAMMED}, ("192.0.2.1",))
+
+
+async def test_switching_protection_on_removes_a_value_from_an_old_conflict() -> None:
+    world = await with_their_record(protected=False)
+    await publish(world, a("www"))
+    assert THEIRS in world.message("www")
+    await protect(world)
+    assert THEIRS not in world.message("www")

@@ -1,0 +1,55 @@
+"""A child Zone that has a follower: which DS its parent publishes, and which NS the history takes for its own."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.dns._dnssec import DSReport, SigningReport
+from libdnsapi.api.dns._followers import ApexServers
+from libdnsapi.api.dns.zoneunit import ZoneTargetStatus
+from libdnsapi.engine._history.recorder import _leads_to
+from libdnsapi.engine._zone.model.dnssec import RelatedZone
+from libdnsapi.engine._zone.plan.names.dnssec_guard import _Delegation, _ds_wait
+from libdnsapi.engine._zone.plan.names.draft import NameDraft
+from libdnsapi.engine.adapter import RecordKey, RecordSet
+from tests.libdnsapi.dns.test_dnssec import DS, KEY
+
+NOW, DOMAIN = datetime(2026, 3, 1, tzinfo=UTC), "example.net"
+READY = SigningReport(state="Ready", keys=(KEY,), ds=(DS,), answers=(NOW,))
+UNSIGNED, UNKNOWN = SigningReport(state="Unsigned", keys=(), answers=(NOW,)), SigningReport(state="Unknown")
+
+
+def delegation(servers: str) -> RecordSet:
+    return RecordSet(RecordKey(DOMAIN, "NS"), 60, tuple(servers))
+
+
+@pytest.mark.parametrize(
+    ("delegated", "leader", "server", "follower", "waits"),
+    [
+        ("a", READY, "b", UNSIGNED, False),
+        ("a", READY, "a", UNSIGNED, False),
+        ("b", READY, "b", UNSIGNED, True),
+        ("ab", READY, "b", UNSIGNED, True),
+        ("ab", UNSIGNED, "b", READY, True),
+        ("a", UNSIGNED, "a", UNKNOWN, True),
+    ],
+)
+def test_a_ds_must_fit_the_leader_on_server_a_and_its_follower(
+    delegated: str, leader: SigningReport, server: str, follower: SigningReport, waits: bool
+) -> None:
+    zones = [
+        RelatedZone("1", DOMAIN, frozenset("a"), signing=leader, is_followed=True),
+        RelatedZone("2", DOMAIN, frozenset(server), signing=follower),
+    ]
+    name = _Delegation(NameDraft(DOMAIN, (delegation(delegated),)), DSReport(asked_at=NOW), zones, [], NOW)
+
+    wait = _ds_wait(name, RecordSet(RecordKey(DOMAIN, "DS"), 60, (DS,)))
+
+    assert (wait and wait.cause) == (WaitCause.DS_MISMATCH if waits else None)
+
+
+@pytest.mark.parametrize(("servers", "leads"), [("a", True), ("ab", True), ("b", False), ("ac", False)])
+def test_the_history_recognises_a_delegation_to_both_providers(servers: str, leads: bool) -> None:
+    zone = ZoneTargetStatus(name_servers=("a",), apex_servers=ApexServers(added=("b",)))
+    assert _leads_to(delegation(servers), zone) is leads

@@ -1,0 +1,5 @@
+"""The solver is tested beside the controller for Challenges."""
+
+from tests.libdnsapi._acme.conftest import world
+
+__all__ = ["world"]
