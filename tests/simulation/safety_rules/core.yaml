@@ -247,15 +247,15 @@
   provider: route53
   story: test_a_waiting_delegation_is_withdrawn_before_its_zone_is_deleted
 - rule: Teams do not share the addresses of a name in a protected Zone
-  function: core.plan.ownership.addresses:entry_conflict
+  function: core.plan.ownership.addresses:find_address_conflict
   old: if owner is None
   new: if True
   provider: route53
   story: test_another_namespace_adds_no_address_until_the_waiting_record_is_gone
 - rule: Teams keep the addresses of a name while a record waits
-  function: core.plan.ownership.addresses:entry_conflict
-  old: if _counts(one.item, item)
-  new: if not one.leaving
+  function: core.plan.ownership.addresses:find_address_conflict
+  old: if _can_block(rival.item, item)
+  new: if not rival.leaving
   provider: route53
   story: test_another_namespace_adds_no_address_until_the_waiting_record_is_gone
 - rule: Teams move only their own records

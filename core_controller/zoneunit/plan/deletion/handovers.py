@@ -12,8 +12,8 @@ from core_controller.zoneunit.plan.acceptance.record_sets import rules_verdict
 from core_controller.zoneunit.plan.deletion.choices import is_held
 from core_controller.zoneunit.plan.deletion.delays import delayed_for_claim, entry_deadline
 from core_controller.zoneunit.plan.deletion.due import is_due
-from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import age
+from core_controller.zoneunit.plan.ownership.entry_rules import entry_conflict
 from core_controller.zoneunit.plan.ownership.items import desired_item, has_item, live_place, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import Handover, NameState
 from core_controller.zoneunit.plan.ownership.readiness import enters_with

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, LostName, end_of_wait, name_conflict
+from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, LostName, end_of_wait
 from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.dns._adoption import is_preview
@@ -13,13 +13,13 @@ from libdnsapi.dns._addresses import ONE_NAMESPACE, address_owner, address_rival
 from libdnsapi.dns.advice import Advice
 
 
-def entry_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence[ItemOwner]) -> LostName | None:
-    """Return the conflict that keeps a new item from owning its DNS name, or None."""
-    lost = name_conflict(snapshot, item, owners)
-    if lost is not None or snapshot.zone is None or snapshot.zone.spec.protection is None:
-        return lost
+def find_address_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence[ItemOwner]) -> LostName | None:
+    """Return the conflict if another namespace has the addresses of a new item's name in a protected Zone."""
+    if snapshot.zone is None or snapshot.zone.spec.protection is None:
+        return None
+
     # A follower's copy stands for its original's namespace, which acceptance has checked.
-    rivals = (one for one in owners if _counts(one.item, item) and not snapshot.is_followers_copy(one.item))
+    rivals = (rival for rival in owners if _can_block(rival.item, item) and not snapshot.is_followers_copy(rival.item))
     owner = address_owner(ItemOwner(item), rivals)
     if owner is None or snapshot.is_followers_copy(item):
         return None
@@ -39,7 +39,7 @@ def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterat
         yield Advice(WarningReason.SHARED_NAME, shared_name(name, other))
 
 
-def _counts(owner: RecordSetItem, new: RecordSetItem) -> bool:
+def _can_block(owner: RecordSetItem, new: RecordSetItem) -> bool:
     """Return True if an existing ledger item can keep a new one from using its DNS name.
 
     A preview blocks only previews. A record that outlived its namespace blocks only if it is reserved.

@@ -7,9 +7,9 @@ over like that of a pipeline: in one change, and without a delay or the guard.
 from dataclasses import replace
 
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict
-from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, name_conflict
 from core_controller.zoneunit.plan.ownership.decisions import annotated
+from core_controller.zoneunit.plan.ownership.entry_rules import entry_conflict
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts

@@ -6,7 +6,6 @@ from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.adoption import adoption_verdict, as_permitted, lacks_permission
 from core_controller.zoneunit.plan.acceptance.child_zones import values_in
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, rules_verdict, zone_refuses
-from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, LostName, name_conflict
 from core_controller.zoneunit.plan.ownership.decisions import (
     ClaimDecision,
@@ -16,6 +15,7 @@ from core_controller.zoneunit.plan.ownership.decisions import (
     unwritable_item,
     with_finalizer,
 )
+from core_controller.zoneunit.plan.ownership.entry_rules import entry_conflict
 from core_controller.zoneunit.plan.ownership.items import desired_item, has_same_content
 from core_controller.zoneunit.plan.ownership.moves import still_permitted
 from core_controller.zoneunit.plan.ownership.name_state import NameState

@@ -8,7 +8,6 @@ from core_controller.zoneunit.plan.acceptance.child_zones import child_verdict, 
 from core_controller.zoneunit.plan.acceptance.deletion_policy import gets_delay
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict, rules_verdict
 from core_controller.zoneunit.plan.ownership.acme_copies import copy_verdict
-from core_controller.zoneunit.plan.ownership.addresses import entry_conflict
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
 from core_controller.zoneunit.plan.ownership.decisions import (
     ClaimDecision,
@@ -20,6 +19,7 @@ from core_controller.zoneunit.plan.ownership.decisions import (
     with_finalizer,
     without_finalizer,
 )
+from core_controller.zoneunit.plan.ownership.entry_rules import entry_conflict
 from core_controller.zoneunit.plan.ownership.follower_overrides import displace_copies, removal_verdict
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.ownership.moves import owners_for, with_permission
