@@ -168,9 +168,9 @@ class HostReconciler:
             plan = plan_host(snapshot)
         plan.actions = [*with_spent_grace(plan.actions, snapshot, self._evaluations.lapsed(key), self._grace.length)]
         running = {holding: end for holding, end in held.items() if not end.is_over}
-        running |= {(source, _INHERITED): waits[wait] for source, wait in plan.heirs.items() if wait in waits}
+        running |= {(source, _INHERITED): waits[wait] for source, wait in plan.successors.items() if wait in waits}
         plan.findings += [self._kept(key, holding, end) for holding, end in running.items()]
-        plan.frozen |= {*plan.heirs, *returning}
+        plan.frozen |= {*plan.successors, *returning}
         return plan, [*held.values(), *waits.values(), *returning.values()]
 
     def _returning(self, snapshot: HostSnapshot) -> dict[SourceKey, End]:

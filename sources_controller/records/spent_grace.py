@@ -9,7 +9,7 @@ from datetime import timedelta
 
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.records.plan import Action, Delete, HostSnapshot
-from libdnsapi._sources.records.successors import wait_for_heirs
+from libdnsapi._sources.records.successors import wait_for_successors
 
 
 def with_spent_grace(
@@ -30,7 +30,7 @@ def with_spent_grace(
 
 def _has_waited(deletion: Delete, snapshot: HostSnapshot, waited: set[str]) -> bool:
     for_its_objects = bool(deletion.contributors) and waited.issuperset(deletion.contributors)
-    return for_its_objects or wait_for_heirs(deletion.key) in snapshot.waited
+    return for_its_objects or wait_for_successors(deletion.key) in snapshot.waited
 
 
 def _is_delayed(deletion: Delete, snapshot: HostSnapshot) -> bool:

@@ -47,8 +47,8 @@ def plan_keeping(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired) -> Non
         notes = _annotations(pipeline)
         if old.key in keys and _takes_kept(plan, old, pipeline, snapshot):
             notes[TAKES_KEPT_ANNOTATION] = "true"
-        if old.key not in keys and (heirs := _heirs(plan, old, pipeline, snapshot, wanted)):
-            plan.actions.append(_yielding(old, pipeline, snapshot.host.hostname, heirs[0]))
+        if old.key not in keys and (successors := _find_successors(plan, old, pipeline, snapshot, wanted)):
+            plan.actions.append(_yielding(old, pipeline, snapshot.host.hostname, successors[0]))
         elif any(meta.annotations.get(name) != value for name, value in notes.items()) and is_as_made(old):
             plan.actions.append(Mark(old.key, {"annotations": notes}, meta.resource_version))
 
@@ -59,7 +59,7 @@ def _annotations(pipeline: Pipeline) -> JsonObject:
     return {POLICY_ANNOTATION: policy, YIELDS_TO_ANNOTATION: None, GRACE_SPENT_ANNOTATION: None}
 
 
-def _heirs(
+def _find_successors(
     plan: HostPlan, old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot, wanted: Desired
 ) -> list[RecordSet]:
     """Return the RecordSets that may now replace an upsert-only RecordSet that has lost its source objects."""
@@ -110,9 +110,11 @@ def _says(record_set: RecordSet, reason: Reason) -> bool:
     return any(one.reason == reason for one in record_set.status.conditions)
 
 
-def _yielding(old: RecordSet, pipeline: Pipeline, hostname: str, heir: RecordSet) -> Delete:
-    meta, why = old.metadata, f"RecordSet {heir.key} takes its place"
+def _yielding(old: RecordSet, pipeline: Pipeline, hostname: str, successor: RecordSet) -> Delete:
+    meta, why = old.metadata, f"RecordSet {successor.key} takes its place"
     deletion = Delete(
         old.key, meta.uid, meta.resource_version, contributors_of(old), pipeline, old.spec.type, hostname, why
     )
-    return replace(deletion, successors=(heir.key,), identifier=set_key(old).identifier, yields_to=heir.key.namespace)
+    return replace(
+        deletion, successors=(successor.key,), identifier=set_key(old).identifier, yields_to=successor.key.namespace
+    )

@@ -39,25 +39,27 @@ def inheritances(snapshot: HostSnapshot, wanted: Desired, every: PipelineTable) 
         if key is None:
             continue
         if (pipeline := every.get(key)) is None:
-            heirs = [one for one in snapshot.table.candidates(meta.namespace) if one.key.namespace == key.namespace]
-            heir = next((one for one in heirs if _would_make(one, old, snapshot)), None)
-            if heir is not None and is_as_made(old):
-                yield Mark(old.key, _passed_to(heir, old), meta.resource_version)
+            successors = [
+                one for one in snapshot.table.candidates(meta.namespace) if one.key.namespace == key.namespace
+            ]
+            successor = next((one for one in successors if _would_make(one, old, snapshot)), None)
+            if successor is not None and is_as_made(old):
+                yield Mark(old.key, _passed_to(successor, old), meta.resource_version)
         elif old.key not in keys and _is_spare(old, pipeline, standing):
             yield Delete(old.key, meta.uid, meta.resource_version, (), pipeline, old.spec.type)
 
 
-def _would_make(heir: Pipeline, old: RecordSet, snapshot: HostSnapshot) -> bool:
+def _would_make(successor: Pipeline, old: RecordSet, snapshot: HostSnapshot) -> bool:
     """Return True if an object asks a pipeline for this record set or its replacement, even without an address now."""
     own = set_key(old)
-    if own.type not in heir.selection.types or old.zone_key not in {zone.key for zone in heir.zones}:
+    if own.type not in successor.selection.types or old.zone_key not in {zone.key for zone in successor.zones}:
         return False
     if not snapshot.endpoints:  # a pipeline that never deletes would have kept it
         was_kept = POLICY_ANNOTATION in old.metadata.annotations and snapshot.complete
-        return was_kept and heir.policy != "sync" and heir.covers(snapshot.host.hostname)
+        return was_kept and successor.policy != "sync" and successor.covers(snapshot.host.hostname)
     asking = (one for one in snapshot.endpoints if own.type in interchangeable(one.type))
     fitting = (one for one in asking if one.options.routing.identifier == own.identifier or comes_from(old, one.source))
-    return any(place.pipeline is heir for one in fitting for place in route(one, snapshot.table).placements)
+    return any(place.pipeline is successor for one in fitting for place in route(one, snapshot.table).placements)
 
 
 def _is_spare(old: RecordSet, pipeline: Pipeline, standing: list[RecordSet]) -> bool:
@@ -65,16 +67,16 @@ def _is_spare(old: RecordSet, pipeline: Pipeline, standing: list[RecordSet]) -> 
     if old.zone_key in pipeline.duplicates:
         return not is_live(old) and is_as_made(old)
     inherited = (one for one in standing if FIRST_OWNER_ANNOTATION in one.metadata.annotations and has_record(one))
-    twins = (one for one in inherited if identity_of(one) == identity_of(old))
-    return not has_record(old) and any(map(is_as_made, twins)) and is_as_made(old)
+    published_originals = (one for one in inherited if identity_of(one) == identity_of(old))
+    return not has_record(old) and any(map(is_as_made, published_originals)) and is_as_made(old)
 
 
-def _passed_to(heir: Pipeline, old: RecordSet) -> JsonObject:
+def _passed_to(successor: Pipeline, old: RecordSet) -> JsonObject:
     return {
-        "labels": {OWNER_LABEL: hashed(heir.owner_id), PIPELINE_LABEL: heir.label, ORPHANED_LABEL: None},
+        "labels": {OWNER_LABEL: hashed(successor.owner_id), PIPELINE_LABEL: successor.label, ORPHANED_LABEL: None},
         "annotations": {
-            OWNER_ANNOTATION: heir.owner_id,
-            PIPELINE_ANNOTATION: heir.full_name,
+            OWNER_ANNOTATION: successor.owner_id,
+            PIPELINE_ANNOTATION: successor.full_name,
             FIRST_OWNER_ANNOTATION: first_owner(old),
         },
     }

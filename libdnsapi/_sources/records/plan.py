@@ -4,8 +4,8 @@
 - While one of its objects is held or cannot be seen, a RecordSet is pinned: nothing is removed from it, and values of
   its other objects are added.
 - A RecordSet stays for the grace time if an object still asks for it and somebody else's change withholds it.
-  It also stays that long for another object that cannot publish the name yet (`heirs`). In a protected Zone, it stays
-  without an end if only the address of a load balancer is missing (`missing_addresses`).
+  It also stays that long for another object that cannot publish the name yet (`successors`). In a protected Zone, it
+  stays without an end if only the address of a load balancer is missing (`missing_addresses`).
 - Nothing is deleted before all sources are read, by a policy other than sync, for a deleted pipeline or one that no
   longer covers the name, or while the object's new record cannot be published (`replacements`).
   Under upsert-only, a RecordSet without objects can be replaced (`keeping`).
@@ -29,7 +29,7 @@ from libdnsapi._sources.records.recordsets import Desired, DesiredRecordSet
 from libdnsapi._sources.records.refused_tags import REFUSED_TAGS_ANNOTATION
 from libdnsapi._sources.records.replacements import find_objects_without_replacement
 from libdnsapi._sources.records.succession import Succession
-from libdnsapi._sources.records.successors import wait_for_heirs, waiting_heirs
+from libdnsapi._sources.records.successors import find_waiting_successors, wait_for_successors
 from libdnsapi._sources.records.withholding import Held, held_by, unpublished, why_gone
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
@@ -155,7 +155,7 @@ class HostPlan:
     held: set[Held] = field(default_factory=set)
     frozen: set[SourceKey] = field(default_factory=set)
     waits: set[Wait] = field(default_factory=set)
-    heirs: dict[SourceKey, Wait] = field(default_factory=dict)
+    successors: dict[SourceKey, Wait] = field(default_factory=dict)
     """The objects for which the record of another object stays."""
     without_address: set[ObjectKey] = field(default_factory=set)
     """The pipelines that keep an address which no load balancer reports."""
@@ -172,9 +172,11 @@ def plan_desired(snapshot: HostSnapshot, wanted: Desired) -> HostPlan:
     plan = HostPlan(findings=wanted.findings, waits=wanted.waits, wanted=wanted.record_sets)
     plan.findings += unpublished(snapshot.host.hostname, wanted, snapshot.existing, snapshot.table)
     plan.frozen = {
-        source for source, _, _ in wanted.frozen if any(comes_from(one, source) for one in snapshot.existing)
+        source
+        for source, _, _ in wanted.unreplaced_in_zone
+        if any(comes_from(one, source) for one in snapshot.existing)
     }
-    kept = snapshot.unseen | {str(source) for source in wanted.held}
+    kept = snapshot.unseen | {str(source) for source in wanted.unchanged_sources}
     existing = {record_set.key: record_set for record_set in snapshot.existing}
     ages = {**snapshot.ages, **{str(one.source): one.created for one in snapshot.endpoints if one.created is not None}}
     holding = {key: held_by(found, wanted, snapshot.table) for key, found in existing.items()}
@@ -218,7 +220,7 @@ def _plan_unwanted(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, stay
     waiting = []
     for old in (one for one in snapshot.existing if one.key not in keys):
         match action := _unwanted(old, snapshot, wanted, stay[old.key]):
-            case Delete() if _stays_for_heirs(plan, old, snapshot, wanted):
+            case Delete() if _stays_for_successors(plan, old, snapshot, wanted):
                 pass
             case Delete() if refused := find_objects_without_replacement(old, wanted, succession):
                 plan.frozen |= refused
@@ -234,12 +236,14 @@ def _plan_unwanted(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, stay
     plan.findings += succession.findings(snapshot.host.hostname, waiting)
 
 
-def _stays_for_heirs(plan: HostPlan, old: RecordSet, snapshot: HostSnapshot, wanted: Desired) -> bool:
-    wait = wait_for_heirs(old.key)
-    if wait in snapshot.waited or not (heirs := waiting_heirs(old, snapshot.endpoints, wanted, snapshot.table)):
+def _stays_for_successors(plan: HostPlan, old: RecordSet, snapshot: HostSnapshot, wanted: Desired) -> bool:
+    wait = wait_for_successors(old.key)
+    if wait in snapshot.waited or not (
+        successors := find_waiting_successors(old, snapshot.endpoints, wanted, snapshot.table)
+    ):
         return False
     plan.waits.add(wait)
-    plan.heirs |= dict.fromkeys(sorted(heirs, key=str), wait)
+    plan.successors |= dict.fromkeys(sorted(successors, key=str), wait)
     return True
 
 
@@ -382,10 +386,10 @@ def _lasting(record_set: RecordSet, wanted: Desired, pipeline: ObjectKey | None)
 
     The replacement is one of this record type, or one in this pipeline.
     """
-    kept = {str(source) for source, type_ in wanted.kept if type_ is record_set.spec.type}
+    kept = {str(source) for source, type_ in wanted.unreplaced_types if type_ is record_set.spec.type}
     place = record_set.spec.type, record_set.zone_key
-    kept |= {str(source) for source, type_, zone in wanted.frozen if (type_, zone) == place}
-    return kept | {str(source) for source, placed in wanted.placed.items() if pipeline not in placed}
+    kept |= {str(source) for source, type_, zone in wanted.unreplaced_in_zone if (type_, zone) == place}
+    return kept | {str(source) for source, placed in wanted.accepting_pipelines.items() if pipeline not in placed}
 
 
 def _is_pinned(record_set: RecordSet, kept: Collection[str]) -> bool:

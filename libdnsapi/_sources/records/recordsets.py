@@ -99,26 +99,26 @@ class DesiredRecordSet:
 
 @dataclass(slots=True)
 class Desired:
-    """The desired RecordSets of a name, and the findings to report.
-
-    `held` are the objects whose published records stay unchanged. `kept` are objects and types whose records are not
-    deleted, because their replacement cannot be published. `placed` are the pipelines that take an object's name while
-    others that it names cannot: its records are kept in all but these. `given` says which objects get the name in which
-    pipelines. `withheld` is what objects request but do not get, for one pipeline or, with None, for all. `frozen` is
-    like `kept`, for one Zone only. `waits` are the times after which less is desired. `excluded` is what pins
-    leave out.
-    """
+    """The desired RecordSets of a name, and the findings to report."""
 
     record_sets: list[DesiredRecordSet] = field(default_factory=list)
     findings: list[tuple[SourceKey, SourceFinding]] = field(default_factory=list)
-    held: set[SourceKey] = field(default_factory=set)
-    kept: set[tuple[SourceKey, RecordType]] = field(default_factory=set)
-    placed: dict[SourceKey, frozenset[ObjectKey]] = field(default_factory=dict)
-    given: set[tuple[SourceKey, ObjectKey]] = field(default_factory=set)
+    unchanged_sources: set[SourceKey] = field(default_factory=set)
+    """The objects whose published records stay unchanged, because their name cannot be routed now."""
+    unreplaced_types: set[tuple[SourceKey, RecordType]] = field(default_factory=set)
+    """The objects and types whose records are not deleted, because their replacement cannot be published."""
+    unreplaced_in_zone: set[tuple[SourceKey, RecordType, ObjectKey]] = field(default_factory=set)
+    """Like `unreplaced_types`, for one Zone only."""
+    accepting_pipelines: dict[SourceKey, frozenset[ObjectKey]] = field(default_factory=dict)
+    """The pipelines that take an object's name while others that it names cannot. Its records stay in all but these."""
+    published_in: set[tuple[SourceKey, ObjectKey]] = field(default_factory=set)
+    """The objects that get the name, each with a pipeline in which it does."""
     withheld: list[tuple[SourceEndpoint, ObjectKey | None]] = field(default_factory=list)
-    frozen: set[tuple[SourceKey, RecordType, ObjectKey]] = field(default_factory=set)
+    """What objects request but do not get, in one pipeline or, with None, in all."""
     waits: set[Wait] = field(default_factory=set)
+    """The times after which less is desired."""
     excluded: list[Excluded] = field(default_factory=list)
+    """What pins leave out."""
     requests: dict[tuple[ObjectKey, ObjectKey], list[SourceEndpoint]] = field(default_factory=dict)
     """By pipeline and Zone: what the objects ask for there and no filter leaves out, whether they get it or not."""
 
@@ -148,12 +148,12 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         if found.other_readers:
             other_readers[endpoint.source] = other_readers.get(endpoint.source, frozenset()).union(found.other_readers)
         if found.held:
-            result.held.add(endpoint.source)
+            result.unchanged_sources.add(endpoint.source)
             continue
         for placement in _with_parents(result, endpoint, found, existing, waited):
             group = groups.setdefault((placement.pipeline.key, placement.zone.key), (placement, []))
             group[1].extend(published_as(endpoint, placement.pipeline))
-            result.given.add((endpoint.source, placement.pipeline.key))
+            result.published_in.add((endpoint.source, placement.pipeline.key))
     _keep_in_former_pipelines(result, other_readers)
     for placement, same in groups.values():
         relative = relative_name(host.hostname, placement.zone.domain)
@@ -164,7 +164,7 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
             merged, same, answering, _waiting_members(result, placement.pipeline), complete=complete
         )
         result.findings += merged.findings
-        result.kept |= merged.refused
+        result.unreplaced_types |= merged.refused
         contents = _of_selected_types(result, placement.pipeline, same, merged.contents)
         filtered = {source for content in merged.contents if content not in contents for source in content.contributors}
         requests = [endpoint for endpoint in same if endpoint.source not in filtered]
@@ -187,9 +187,9 @@ def _routed(result: Desired, endpoint: SourceEndpoint, table: PipelineTable) -> 
         found = replace(found, placements=tuple(filled))
         _note(result, endpoint, found)
     if endpoint.lack is MissingValue.TARGET and found.placements:
-        result.placed[endpoint.source] = frozenset(one.pipeline.key for one in found.placements)
+        result.accepting_pipelines[endpoint.source] = frozenset(one.pipeline.key for one in found.placements)
     elif not is_complete and endpoint.withheld is None:
-        result.kept.add((endpoint.source, endpoint.type))
+        result.unreplaced_types.add((endpoint.source, endpoint.type))
     return found
 
 
@@ -198,7 +198,7 @@ def _keep_outside_of_pins(result: Desired, existing: Sequence[RecordSet]) -> Non
     for endpoint, old, finding in outside_of_pins(result.excluded, existing):
         near = (one for one in result.record_sets if one.zone == old.zone_key and endpoint.source in one.contributors)
         if not any(one.type in interchangeable(old.spec.type) for one in near):
-            result.frozen.add((endpoint.source, old.spec.type, old.zone_key))
+            result.unreplaced_in_zone.add((endpoint.source, old.spec.type, old.zone_key))
             result.findings.append((endpoint.source, finding))
 
 
@@ -220,8 +220,8 @@ def _without_refused_tags(
 
 def _keep_in_former_pipelines(result: Desired, named: dict[SourceKey, frozenset[ObjectKey]]) -> None:
     """Keep a source object's records in earlier pipelines while the rules of those that it now names give it none."""
-    for source in named.keys() - {source for source, _ in result.given}:
-        result.placed.setdefault(source, named[source])
+    for source in named.keys() - {source for source, _ in result.published_in}:
+        result.accepting_pipelines.setdefault(source, named[source])
 
 
 def _with_parents(
@@ -256,13 +256,15 @@ def _note(result: Desired, endpoint: SourceEndpoint, found: Routing) -> None:
     result.findings += [(endpoint.source, finding) for finding in found.findings]
     result.excluded += [(endpoint, placement) for placement in found.excluded]
     if found.unlisted:
-        result.kept.add((endpoint.source, endpoint.type))
+        result.unreplaced_types.add((endpoint.source, endpoint.type))
     types = interchangeable(endpoint.type)
-    result.frozen |= {(endpoint.source, type_, zone.key) for zone in found.frozen for type_ in types}
+    result.unreplaced_in_zone |= {(endpoint.source, type_, zone.key) for zone in found.frozen for type_ in types}
     if found.frozen and not found.placements:
-        result.kept |= {(endpoint.source, type_) for type_ in types}
+        result.unreplaced_types |= {(endpoint.source, type_) for type_ in types}
     if found.kept:
-        result.placed[endpoint.source] = frozenset(placement.pipeline.key for placement in found.placements)
+        result.accepting_pipelines[endpoint.source] = frozenset(
+            placement.pipeline.key for placement in found.placements
+        )
     result.withheld += [(unselected(endpoint, one), one.key) for one in found.unselected]
 
 
@@ -279,7 +281,7 @@ def _of_selected_types(
         (unselected(replace(by_source[key], type=type_), pipeline), pipeline.key) for key, type_ in left
     ]
     with_nothing = {key for key, _ in left} - {source for one in kept for source in one.contributors}
-    result.given -= {(source, pipeline.key) for source in with_nothing}
+    result.published_in -= {(source, pipeline.key) for source in with_nothing}
     return kept
 
 

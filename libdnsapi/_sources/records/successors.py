@@ -15,12 +15,12 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 
 
-def wait_for_heirs(old: ObjectKey) -> Wait:
+def wait_for_successors(old: ObjectKey) -> Wait:
     """Return the wait during which a RecordSet stays for new objects that cannot publish its name yet."""
     return Wait("heirs", old)
 
 
-def waiting_heirs(
+def find_waiting_successors(
     old: RecordSet, endpoints: Sequence[SourceEndpoint], wanted: Desired, table: PipelineTable
 ) -> set[SourceKey]:
     """Return the source objects that want to take over an abandoned RecordSet's name, but cannot publish it yet.

@@ -39,7 +39,7 @@ def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set
         and one.is_for(pipeline.reading)
         and only in (None, key)
         and comes_from(record_set, one.source)
-        and (is_left_out or (one.source, key) not in wanted.given or targets_of(record_set) & set(one.values))
+        and (is_left_out or (one.source, key) not in wanted.published_in or targets_of(record_set) & set(one.values))
     }
 
 
@@ -68,7 +68,7 @@ def unpublished(
             one.source not in first or _rank(first[one.source]) > _rank(one)
         ):
             first[one.source] = one
-    has_it = {source for source, _ in wanted.given}
+    has_it = {source for source, _ in wanted.published_in}
     has_it |= {source for source in first for record_set in existing if comes_from(record_set, source)}
     return [
         (source, finding)

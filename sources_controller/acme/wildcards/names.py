@@ -98,7 +98,7 @@ class ZoneNames:
         records = self._found(_WILDCARDS, f"{zone}/{source}") if hosts else []
         return hosts, tuple([one for one in records if not one.metadata.deleting] or records)
 
-    def heir(self, copy: RecordSet) -> str | None:
+    def successor(self, copy: RecordSet) -> str | None:
         """Return the namespace of the oldest RecordSet that waits for a copy's name, or None."""
         waiting = self._found(_WAITING, f"{copy.zone_key}/{copy.spec.name}")
         oldest = min(waiting, key=lambda one: str(one.metadata.creation_timestamp), default=None)

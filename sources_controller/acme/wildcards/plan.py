@@ -24,7 +24,7 @@ class CopiesSnapshot:
     tokens: tuple[CoveredToken, ...]
     """Those that are wanted, and those whose RecordSet is not gone yet."""
     copies: Mapping[ObjectKey, RecordSet]
-    heirs: Mapping[ObjectKey, str]
+    successors: Mapping[ObjectKey, str]
     """For a copy whose name another RecordSet waits for: that RecordSet's namespace."""
     refused: Container[ObjectKey] = ()
     """The copies that the API server has refused to write."""
@@ -76,7 +76,7 @@ def plan_copies(snapshot: CopiesSnapshot) -> Iterator[CopyAction]:
             yield from _correct(found, copy, relying[key])
         elif key in due:
             yield CreateCopy(key, _body(copy, relying[key]))
-    yield from _remove([found for key, found in snapshot.copies.items() if key not in wanted], snapshot.heirs)
+    yield from _remove([found for key, found in snapshot.copies.items() if key not in wanted], snapshot.successors)
 
 
 def _levels(token: CoveredToken, copies: Mapping[ObjectKey, RecordSet]) -> Iterator[list[Copy]]:
@@ -101,15 +101,15 @@ def _correct(found: RecordSet, copy: Copy, challenges: set[str]) -> Iterator[Cop
         yield UpdateCopy(found.key, {"metadata": metadata, "spec": spec})
 
 
-def _remove(unwanted: Collection[RecordSet], heirs: Mapping[ObjectKey, str]) -> Iterator[CopyAction]:
+def _remove(unwanted: Collection[RecordSet], successors: Mapping[ObjectKey, str]) -> Iterator[CopyAction]:
     above = {(one.zone_key, name) for one in unwanted for name in ancestors(_host(one))}
     for found in (one for one in unwanted if not one.metadata.deleting):
-        version, heir = found.metadata.resource_version, heirs.get(found.key)
-        if heir not in (None, found.key.namespace, found.metadata.annotations.get(YIELDS_TO_ANNOTATION)):
+        version, successor = found.metadata.resource_version, successors.get(found.key)
+        if successor not in (None, found.key.namespace, found.metadata.annotations.get(YIELDS_TO_ANNOTATION)):
             # Core then lets the other namespace replace the record without a gap.
-            metadata: JsonObject = {"resourceVersion": version, "annotations": {YIELDS_TO_ANNOTATION: heir}}
+            metadata: JsonObject = {"resourceVersion": version, "annotations": {YIELDS_TO_ANNOTATION: successor}}
             yield UpdateCopy(found.key, {"metadata": metadata})
-        elif heir or (found.zone_key, _host(found)) not in above:
+        elif successor or (found.zone_key, _host(found)) not in above:
             yield DeleteCopy(found.key, version)
 
 

@@ -91,8 +91,8 @@ class WildcardReconciler:
 
     def _gather(self, running: Iterable[Challenge]) -> CopiesSnapshot:
         names, copies = ZoneNames(self.record_sets), self._copies()
-        heirs = {key: heir for key, copy in copies.items() if (heir := names.heir(copy))}
-        return CopiesSnapshot(tuple(filter(None, self._tokens(running, names))), copies, heirs, self._refused)
+        successors = {key: successor for key, copy in copies.items() if (successor := names.successor(copy))}
+        return CopiesSnapshot(tuple(filter(None, self._tokens(running, names))), copies, successors, self._refused)
 
     def _tokens(self, running: Iterable[Challenge], names: ZoneNames) -> Iterator[CoveredToken | None]:
         for challenge in running:

@@ -93,7 +93,7 @@
   provider: protected-sources
 - rule: A record stays for an object that waits for its address
   story: test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address
-  function: source_rules.records.plan:_stays_for_heirs
+  function: source_rules.records.plan:_stays_for_successors
   old: wait in snapshot.waited
   new: 'True'
   provider: sources
