@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.deletion.choices import apply_choice
 from core_controller.zoneunit.plan.deletion.delays import delayed
-from core_controller.zoneunit.plan.deletion.due import after_outage, is_due, is_paused
+from core_controller.zoneunit.plan.deletion.due import after_outage, is_due, is_zone_halted
 from core_controller.zoneunit.plan.deletion.reservations import is_to_keep
 from core_controller.zoneunit.plan.deletion.withdrawals import delegates_to, withdrawn
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
@@ -124,7 +124,7 @@ def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem) 
         return delayed(snapshot, _waiting(name, place, item))
     if item.is_leaving:
         can_stop = place.cause in {WaitCause.CONFIRMATION, WaitCause.LOST_ANSWER}
-        goes = not is_paused(snapshot) and not (is_awaited and can_stop)
+        goes = not is_zone_halted(snapshot) and not (is_awaited and can_stop)
     else:
         goes = is_due(snapshot, item) and not is_awaited
     if goes and not _has_refused_sibling(name, item):

@@ -19,7 +19,7 @@ from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.deletion.choices import apply_choice
 from core_controller.zoneunit.plan.deletion.delayed_items import for_successors
 from core_controller.zoneunit.plan.deletion.delays import delayed, delayed_for_claim, delayed_for_successor
-from core_controller.zoneunit.plan.deletion.due import is_paused
+from core_controller.zoneunit.plan.deletion.due import is_zone_halted
 from core_controller.zoneunit.plan.deletion.releases import waiting_events
 from core_controller.zoneunit.plan.deletion.reservations import can_reserve, is_reserved
 from core_controller.zoneunit.plan.deletion.revocations import answer_due_in, revoke
@@ -316,7 +316,7 @@ def _progress(snapshot: UnitSnapshot, place: PlacedItem) -> Verdict | None:
         return None
     if place.item is not None and (successor := successor_of(place.item)) and not place.item.is_leaving:
         return waiting(WaitCause.SUCCESSOR, ObjectKey(*successor))
-    if is_paused(snapshot):
+    if is_zone_halted(snapshot):
         return waiting(WaitCause.RESUME)
     return waiting(WaitCause.CONFIRMATION if snapshot.holds_deletions(place.item) else WaitCause.CONTROLLER)
 

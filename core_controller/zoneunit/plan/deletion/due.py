@@ -42,7 +42,7 @@ def find_ending_items(snapshot: UnitSnapshot) -> list[RecordSetItem]:
     return [item for group in snapshot.groups for item in _waiting(group) if _ends_soon(snapshot, item)]
 
 
-def is_paused(snapshot: UnitSnapshot) -> bool:
+def is_zone_halted(snapshot: UnitSnapshot) -> bool:
     """Return True if the Zone is paused, or its ledger is missing or under review.
 
     Core then requests no deletion, because the provider would send it as soon as it resumes.
@@ -88,13 +88,13 @@ def _needs_webhook(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
 
 def _ends_soon(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True in the last stretch of a delay that runs, and after it."""
-    if not item.is_waiting or item.deletion_due_at is None or is_paused(snapshot) or is_held(snapshot, item):
+    if not item.is_waiting or item.deletion_due_at is None or is_zone_halted(snapshot) or is_held(snapshot, item):
         return False
     return _needs_webhook(snapshot, item) and last_stretch_at(snapshot, item.deletion_due_at) <= snapshot.now
 
 
 def _seems_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
-    if is_paused(snapshot) or (is_held(snapshot, item) and not item.skips_delay):
+    if is_zone_halted(snapshot) or (is_held(snapshot, item) and not item.skips_delay):
         return False
     if snapshot.zone is None and (
         snapshot.is_removed(snapshot.unit) or not (snapshot.unit and snapshot.unit.metadata.deleting)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
-from core_controller.zoneunit.plan.deletion.due import is_paused
+from core_controller.zoneunit.plan.deletion.due import is_zone_halted
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import desired_item, is_served, newest_places
 from core_controller.zoneunit.plan.status.followers import not_copied_advice
@@ -57,7 +57,7 @@ def find_shared_record(snapshot: UnitSnapshot, group: NameGroup, decision: Claim
         return None
     if place is not None and (_is_live(place) or _stays_unchanged(place, facts.claim)):
         return SharedRecord(owner, is_live=True, place=place)
-    if is_served(item) and not is_paused(snapshot) and _awaits_result(place):
+    if is_served(item) and not is_zone_halted(snapshot) and _awaits_result(place):
         return SharedRecord(owner, is_live=False, place=place)
     return None
 
