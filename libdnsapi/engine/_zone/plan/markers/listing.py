@@ -107,11 +107,11 @@ def _fitting(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records)
         for name in marker_names(each.key.name, each.key.type, settings, alias=bool(snapshot.dialect.targets(each)))
     }
 
-    def has_twin(name: str) -> bool:
-        twins = (marker_names(name, type_, settings)[0] for type_ in MARKED_TYPES)
-        return any(has_marker(each, owner) for twin in twins for each in records.get(twin, ()))
+    def has_typed_marker(name: str) -> bool:
+        typed_marker_names = (marker_names(name, type_, settings)[0] for type_ in MARKED_TYPES)
+        return any(has_marker(each, owner) for typed_name in typed_marker_names for each in records.get(typed_name, ()))
 
-    return lambda name: name in beside or shape.fullmatch(name) is not None or has_twin(name)
+    return lambda name: name in beside or shape.fullmatch(name) is not None or has_typed_marker(name)
 
 
 def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> Iterator[RecordKey]:

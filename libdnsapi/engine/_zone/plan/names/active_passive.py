@@ -26,14 +26,17 @@ def decide_passive(items: Iterable[Item], context: ZoneContext, active: str) -> 
     results: dict[ObjectKey, RecordOutcome] = {}
     names: dict[str, list[Item]] = {}
     for item in items:
-        said = item.facts.programmed
-        is_current = said is not None and (said.reason, said.generation) == (Reason.PASSIVE, item.generation)
+        programmed = item.facts.programmed
+        is_current = programmed is not None and (programmed.reason, programmed.generation) == (
+            Reason.PASSIVE,
+            item.generation,
+        )
         if item.leaving:
             results[item.key] = outcomes.completed(item)
         elif item.waiting:  # without a mark, core ends the delay
             results[item.key] = outcomes.without_mark(outcomes.waiting(item, WaitCause.DELETION_DELAY))
         elif is_current and item.name in context.stale_names:
-            results[item.key] = outcomes.without_mark(outcomes.outcome(item, said))
+            results[item.key] = outcomes.without_mark(outcomes.outcome(item, programmed))
         else:
             names.setdefault(item.name, []).append(_as_newcomer(item, context))
     blank = without_history(context)
@@ -61,11 +64,13 @@ def _decide(name: str, items: Sequence[Item], context: ZoneContext) -> NameDraft
 
 def _report(item: Item, draft: NameDraft, offer: Adoptable | None, context: ZoneContext, who: str) -> RecordOutcome:
     state, decided = context.state_of(item), draft.outcomes.get(item.key)
-    said = decided.programmed if decided else None
-    is_wrong = item.invalid_adoption or (said is not None and said.reason == Reason.PROVIDER_INVALID_REQUEST)
+    programmed = decided.programmed if decided else None
+    is_wrong = item.invalid_adoption or (
+        programmed is not None and programmed.reason == Reason.PROVIDER_INVALID_REQUEST
+    )
     if decided is not None and (is_wrong or not item.allowed or item.name in context.stale_names):
         return decided
-    obstacle = said.message if said is not None and said.reason in _OBSTACLES else ""
+    obstacle = programmed.message if programmed is not None and programmed.reason in _OBSTACLES else ""
     types = sorted({found.key.type for found in state.seen} - {item.type})
     if obstacle and (excluding := [type_ for type_ in types if context.dialect.excludes(type_, item.type)]):
         obstacle = f"this name has a record of type {excluding[0]}."  # the usual advice would delete a live record

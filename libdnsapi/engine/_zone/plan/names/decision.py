@@ -27,7 +27,7 @@ from libdnsapi.engine._zone.plan.names.refusals import (
 from libdnsapi.engine.adapter import RecordSet
 
 
-class Heir(Enum):
+class Successor(Enum):
     """How a successor takes over the record set of an item that is being deleted."""
 
     NONE = auto()
@@ -56,11 +56,11 @@ def decide_staying(state: RecordState, leaving: Sequence[RecordState], context: 
     return decision
 
 
-def decide_leaving(state: RecordState, heir: Heir, context: ZoneContext) -> Decision:
+def decide_leaving(state: RecordState, successor: Successor, context: ZoneContext) -> Decision:
     """Decide about an item whose record set is to be deleted."""
     if context.partial:
         return Wait(WaitCause.SECOND_READ)
-    decision = _if_it_leaves(ownership(state), state, heir, context)
+    decision = _if_it_leaves(ownership(state), state, successor, context)
     if isinstance(decision, Delete):
         refusal = rejected(state, context.now) or repeated(state, context.now)
         return refusal or replace(decision, again=state.was_accepted_before)
@@ -91,15 +91,15 @@ def _if_it_stays(owned: OwnedRecords, state: RecordState, desired: RecordSet, co
             return nothing_to_adopt(state) or Put(desired)
 
 
-def _if_it_leaves(owned: OwnedRecords, state: RecordState, heir: Heir, context: ZoneContext) -> Decision:
-    match state.observed, owned.ours, heir:
+def _if_it_leaves(owned: OwnedRecords, state: RecordState, successor: Successor, context: ZoneContext) -> Decision:
+    match state.observed, owned.ours, successor:
         case None, _, _ if state.absence_is_doubtful and state.item.name not in context.read_again:
             return Wait(WaitCause.SECOND_READ)
-        case RecordSet() as observed, RecordSet() as ours, Heir.NONE:
+        case RecordSet() as observed, RecordSet() as ours, Successor.NONE:
             return Delete(observed, ours)
-        case RecordSet() as observed, RecordSet(), Heir.REPLACES:
+        case RecordSet() as observed, RecordSet(), Successor.REPLACES:
             return HandOver(observed)
-        case _, RecordSet(), Heir.KEEPS:
+        case _, RecordSet(), Successor.KEEPS:
             return Wait(outcomes.progress(state.item))
         case _:
             return Complete()

@@ -10,8 +10,8 @@ from libdnsapi.engine._zone.plan.evidence.ownership import own_records
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 
 
-def waiting_outcome(state: RecordState, twins: Iterable[RecordState] = ()) -> RecordOutcome:
-    """Return the status of a ledger item whose deletion is delayed. `twins` are the other items of its record set.
+def waiting_outcome(state: RecordState, duplicate_items: Iterable[RecordState] = ()) -> RecordOutcome:
+    """Return the status of a ledger item whose deletion is delayed. `duplicate_items` are the other items of its record set.
 
     Core removes an item that has this cause and no mark, so one whose record may still appear gets another cause.
     """
@@ -19,7 +19,7 @@ def waiting_outcome(state: RecordState, twins: Iterable[RecordState] = ()) -> Re
     if mark is None and state.evidence.last is not None:
         return outcomes.waiting(item, WaitCause.EARLIER_CHANGE)
     result = outcomes.waiting(item, WaitCause.DELETION_DELAY)
-    original = next((each for each in twins if each.key == item.moved_from and each.item.waiting), None)
+    original = next((each for each in duplicate_items if each.key == item.moved_from and each.item.waiting), None)
     if mark is None and original is not None and original.evidence.last is None:  # stored writes cannot move
         return replace(result, mark=original.item.facts.mark, data=original.item.facts.data)
     if mark is not None and not mark.digest and (own := own_records(state)) is not None:

@@ -39,11 +39,11 @@ def note_deletions(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork)
             work.notices.append(Notice("RecordSet", key, "ExternalResourceDeleted", note, "Delete"))
         elif same_set(item, there) is None:
             work.notices.append(_retained(item, f"has become one that dnsapi cannot manage ({there[0].foreign})"))
-        elif context.is_shared and not _has_heir(item, snapshot):
+        elif context.is_shared and not _has_successor(item, snapshot):
             work.notices.append(_retained(item, "has content that this RecordSet did not write, in a shared zone"))
 
 
-def _has_heir(item: Item, snapshot: ZoneSnapshot) -> bool:
+def _has_successor(item: Item, snapshot: ZoneSnapshot) -> bool:
     there = at_names([item.name], snapshot.objects, snapshot.items)[item.name]
     return any(other.set_key == item.set_key and other.key != item.key for other in there)
 

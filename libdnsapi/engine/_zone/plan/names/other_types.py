@@ -82,19 +82,23 @@ def offer_other_types(items: Iterable[Item], results: dict[ObjectKey, RecordOutc
     """Bring `adoptable.otherTypes` up to date in the results of these items."""
     for item in items:
         has_others = any(found.key.type != item.type for found in context.records.get(item.name, ()))
-        if (result := results.get(item.key)) and (said := result.programmed) and (has_others or result.adoptable):
+        if (result := results.get(item.key)) and (programmed := result.programmed) and (has_others or result.adoptable):
             state, base = context.state_of(item), result.adoptable
             if not ((others := find_other_types(state, context)) or (base and base.other_types)):
                 continue
             base = base.model_copy(update={"other_types": None}) if base and base.found else None
             is_kept_out = _is_blocked(state, others) and not rejected(state, context.now)
-            if others and (base or is_kept_out or said.cause == WaitCause.PASSIVE_MISSING or said.reason in _ON_COURSE):
+            if others and (
+                base or is_kept_out or programmed.cause == WaitCause.PASSIVE_MISSING or programmed.reason in _ON_COURSE
+            ):
                 base = base or Adoptable(token="-", found="")  # noqa: S106 — no secret
                 base = base.model_copy(update={"other_types": tuple(others.values())})
                 command = spell_command("activate" if item.passive else "restore", context)
-                advice = "" if said.reason in _ON_COURSE else ADVICE.format(command)
-                said = said._replace(message=said.message.removesuffix(advice) + advice).because(said.cause)
-            results[item.key] = replace(result, programmed=said, adoptable=base)
+                advice = "" if programmed.reason in _ON_COURSE else ADVICE.format(command)
+                programmed = programmed._replace(message=programmed.message.removesuffix(advice) + advice).because(
+                    programmed.cause
+                )
+            results[item.key] = replace(result, programmed=programmed, adoptable=base)
 
 
 def has_open_offer(state: RecordState, context: ZoneContext) -> bool:
@@ -122,9 +126,9 @@ def find_confirmed(state: RecordState, context: ZoneContext) -> list[RecordSet]:
 def bind_removals(state: RecordState, going: list[RecordSet], states: Sequence[RecordState], draft: NameDraft) -> bool:
     """Make the removals in a draft part of an item's change. Return False if the name would lose an answer."""
     item, result = state.item, draft.outcomes.get(state.key)
-    heirs = {each.key for each in states if each.item.allowed and not each.leaves and _is_blocked(each, going)}
+    successors = {each.key for each in states if each.item.allowed and not each.leaves and _is_blocked(each, going)}
     puts_back = any(each.undoes is not None for each in draft.affected.values())
-    if puts_back or not heirs.issubset(draft.creates) or any(each.item.is_unconfirmed for each in states):
+    if puts_back or not successors.issubset(draft.creates) or any(each.item.is_unconfirmed for each in states):
         return False
     if item.key not in draft.creates:
         # Other changes go first: the guard may hold them, and would then hold this one too.

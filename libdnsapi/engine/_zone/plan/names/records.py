@@ -14,7 +14,7 @@ from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.snapshot import earliest
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
-from libdnsapi.engine._zone.plan.names.decision import Heir, decide_leaving, decide_staying, decide_withheld
+from libdnsapi.engine._zone.plan.names.decision import Successor, decide_leaving, decide_staying, decide_withheld
 from libdnsapi.engine._zone.plan.names.delays import waiting_outcome
 from libdnsapi.engine._zone.plan.names.dnssec_delegations import wait_for_delegation
 from libdnsapi.engine._zone.plan.names.dnssec_guard import keep_chain
@@ -115,24 +115,28 @@ def _decide_each(states: Sequence[RecordState], draft: NameDraft, context: ZoneC
     staying, leaving = [each for each in states if not each.leaves], [each for each in states if each.leaves]
     for state in staying:
         item = state.item
-        twins = [other for other in staying if other is not state and _has_place_of(other.item, state)]
+        duplicate_items = [other for other in staying if other is not state and _has_place_of(other.item, state)]
         is_served = item.allowed and context.serving
-        if item.revoked and any(other.has_mark and not other.item.revoked for other in twins):
+        if item.revoked and any(other.has_mark and not other.item.revoked for other in duplicate_items):
             draft.take(state, Complete())  # its successor has taken the record set over without a write
         elif item.waiting:
-            draft.outcomes[item.key] = waiting_outcome(state, twins)
+            draft.outcomes[item.key] = waiting_outcome(state, duplicate_items)
         # Of two items for one record set, only the programmed one is managed until core removes the other.
-        elif twins and not (is_served and state.has_mark and not any(other.has_mark for other in twins)):
-            is_next = is_served and all(other.item.waiting for other in twins)  # core is about to hand it over
+        elif duplicate_items and not (
+            is_served and state.has_mark and not any(other.has_mark for other in duplicate_items)
+        ):
+            is_next = is_served and all(
+                other.item.waiting for other in duplicate_items
+            )  # core is about to hand it over
             draft.take(state, Wait(WaitCause.READ if is_next else WaitCause.DUPLICATE))
         elif not is_served:
             draft.take(state, decide_withheld(state, context))
         elif item.invalid_adoption:
             draft.outcomes[item.key] = invalid_adoption(item)
         else:
-            draft.take(state, decide_staying(state, () if twins else leaving, context))
+            draft.take(state, decide_staying(state, () if duplicate_items else leaving, context))
     for state in leaving:
-        decision = decide_leaving(state, _heir(state, staying, draft), context)
+        decision = decide_leaving(state, _classify_successor(state, staying, draft), context)
         draft.take(state, decision)
         draft.unsure |= decision == Wait(WaitCause.SECOND_READ) and not context.partial
 
@@ -145,13 +149,13 @@ def _has_place_of(other: Item, state: RecordState) -> bool:
     return other.set_key == item.set_key or (is_new_member and is_foreign)
 
 
-def _heir(state: RecordState, staying: Iterable[RecordState], draft: NameDraft) -> Heir:
-    heir = next((other for other in staying if other.item.set_key == state.item.set_key), None)
-    if heir is None:
-        return Heir.NONE
-    if heir.has_mark:
-        return Heir.OWNS
-    if heir.key in draft.creates:
-        return Heir.REPLACES
-    result = draft.outcomes.get(heir.key)
-    return Heir.KEEPS if result is not None and result.mark is not None else Heir.NONE
+def _classify_successor(state: RecordState, staying: Iterable[RecordState], draft: NameDraft) -> Successor:
+    successor = next((other for other in staying if other.item.set_key == state.item.set_key), None)
+    if successor is None:
+        return Successor.NONE
+    if successor.has_mark:
+        return Successor.OWNS
+    if successor.key in draft.creates:
+        return Successor.REPLACES
+    result = draft.outcomes.get(successor.key)
+    return Successor.KEEPS if result is not None and result.mark is not None else Successor.NONE

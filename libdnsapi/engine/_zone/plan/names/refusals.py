@@ -30,7 +30,7 @@ def unwritable(item: Item, dialect: Dialect) -> Refuse:
 
 def rejected(state: RecordState, now: datetime) -> Refuse | None:
     """Refuse a change that the provider has refused, until it may be tried again."""
-    digest, rejection, said = state.wanted, state.attempt.rejection, state.item.facts.programmed
+    digest, rejection, programmed = state.wanted, state.attempt.rejection, state.item.facts.programmed
     if rejection is not None and rejection.digest == digest:
         if rejection.retry_at is None:
             return Refuse(rejection.reason, rejection.message, rejected=digest)
@@ -40,8 +40,8 @@ def rejected(state: RecordState, now: datetime) -> Refuse | None:
         return refusal if now < rejection.retry_at else None
     if not digest or state.item.facts.rejected != digest:
         return None
-    if said is not None and said.reason in (Reason.PROVIDER_INVALID_REQUEST, Reason.PROVIDER_CONFLICT):
-        return Refuse(said.reason, said.message, rejected=digest)
+    if programmed is not None and programmed.reason in (Reason.PROVIDER_INVALID_REQUEST, Reason.PROVIDER_CONFLICT):
+        return Refuse(programmed.reason, programmed.message, rejected=digest)
     message = f"{refused(state.dialect)} earlier, and it has not changed since. Edit it to try again."
     return Refuse(Reason.PROVIDER_INVALID_REQUEST, message, rejected=digest)
 

@@ -9,7 +9,7 @@ import pytest
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.decisions import Complete, Decision, Delete, HandOver, Keep, Put, Refuse, Wait
-from libdnsapi.engine._zone.plan.names.decision import Heir, decide_leaving, decide_staying
+from libdnsapi.engine._zone.plan.names.decision import Successor, decide_leaving, decide_staying
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from tests.libdnsapi.engine._zone.plan.builders import NOW, item
 from tests.libdnsapi.engine._zone.plan.cases import (
@@ -49,17 +49,17 @@ STAYS = {
     ),
 }
 LEAVES = {
-    "absent": (Case(None), Heir.NONE, Complete()),
-    "absent in one unguarded read": (Case(None, traits=UNGUARDED), Heir.NONE, Wait(WaitCause.SECOND_READ)),
-    "absent in two": (Case(None, traits=UNGUARDED, read_twice=True), Heir.NONE, Complete()),
-    "absent after our deletion": (Case(None, [Sent(OLD, None)], traits=UNGUARDED), Heir.NONE, Complete()),
-    "ours": (Case(OLD), Heir.NONE, Delete(OLD, OLD)),
-    "ours, and the heir replaces it": (Case(OLD), Heir.REPLACES, HandOver(OLD)),
-    "ours, and the heir keeps it": (Case(OLD), Heir.KEEPS, Wait(WaitCause.DELETION)),
-    "ours, and the heir has its mark": (Case(OLD), Heir.OWNS, Complete()),
-    "ours with theirs": (ADDED, Heir.NONE, Delete(ADDED.seen, with_ids(OLD))),
-    "theirs with ours": (JOINED, Heir.NONE, Delete(JOINED.seen, with_ids(NEW))),
-    "theirs": (Case(NEW, item=UNMARKED), Heir.NONE, Complete()),
+    "absent": (Case(None), Successor.NONE, Complete()),
+    "absent in one unguarded read": (Case(None, traits=UNGUARDED), Successor.NONE, Wait(WaitCause.SECOND_READ)),
+    "absent in two": (Case(None, traits=UNGUARDED, read_twice=True), Successor.NONE, Complete()),
+    "absent after our deletion": (Case(None, [Sent(OLD, None)], traits=UNGUARDED), Successor.NONE, Complete()),
+    "ours": (Case(OLD), Successor.NONE, Delete(OLD, OLD)),
+    "ours, and the heir replaces it": (Case(OLD), Successor.REPLACES, HandOver(OLD)),
+    "ours, and the heir keeps it": (Case(OLD), Successor.KEEPS, Wait(WaitCause.DELETION)),
+    "ours, and the heir has its mark": (Case(OLD), Successor.OWNS, Complete()),
+    "ours with theirs": (ADDED, Successor.NONE, Delete(ADDED.seen, with_ids(OLD))),
+    "theirs with ours": (JOINED, Successor.NONE, Delete(JOINED.seen, with_ids(NEW))),
+    "theirs": (Case(NEW, item=UNMARKED), Successor.NONE, Complete()),
 }
 
 
@@ -68,11 +68,11 @@ def test_an_item_stays(case: Case, decision: Decision) -> None:
     assert decide_staying(case.state, (), case.context) == decision
 
 
-@pytest.mark.parametrize(("case", "heir", "decision"), LEAVES.values(), ids=LEAVES)
-def test_an_item_leaves(case: Case, heir: Heir, decision: Decision) -> None:
+@pytest.mark.parametrize(("case", "successor", "decision"), LEAVES.values(), ids=LEAVES)
+def test_an_item_leaves(case: Case, successor: Successor, decision: Decision) -> None:
     case = replace(case, item=replace(case.item, leaving=True))
 
-    assert decide_leaving(case.state, heir, case.context) == decision
+    assert decide_leaving(case.state, successor, case.context) == decision
 
 
 @pytest.mark.parametrize("cause", WaitCause)
