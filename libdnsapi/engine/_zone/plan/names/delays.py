@@ -11,20 +11,36 @@ from libdnsapi.engine._zone.plan.evidence.record import RecordState
 
 
 def waiting_outcome(state: RecordState, duplicate_items: Iterable[RecordState] = ()) -> RecordOutcome:
-    """Return the status of a ledger item whose deletion is delayed. `duplicate_items` are the other items of its record set.
+    """Return the status of a ledger item whose deletion is delayed.
 
-    Core removes an item that has this cause and no mark, so one whose record may still appear gets another cause.
+    `duplicate_items` are the other items of its record set.
     """
-    item, mark = state.item, state.item.facts.mark
+    item = state.item
+    mark = item.facts.mark
+    # Core removes an item that has the cause DELETION_DELAY and no mark. This one's record may still appear.
     if mark is None and state.evidence.last is not None:
         return outcomes.waiting(item, WaitCause.EARLIER_CHANGE)
+
     result = outcomes.waiting(item, WaitCause.DELETION_DELAY)
-    original = next((each for each in duplicate_items if each.key == item.moved_from and each.item.waiting), None)
-    if mark is None and original is not None and original.evidence.last is None:  # stored writes cannot move
-        return replace(result, mark=original.item.facts.mark, data=original.item.facts.data)
-    if mark is not None and not mark.digest and (own := own_records(state)) is not None:
-        return replace(result, mark=replace(mark, digest=state.dialect.digest(own)))
+    if mark is None:
+        # An item that core has moved to another key gets the proof of the original. Stored writes cannot move.
+        original = _find_original(state, duplicate_items)
+        if original is not None and original.evidence.last is None:
+            return replace(result, mark=original.item.facts.mark, data=original.item.facts.data)
+    elif not mark.digest:
+        # A waiting item owns only the content that it published, but a mark of an earlier release names none.
+        own = own_records(state)
+        if own is not None:
+            return replace(result, mark=replace(mark, digest=state.dialect.digest(own)))
     return result
+
+
+def _find_original(state: RecordState, duplicate_items: Iterable[RecordState]) -> RecordState | None:
+    """Return the waiting item under whose key this one had its mark, or None."""
+    for other in duplicate_items:
+        if other.key == state.item.moved_from and other.item.waiting:
+            return other
+    return None
 
 
 def is_reported(state: RecordState) -> bool:

@@ -83,9 +83,10 @@ def _waits_for_its_change(states: Sequence[RecordState], draft: NameDraft, conte
     """Return True if nothing is left to do at a name until its pending changes are complete."""
     if draft.affected or draft.retry_at is not None or context.denied is not None or draft.name in context.stale_names:
         return False
-    return all(each.evidence.open for each in states) and all(
-        outcomes.says_nothing_new(each.item, draft.outcomes[each.key]) for each in states if each.key in draft.outcomes
-    )
+    if not all(state.evidence.open for state in states):
+        return False
+    decided = (state for state in states if state.key in draft.outcomes)
+    return all(outcomes.says_nothing_new(state.item, draft.outcomes[state.key]) for state in decided)
 
 
 def decide_name(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> NameDraft:
@@ -112,44 +113,72 @@ def decide_name(states: Sequence[RecordState], draft: NameDraft, context: ZoneCo
 
 
 def _decide_each(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
-    staying, leaving = [each for each in states if not each.leaves], [each for each in states if each.leaves]
+    """Decide about each item of a name by itself."""
+    staying = [state for state in states if not state.leaves]
+    leaving = [state for state in states if state.leaves]
+
+    # These come first, because their decisions say whether a deleted item's record set is handed over.
     for state in staying:
-        item = state.item
         duplicate_items = [other for other in staying if other is not state and _has_place_of(other.item, state)]
-        is_served = item.allowed and context.serving
-        if item.revoked and any(other.has_mark and not other.item.revoked for other in duplicate_items):
-            draft.take(state, Complete())  # its successor has taken the record set over without a write
-        elif item.waiting:
-            draft.outcomes[item.key] = waiting_outcome(state, duplicate_items)
-        # Of two items for one record set, only the programmed one is managed until core removes the other.
-        elif duplicate_items and not (
-            is_served and state.has_mark and not any(other.has_mark for other in duplicate_items)
-        ):
-            is_next = is_served and all(
-                other.item.waiting for other in duplicate_items
-            )  # core is about to hand it over
-            draft.take(state, Wait(WaitCause.READ if is_next else WaitCause.DUPLICATE))
-        elif not is_served:
-            draft.take(state, decide_withheld(state, context))
-        elif item.invalid_adoption:
-            draft.outcomes[item.key] = invalid_adoption(item)
-        else:
-            draft.take(state, decide_staying(state, () if duplicate_items else leaving, context))
+        _decide_staying_item(state, duplicate_items, leaving, draft, context)
+
     for state in leaving:
         decision = decide_leaving(state, _classify_successor(state, staying, draft), context)
         draft.take(state, decision)
-        draft.unsure |= decision == Wait(WaitCause.SECOND_READ) and not context.partial
+        # If a part of the ledger is not visible, another read of the provider would not end the wait.
+        if decision == Wait(WaitCause.SECOND_READ) and not context.partial:
+            draft.unsure = True
+
+
+def _decide_staying_item(
+    state: RecordState,
+    duplicate_items: Sequence[RecordState],
+    leaving: Sequence[RecordState],
+    draft: NameDraft,
+    context: ZoneContext,
+) -> None:
+    """Decide about an item that is not being deleted. `duplicate_items` are the others that claim its place."""
+    item = state.item
+    is_served = item.allowed and context.serving
+    if item.revoked and any(other.has_mark and not other.item.revoked for other in duplicate_items):
+        # The revocation came too late: the successor has taken the record set over without a write.
+        draft.take(state, Complete())
+    elif item.waiting:
+        # The record must stay as it is until core requests its deletion.
+        draft.outcomes[item.key] = waiting_outcome(state, duplicate_items)
+    elif duplicate_items and not (is_served and _has_only_mark(state, duplicate_items)):
+        # Two items for one record set would overwrite each other. So only the programmed one is managed, until core
+        # removes the other. If the others only wait for their deletion, core is about to hand the record set over.
+        is_next = is_served and all(other.item.waiting for other in duplicate_items)
+        draft.take(state, Wait(WaitCause.READ if is_next else WaitCause.DUPLICATE))
+    elif not is_served:
+        draft.take(state, decide_withheld(state, context))
+    elif item.invalid_adoption:
+        draft.outcomes[item.key] = invalid_adoption(item)
+    else:
+        # While its place is contested, an item inherits nothing from deleted ones.
+        predecessors = () if duplicate_items else leaving
+        draft.take(state, decide_staying(state, predecessors, context))
+
+
+def _has_only_mark(state: RecordState, duplicate_items: Iterable[RecordState]) -> bool:
+    """Return True if the item has an ownership mark, and none of its duplicates has one."""
+    return state.has_mark and not any(other.has_mark for other in duplicate_items)
 
 
 def _has_place_of(other: Item, state: RecordState) -> bool:
     """Return True for an item of the same record set, or a waiting member of the group that a new namespace gets."""
     item = state.item
-    is_new_member = bool(item.set_identifier and item.allowed and not state.has_mark)
+    if other.set_key == item.set_key:
+        return True
+    # A new member must not answer beside another namespace's old members, so it waits for the whole group.
+    is_new_member = bool(item.set_identifier) and item.allowed and not state.has_mark
     is_foreign = other.waiting and other.type == item.type and other.key.namespace != item.key.namespace
-    return other.set_key == item.set_key or (is_new_member and is_foreign)
+    return is_new_member and is_foreign
 
 
 def _classify_successor(state: RecordState, staying: Iterable[RecordState], draft: NameDraft) -> Successor:
+    """Return how a staying item takes over a deleted item's record set. The draft must have its decision already."""
     successor = next((other for other in staying if other.item.set_key == state.item.set_key), None)
     if successor is None:
         return Successor.NONE
@@ -158,4 +187,6 @@ def _classify_successor(state: RecordState, staying: Iterable[RecordState], draf
     if successor.key in draft.creates:
         return Successor.REPLACES
     result = draft.outcomes.get(successor.key)
-    return Successor.KEEPS if result is not None and result.mark is not None else Successor.NONE
+    if result is not None and result.mark is not None:
+        return Successor.KEEPS
+    return Successor.NONE
