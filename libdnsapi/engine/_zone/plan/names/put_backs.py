@@ -4,8 +4,8 @@ That happens only where batches are not atomic. `sending.replaced` stores the ol
 creation: it has an intent, waits in a pause, and replaces nothing.
 """
 
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from libdnsapi.api._waits import WaitCause
@@ -25,37 +25,64 @@ After as many tries, an abandoned takeover or a revoked deletion gives up, so th
 """
 
 
+@dataclass(frozen=True, slots=True)
+class _PutBack:
+    """An old record set to create again."""
+
+    state: RecordState
+    """The item that restores it."""
+    old: ReplacedRecord
+    content: RecordSet
+    wanting: Sequence[RecordState]
+    """The items that still want its place."""
+
+
 def put_back(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Plan to restore a name's old record sets after a failed replacement. The name's other changes wait for that."""
-    if context.partial or not (due := list(_due(states, draft, context))):
+    if context.partial:
         return
-    for state in [each for each in states if each.key in draft.affected]:
+    due = _find_due(states, draft, context)
+    if not due:
+        return
+    changing = [state for state in states if state.key in draft.affected]
+    for state in changing:
         draft.cancel(state.item, Wait(WaitCause.EARLIER_CHANGE))
-    for state, old, content, wanting in due:
-        _create(state, old, content, wanting, draft)
+    for restoration in due:
+        _plan_put_back(restoration, draft)
 
 
-def _due(
-    states: Sequence[RecordState], draft: NameDraft, context: ZoneContext
-) -> Iterator[tuple[RecordState, ReplacedRecord, RecordSet, list[RecordState]]]:
-    """Yield the records to put back after a failed replacement, and keep their deleted items.
-
-    The new record gets one more attempt, unless the provider refused it.
-    """
+def _find_due(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> list[_PutBack]:
+    """Return the records to put back after a failed replacement, and keep their deleted items."""
+    due = []
     for state in states:
-        old, content = state.replaced, state.lost
+        old = state.replaced
+        content = state.lost
         if old is None or content is None:
             continue
-        # Its successors may still want the place, or its own edited item.
+
+        # Its successors may still want the place, or its own edited item. At a name that nobody wants, a put-back
+        # would only bring a deleted record back.
         wanting = [new for new in states if not new.leaves and succeeds(new.item, state.item, draft, context)]
-        if not wanting and not ((old.theirs or state.item.revoked) and old.put_backs < MOST_DOUBLINGS):
+        if not wanting and not _is_owed(old, state):
             continue
+        # If the deletion completed now, the old content would be forgotten with its item.
         if state.leaves:
             draft.report(state.item, Wait(WaitCause.PUT_BACK))
         if retry_at := _waits_until(old, context.now):
             draft.retry_at = earliest(retry_at, draft.retry_at)
-        elif all(each.wanted in old.retried for each in wanting if each.key in draft.creates):
-            yield state, old, content, wanting
+            continue
+
+        # The new record gets one more attempt, unless the provider refused it: only a crash may have stopped it.
+        planned = [new for new in wanting if new.key in draft.creates]
+        if all(new.wanted in old.retried for new in planned):
+            due.append(_PutBack(state, old, content, wanting))
+    return due
+
+
+def _is_owed(old: ReplacedRecord, state: RecordState) -> bool:
+    """Return True if a record must come back even without a successor: it is not ours, or its deletion was revoked."""
+    was_to_stay = old.theirs or state.item.revoked
+    return was_to_stay and old.put_backs < MOST_DOUBLINGS
 
 
 def _waits_until(old: ReplacedRecord, now: datetime) -> datetime | None:
@@ -63,18 +90,22 @@ def _waits_until(old: ReplacedRecord, now: datetime) -> datetime | None:
     return old.put_back_at + wait if old.put_back_at and abs(now - old.put_back_at) < wait else None
 
 
-def _create(
-    state: RecordState, old: ReplacedRecord, content: RecordSet, wanting: Sequence[RecordState], draft: NameDraft
-) -> None:
+def _plan_put_back(restoration: _PutBack, draft: NameDraft) -> None:
     """Plan to restore one old record set after a failed replacement.
 
     For somebody else's record set, the intent names no content, so that it proves no ownership.
     """
-    failed = tuple((each.key, each.wanted) for each in wanting if _has_failed(each, old))
-    digest = "" if old.theirs else state.dialect.digest(content)
-    draft.create(state.item, content)
+    state = restoration.state
+    old = restoration.old
+    failed = tuple((new.key, new.wanted) for new in restoration.wanting if _has_failed(new, old))
+    digest = "" if old.theirs else state.dialect.digest(restoration.content)
+    draft.create(state.item, restoration.content)
     draft.affected[state.key] = replace(draft.affected[state.key], type=old.type, digest=digest, undoes=failed)
 
 
 def _has_failed(new: RecordState, old: ReplacedRecord) -> bool:
-    return new.wanted in (*old.retried, new.attempt.rejection and new.attempt.rejection.digest)
+    """Return True if the wanted content was sent to the empty name in vain, or the provider has refused it."""
+    if new.wanted in old.retried:
+        return True
+    rejection = new.attempt.rejection
+    return rejection is not None and rejection.digest == new.wanted

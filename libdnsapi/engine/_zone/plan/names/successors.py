@@ -17,20 +17,36 @@ from libdnsapi.engine._zone.plan.names.shifts import wait_for_members
 
 def wait_for_successors(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Cancel each deletion whose replacement is not created in the same change, and each incomplete traffic shift."""
-    created, changed = len(draft.creates), len(draft.affected)
-    staying, leaving = [each for each in states if not each.leaves], [each for each in states if each.leaves]
+    created = len(draft.creates)
+    changed = len(draft.affected)
+    staying = [state for state in states if not state.leaves]
+    leaving = [state for state in states if state.leaves]
+
     for old in leaving:
-        successors = (new for new in staying if succeeds(new.item, old.item, draft, context))
-        missing = next((new for new in successors if new.key not in draft.creates), None)
-        if missing and (old.key in draft.affected or _is_refused_with(old, missing, draft)):
+        is_planned = old.key in draft.affected
+        missing = _find_missing_successor(old.item, staying, draft, context)
+        if missing and (is_planned or _is_refused_with(old, missing, draft)):
             draft.cancel(old.item, Wait(WaitCause.SUCCESSOR, str(missing.key)))
-        elif old.key in draft.affected and _would_go_early(old.item, staying, draft):
+        elif is_planned and _would_go_early(old.item, staying, draft):
             draft.cancel(old.item, Wait(WaitCause.SUCCESSOR, str(old.item.successor)))
     wait_for_members((*staying, *leaving), draft, context)
+
+    # A record that stays after all can clash with a new one, and the provider would refuse the batch.
     if len(draft.affected) < changed:
-        refuse_blocked([each.item for each in staying], draft, context.dialect, context.adoption.tenancy)
-    if len(draft.creates) < created:  # a record that stays blocks a successor that earlier deletions counted on
+        refuse_blocked([state.item for state in staying], draft, context.dialect, context.adoption.tenancy)
+    # Other deletions may have counted on a successor that was just cancelled.
+    if len(draft.creates) < created:
         wait_for_successors(states, draft, context)
+
+
+def _find_missing_successor(
+    old: Item, staying: Sequence[RecordState], draft: NameDraft, context: ZoneContext
+) -> RecordState | None:
+    """Return the first successor of a deleted item that this change does not create, or None."""
+    for new in staying:
+        if succeeds(new.item, old, draft, context) and new.key not in draft.creates:
+            return new
+    return None
 
 
 def _would_go_early(old: Item, staying: Sequence[RecordState], draft: NameDraft) -> bool:
@@ -47,17 +63,38 @@ def _is_refused_with(old: RecordState, new: RecordState, draft: NameDraft) -> bo
     """
     result = draft.outcomes.get(old.key)
     is_waiting = result is not None and not result.deletion_completed
-    return is_waiting and None not in (old.attempt.rejection, new.attempt.rejection)
+    return is_waiting and old.attempt.rejection is not None and new.attempt.rejection is not None
 
 
 def succeeds(new: Item, old: Item, draft: NameDraft, context: ZoneContext) -> bool:
     """Return True if item `new` replaces `old`: their record sets conflict, or `new` is joining the same group."""
+    # Another namespace must not keep a deleted record alive, unless the record goes only to make room for it.
     namespace = old.yields_to or old.key.namespace
-    ends_with_zone = old.due_at is None or (old.skips_delay and not old.yields_to)
-    if new.key.namespace != namespace or (context.zone_deleting and ends_with_zone):
+    if new.key.namespace != namespace:
         return False
-    if not old.yields_to and (namespace in context.terminating or not (new.allowed and context.serving)):
+    # A successor that cannot be created must not block the deletion of the Zone or of the namespace.
+    if context.zone_deleting and _ends_with_zone(old):
         return False
+    if not old.yields_to:
+        if namespace in context.terminating:
+            return False
+        # An item that may not be written could keep the deletion waiting for ever.
+        if not new.allowed or not context.serving:
+            return False
+
     if new.type != old.type:
         return context.dialect.excludes(new.type, old.type)
-    return new.set_key.conflicts_with(old.set_key) or draft.observed(new) is None
+    if new.set_key.conflicts_with(old.set_key):
+        return True
+    return draft.observed(new) is None  # a new member of the same group
+
+
+def _ends_with_zone(old: Item) -> bool:
+    """Return True if a deleted item's record waits for no successor once its Zone is being deleted.
+
+    A delayed record still waits: the ledger outlasts the Zone for it, and its RecordSet may come back. So does a
+    record that goes only to make room for another namespace.
+    """
+    if old.due_at is None:
+        return True
+    return bool(old.skips_delay) and not old.yields_to
