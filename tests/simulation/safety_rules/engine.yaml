@@ -398,7 +398,7 @@
   provider: route53
 - rule: A marker is read before it counts
   story: test_a_record_that_got_another_owner_in_a_pause_is_not_overwritten
-  function: engine.plan.names.adoptions:_by_adoption
+  function: engine.plan.names.adoptions:_decide_by_adoption
   old: ', markers=markers'
   new: ''
   provider: route53

@@ -1,8 +1,8 @@
 # Removing a stranger's A, AAAA or CNAME from a wanted name
 - rule: Another type goes only with its own confirmation
   function: engine.plan.names.other_types:find_confirmed
-  old: offer.token in context.adoption.confirmed and
-  new: ''
+  old: offer.token not in context.adoption.confirmed
+  new: 'False'
   provider: rfc2136
   story: test_other_types_need_their_own_confirmation
 - rule: Another type goes only with the values that were shown
@@ -19,13 +19,13 @@
   story: test_the_other_family_stays_while_ours_is_in_conflict
 - rule: Another type stays if a RecordSet wants it
   function: engine.plan.names.other_types:find_other_types
-  old: each.key.type not in wanted and
+  old: other.key.type not in wanted_types and
   new: ''
   provider: rfc2136
   story: test_another_type_that_a_record_set_wants_stays
 - rule: Another type goes only if it is A, AAAA or CNAME
   function: engine.plan.names.other_types:_can_go
-  old: other.key.type not in {*_FAMILIES, "CNAME"} or
-  new: ''
+  old: other.key.type not in {*_FAMILIES, "CNAME"}
+  new: 'False'
   provider: rfc2136
   story: test_a_text_keeps_a_cname_out

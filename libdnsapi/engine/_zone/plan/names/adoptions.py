@@ -26,7 +26,7 @@ _PERMISSION = f'the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}: "true
 
 def decide_foreign(state: RecordState, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> Decision:
     """Decide whether to adopt, overwrite or leave alone a record set that belongs to somebody else."""
-    decision = _by_adoption(state, desired, observed, context)
+    decision = _decide_by_adoption(state, desired, observed, context)
     if isinstance(decision, Refuse):
         decision = unless_confirmed(with_offer(decision, state, context), state, desired, observed, context)
     # Core takes the mark away first, so that no crash can leave an adopted record unguarded.
@@ -41,17 +41,37 @@ def with_offer(refusal: Refuse, state: RecordState, context: ZoneContext) -> Ref
     return offered(refusal, state, context, same=_is_same(item, desired, observed, context))
 
 
-def _by_adoption(state: RecordState, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> Decision:
+def _decide_by_adoption(state: RecordState, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> Decision:
+    """Decide about somebody else's record set as if the Zone's owner had confirmed no takeover."""
     item = state.item
+    # The mark is from a backup and does not cover this content, so the name may have a new owner since then.
     if item.restored and state.has_mark and not restores.may_overwrite(item):
         return restores.conflict(state, observed)
+
+    # The annotation restore: adopt-matching gives an item its record back, but never changes one.
     same = _is_same(item, desired, observed, context)
     if same and _is_meant(item, observed) and short_hash(item.key) in context.adoption.restored:
         return Keep(observed)
+
     # An item that had the record set before overwrites it only if confirmed: that undoes its successor's takeover.
-    if context.is_shared and is_marked(state) and not (same and item.adopts):
+    adopts_without_write = same and item.adopts
+    if context.is_shared and is_marked(state) and not adopts_without_write:
         return _refuse_lost_record(state, observed, context)
 
+    if refusal := _check_adoption(state, desired, observed, context, same=same):
+        return refusal
+    if same:
+        return Keep(observed)
+    # The write may wait, for example in a pause. Its markers are read again before it, in case the owner has changed.
+    markers = markers_of(observed, item.marker, context.records, context.dialect) if item.marker else ()
+    return Put(desired, overwrites=in_full(observed, context.dialect), markers=markers)
+
+
+def _check_adoption(
+    state: RecordState, desired: RecordSet, observed: RecordSet, context: ZoneContext, *, same: bool
+) -> Wait | Refuse | None:
+    """Apply the rule of adoption that `kubectl dns plan` shares. Return None if the item may take the record set."""
+    item = state.item
     unproven = _unproven(state, observed, context)
     facts = AdoptionFacts(
         is_asked=item.adopts,
@@ -65,16 +85,14 @@ def _by_adoption(state: RecordState, desired: RecordSet, observed: RecordSet, co
         has_named_ids=_is_meant(item, observed),
     )
     obstacle = find_obstacle(facts)
+    if obstacle is None:
+        return None
     if obstacle is Obstacle.SHARED_ZONE:
         return _refuse_shared_record(state, observed, context)
     if obstacle is Obstacle.NOT_PROVEN and unproven is not None:
         return replace(unproven, drops_mark=True)
-    if obstacle is not None:
-        reason, message = _describe_obstacle(obstacle, state, desired, observed, context)
-        return Refuse(reason, message, drops_mark=True)
-
-    markers = markers_of(observed, item.marker, context.records, context.dialect) if item.marker else ()
-    return Keep(observed) if same else Put(desired, overwrites=in_full(observed, context.dialect), markers=markers)
+    reason, message = _describe_obstacle(obstacle, state, desired, observed, context)
+    return Refuse(reason, message, drops_mark=True)
 
 
 def nothing_to_adopt(state: RecordState) -> Refuse | None:
@@ -162,6 +180,7 @@ def _both_sides(state: RecordState, observed: RecordSet, desired: RecordSet, con
 
 
 def _is_meant(item: Item, observed: RecordSet) -> bool:
+    """Return False if the adoption names other records by their ids."""
     return not item.adopted_handles or set(item.adopted_handles) == set(observed.handles)
 
 
@@ -170,6 +189,7 @@ def _unproven(state: RecordState, observed: RecordSet, context: ZoneContext) -> 
     settings, dialect = state.item.marker, context.dialect
     if settings is None:
         return None
+    # A marker may have got another owner since it was read.
     if not context.stale_names.isdisjoint(needed_markers(state.item, context.records, dialect)):
         return Wait(WaitCause.READ)
     markers, owner = markers_of(observed, settings, context.records, dialect), settings.txt_owner_id

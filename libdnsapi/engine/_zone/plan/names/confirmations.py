@@ -51,6 +51,7 @@ def unless_confirmed(
     """Take the record set over if the Zone's owner has confirmed exactly what this refusal offers."""
     if refusal.adoptable is None or refusal.adoptable.token not in context.adoption.confirmed:
         return refusal
+    # The token covers the owners in the markers. An outdated read could hide one that the Zone's owner has not seen.
     places = possible_markers(state.item, observed, context.adoption.markers, state.dialect)
     if not context.stale_names.isdisjoint(places):
         return Wait(WaitCause.READ)

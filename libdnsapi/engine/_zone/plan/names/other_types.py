@@ -13,7 +13,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.changes import Affected
 from libdnsapi.engine._zone.model.descriptions import in_full
-from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, is_final
 from libdnsapi.engine._zone.model.record_sets import blocked_by, is_empty
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
@@ -32,28 +32,69 @@ _ON_COURSE = {Reason.PROGRAMMED, Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER
 
 def find_other_types(state: RecordState, context: ZoneContext) -> dict[RecordSet, OtherType]:
     """Return the record sets that can be removed for an item. There are none if it could not be published anyway."""
-    item, others = state.item, [each for each in state.seen if each.key.type != state.item.type]
-    is_only_compared = item.preview and not (item.passive or item.over_quota)
-    if not others or state.leaves or item.is_challenge or is_only_compared:
+    item = state.item
+    others = [record_set for record_set in state.seen if record_set.key.type != item.type]
+    if not others or not _may_remove_other_types(state, context):
         return {}
-    if context.partial or not context.adoption.allowed or not (item.allowed or item.is_unconfirmed):
+
+    # A type that any item has or wants is left to that item.
+    wanted_types = {neighbour.type for neighbour in context.items.get(item.name, ())}
+    going = [other for other in others if other.key.type not in wanted_types and _can_go(other, state)]
+
+    # If something else keeps our record out, a removal would only take an answer away.
+    if _is_kept_out(state, [other for other in others if other not in going], context):
         return {}
-    wanted = {each.type for each in context.items.get(item.name, ())}
-    going = [each for each in others if each.key.type not in wanted and _can_go(each, state)]
-    leaving = {each.set_key for each in context.items.get(item.name, ()) if each.leaving or each.waiting}
-    staying = (each for each in others if each not in going and each.key.set_key not in leaving)
-    if _is_blocked(state, staying) or in_the_way(state, ()) or (not state.observed and nothing_to_adopt(state)):
-        return {}
-    return {each: _describe(each, state, context) for each in sorted(going, key=lambda each: each.key.set_key)}
+
+    going.sort(key=lambda other: other.key.set_key)
+    return {other: _describe(other, state, context) for other in going}
+
+
+def _is_kept_out(state: RecordState, remaining: Iterable[RecordSet], context: ZoneContext) -> bool:
+    """Return True if the item could not be published even if only these other types remained at its name."""
+    at_name = context.items.get(state.item.name, ())
+    leaving_keys = {item.set_key for item in at_name if item.leaving or item.waiting}
+    staying = [other for other in remaining if other.key.set_key not in leaving_keys]
+    if _is_blocked(state, staying) or in_the_way(state, ()):
+        return True
+    return state.observed is None and nothing_to_adopt(state) is not None
+
+
+def _may_remove_other_types(state: RecordState, context: ZoneContext) -> bool:
+    """Return True if the item and its zone allow an offer, whichever record sets the name has."""
+    item = state.item
+    # A deleted item brings no new answer, and nobody can confirm a takeover for a Challenge.
+    if state.leaves or item.is_challenge:
+        return False
+    # A preview is only compared. But an activation publishes a passive item, and a takeover one that is over quota.
+    if item.preview and not (item.passive or item.over_quota):
+        return False
+    # An item that is not visible now may own the other record set.
+    if context.partial:
+        return False
+    # In a shared zone, it may be another cluster's.
+    if not context.adoption.allowed:
+        return False
+    # A refused item is not published. One from a backup may be, once it is confirmed.
+    return item.allowed or item.is_unconfirmed
 
 
 def _can_go(other: RecordSet, state: RecordState) -> bool:
-    if other.key.type not in {*_FAMILIES, "CNAME"} or other.foreign or is_empty(other):
+    """Return True for an address or CNAME that excludes the item's record set, or is its other address family."""
+    item = state.item
+    # Other types, such as TXT and MX, serve other purposes, which our record does not replace.
+    if other.key.type not in {*_FAMILIES, "CNAME"}:
+        return False
+    # The rules of adoption never take these over either.
+    if other.foreign or is_empty(other):
         return False
     if _is_blocked(state, [other]):
-        return state.dialect.traits.atomic or other.extra is None  # options are not stored for a put-back
-    is_in_place = not state.item.set_identifier or other.key.set_identifier in ("", state.item.set_identifier)
-    return {other.key.type, state.item.type} == _FAMILIES and is_in_place
+        # Without transactions, it must come back if our record fails. Options are not stored for a put-back.
+        return state.dialect.traits.atomic or other.extra is None
+
+    if {other.key.type, item.type} != _FAMILIES:
+        return False
+    # A member of a routing group does not stand for the members with other set identifiers.
+    return not item.set_identifier or other.key.set_identifier in ("", item.set_identifier)
 
 
 def _is_blocked(state: RecordState, others: Iterable[RecordSet]) -> bool:
@@ -81,60 +122,112 @@ def _describe(other: RecordSet, state: RecordState, context: ZoneContext) -> Oth
 def offer_other_types(items: Iterable[Item], results: dict[ObjectKey, RecordOutcome], context: ZoneContext) -> None:
     """Bring `adoptable.otherTypes` up to date in the results of these items."""
     for item in items:
+        result = results.get(item.key)
+        if result is None or result.programmed is None:
+            continue
+        # Most names have one type and no offer, and need no closer look.
         has_others = any(found.key.type != item.type for found in context.records.get(item.name, ()))
-        if (result := results.get(item.key)) and (programmed := result.programmed) and (has_others or result.adoptable):
-            state, base = context.state_of(item), result.adoptable
-            if not ((others := find_other_types(state, context)) or (base and base.other_types)):
-                continue
-            base = base.model_copy(update={"other_types": None}) if base and base.found else None
-            is_kept_out = _is_blocked(state, others) and not rejected(state, context.now)
-            if others and (
-                base or is_kept_out or programmed.cause == WaitCause.PASSIVE_MISSING or programmed.reason in _ON_COURSE
-            ):
-                base = base or Adoptable(token="-", found="")  # noqa: S106 — no secret
-                base = base.model_copy(update={"other_types": tuple(others.values())})
-                command = spell_command("activate" if item.passive else "restore", context)
-                advice = "" if programmed.reason in _ON_COURSE else ADVICE.format(command)
-                programmed = programmed._replace(message=programmed.message.removesuffix(advice) + advice).because(
-                    programmed.cause
-                )
-            results[item.key] = replace(result, programmed=programmed, adoptable=base)
+        if has_others or result.adoptable:
+            results[item.key] = _update_offer(result, result.programmed, context.state_of(item), context)
+
+
+def _update_offer(
+    result: RecordOutcome, programmed: ConditionValue, state: RecordState, context: ZoneContext
+) -> RecordOutcome:
+    """Return an item's result with the other types that can be removed now, in place of those that it lists."""
+    others = find_other_types(state, context)
+    had_others = result.adoptable is not None and bool(result.adoptable.other_types)
+    if not others and not had_others:
+        return result
+
+    # An offer without `found` is no takeover. It only carries the other types.
+    takeover = None
+    if result.adoptable is not None and result.adoptable.found:
+        takeover = result.adoptable.model_copy(update={"other_types": None})
+    if not others:
+        return replace(result, adoptable=takeover)
+    if takeover is None and not _would_answer(state, programmed, others, context):
+        return replace(result, adoptable=None)
+
+    offer = takeover or Adoptable(token="-", found="")  # noqa: S106 — no secret
+    offer = offer.model_copy(update={"other_types": tuple(others.values())})
+    advice = ""
+    if programmed.reason not in _ON_COURSE:
+        advice = ADVICE.format(spell_command("activate" if state.item.passive else "restore", context))
+    message = programmed.message.removesuffix(advice) + advice
+    return replace(result, programmed=programmed._replace(message=message).because(programmed.cause), adoptable=offer)
+
+
+def _would_answer(
+    state: RecordState, programmed: ConditionValue, others: Iterable[RecordSet], context: ZoneContext
+) -> bool:
+    """Return True if the item's record is published, on its way, or kept out only by these record sets."""
+    if programmed.reason in _ON_COURSE or programmed.cause == WaitCause.PASSIVE_MISSING:
+        return True
+    return _is_blocked(state, others) and not rejected(state, context.now)
 
 
 def has_open_offer(state: RecordState, context: ZoneContext) -> bool:
     """Return True if the other types in an item's status have changed, or their removal is confirmed."""
-    if not (offered := state.item.facts.adoptable and state.item.facts.adoptable.other_types):
+    offer = state.item.facts.adoptable
+    if offer is None or not offer.other_types:
         return False
-    return offered != tuple(find_other_types(state, context).values()) or bool(find_confirmed(state, context))
+    if offer.other_types != tuple(find_other_types(state, context).values()):
+        return True
+    return bool(find_confirmed(state, context))
 
 
 def find_confirmed(state: RecordState, context: ZoneContext) -> list[RecordSet]:
     """Return the record sets to remove for an item now."""
     if not (context.adoption.confirmed and context.serving and state.item.allowed):
         return []
-    # Without transactions, the other address family goes only once ours answers.
+    # The removals are part of the item's change, so they wait as long as it does.
+    if rejected(state, context.now) or repeated(state, context.now):
+        return []
+
     is_early = not (state.dialect.traits.atomic or state.is_as_desired)
     confirmed = []
     for other, offer in find_other_types(state, context).items():
-        places = possible_markers(state.item, other, context.adoption.markers, state.dialect)
-        is_read = context.stale_names.isdisjoint(places)
-        if offer.token in context.adoption.confirmed and is_read and (not is_early or _is_blocked(state, [other])):
-            confirmed.append(other)
-    return [] if rejected(state, context.now) or repeated(state, context.now) else confirmed
+        # The confirmation of a takeover, or of an earlier content, does not cover this record set.
+        if offer.token not in context.adoption.confirmed:
+            continue
+        # The token covers the owners in the markers. An outdated read could hide a new one.
+        marker_names = possible_markers(state.item, other, context.adoption.markers, state.dialect)
+        if not context.stale_names.isdisjoint(marker_names):
+            continue
+        # Without transactions, the other address family goes only once ours answers.
+        if is_early and not _is_blocked(state, [other]):
+            continue
+        confirmed.append(other)
+    return confirmed
 
 
 def bind_removals(state: RecordState, going: list[RecordSet], states: Sequence[RecordState], draft: NameDraft) -> bool:
     """Make the removals in a draft part of an item's change. Return False if the name would lose an answer."""
-    item, result = state.item, draft.outcomes.get(state.key)
-    successors = {each.key for each in states if each.item.allowed and not each.leaves and _is_blocked(each, going)}
-    puts_back = any(each.undoes is not None for each in draft.affected.values())
-    if puts_back or not successors.issubset(draft.creates) or any(each.item.is_unconfirmed for each in states):
+    item = state.item
+    # A put-back has cancelled the name's new records.
+    if any(affected.undoes is not None for affected in draft.affected.values()):
         return False
+    # All that the removed records kept out must come in the same change, such as both A and AAAA for a CNAME.
+    wanted = [other for other in states if other.item.allowed and not other.leaves]
+    successors = {other.key for other in wanted if _is_blocked(other, going)}
+    if not successors.issubset(draft.creates):
+        return False
+    # An item from a backup gets no record until it is confirmed.
+    if any(other.item.is_unconfirmed for other in states):
+        return False
+
     if item.key not in draft.creates:
         # Other changes go first: the guard may hold them, and would then hold this one too.
-        if draft.affected or result is None or not is_final(result):
+        if draft.affected:
+            return False
+        # While our record is in conflict or pending, the other family may be the name's only answer.
+        result = draft.outcomes.get(item.key)
+        if result is None or not is_final(result):
             return False
         again = state.was_accepted_before
         draft.affected[item.key] = Affected(*item.key, item.digest, item.type, again, (), item.set_identifier)
-    draft.affected[item.key] = replace(draft.affected[item.key], removes=tuple(each.key.set_key for each in going))
+
+    removes = tuple(record_set.key.set_key for record_set in going)
+    draft.affected[item.key] = replace(draft.affected[item.key], removes=removes)
     return True
