@@ -489,8 +489,8 @@
 - rule: No member joins a stranger's group
   seed: 1
   function: engine.plan.names.groups:refuse_joining
-  old: if theirs is None or
-  new: if True or
+  old: 'if theirs is None:'
+  new: 'if True:'
   provider: route53-groups
 - rule: A name is read before a group begins
   story: test_no_member_joins_a_group_that_a_stranger_began_since_the_last_comparison

@@ -59,7 +59,8 @@ class NameDraft:
             case Keep(observed):
                 self.outcomes[item.key] = state.programmed(observed)
             case Put(desired, overwrites, again, markers):
-                self.deletes.update({state.observed.key: state.observed} if state.observed else {})
+                if state.observed is not None:
+                    self.deletes[state.observed.key] = state.observed
                 self.creates[item.key] = desired
                 self.affected[item.key] = _affected(item, item.digest, overwrites, markers, again=again)
             case Delete():
@@ -143,24 +144,24 @@ class NameDraft:
 
         That is the case if a member is deleted or rerouted, or if a new standby could be left alone.
         """
-        if not any(each.key.set_identifier for each in self.record_sets):
+        if not any(record_set.key.set_identifier for record_set in self.record_sets):
             return frozenset()
-        new = [each for each in self.creates.values() if each.key.set_identifier]
-        routings = {(each.key, each.routing) for each in new}
-        old = (each for each in self.deletes.values() if each.key.set_identifier)
-        moved = (each for each in old if (each.key, each.routing) not in routings)
-        alone = (each for each in new if standby_advice(each.key.type, (each, *self.seen), dialect))
-        return frozenset(each.key.type for each in (*moved, *alone))
+        old_members = [old for old in self.deletes.values() if old.key.set_identifier]
+        new_members = [new for new in self.creates.values() if new.key.set_identifier]
+        new_routings = {(new.key, new.routing) for new in new_members}
+        moved = [old for old in old_members if (old.key, old.routing) not in new_routings]
+        alone = [new for new in new_members if standby_advice(new.key.type, (new, *self.seen), dialect)]
+        return frozenset(member.key.type for member in (*moved, *alone))
 
     def _renewed_groups(self) -> set[str]:
         """Return the record types whose members are all replaced. The deletions alone would leave no answer."""
-        new = {each.key.type for each in self.creates.values() if each.key.set_identifier}
-        if not new:
-            return new
-        edited = (each for each in self.creates.values() if each.key in self.deletes)
-        return new.intersection(key.type for key in self.deletes) - {
-            each.key.type for each in (*self.remaining, *edited)
-        }
+        joined_types = {new.key.type for new in self.creates.values() if new.key.set_identifier}
+        if not joined_types:
+            return set()
+        deleted_types = {key.type for key in self.deletes}
+        edited = [new for new in self.creates.values() if new.key in self.deletes]
+        staying_types = {record_set.key.type for record_set in (*self.remaining, *edited)}
+        return (joined_types & deleted_types) - staying_types
 
 
 def _depends(record_set: RecordSet, dialect: Dialect) -> bool:

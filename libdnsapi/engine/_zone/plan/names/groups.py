@@ -79,12 +79,16 @@ def _misfit_message(
 
 def refuse_joining(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Refuse to join somebody else's routing group, unless the zone is shared. Our records would take its traffic."""
-    new = [each for each in states if each.item.set_identifier and each.key in draft.creates]
-    for type_ in () if context.is_shared else {each.item.type for each in new}:
-        theirs = next((each for each in draft.of_type(type_) if each.key.set_identifier), None)
-        if theirs is None or any(_is_member(each, draft) for each in states if each.item.type == type_):
+    if context.is_shared:
+        return
+    coming = [state for state in states if state.item.set_identifier and state.key in draft.creates]
+    for type_ in {state.item.type for state in coming}:
+        theirs = _find_foreign_group(type_, states, draft)
+        if theirs is None:
             continue
-        for state in (each for each in new if each.item.type == type_):
+        for state in coming:
+            if state.item.type != type_:
+                continue
             message = (
                 f"{context.dialect.words.subject} has {state.shown(theirs)}, which no RecordSet of this "
                 "Zone owns, and a new member would take traffic from it. Adopt a member first, or mark the zone as "
@@ -93,10 +97,23 @@ def refuse_joining(states: Sequence[RecordState], draft: NameDraft, context: Zon
             draft.cancel(state.item, Refuse(Reason.PROVIDER_CONFLICT, message))
 
 
+def _find_foreign_group(type_: str, states: Sequence[RecordState], draft: NameDraft) -> RecordSet | None:
+    """Return the first member of the provider's routing group of this type, unless one of its members is ours."""
+    members = [record_set for record_set in draft.of_type(type_) if record_set.key.set_identifier]
+    if not members:
+        return None
+    if any(_is_member(state, draft) for state in states if state.item.type == type_):
+        return None
+    return members[0]
+
+
 def _is_member(state: RecordState, draft: NameDraft) -> bool:
     """Return True if the item owns a routing group's member, restores one that somebody deleted, or adopts one now."""
-    item, observed, result = state.item, state.observed, draft.outcomes.get(state.key)
-    if observed is None and item.key not in draft.creates:
+    if not state.item.set_identifier:
         return False
-    is_taken = observed is not None and (observed.key in draft.deletes or (result is not None and bool(result.mark)))
-    return bool(item.set_identifier) and (is_taken or owns(state))
+    if state.observed is None:
+        return state.key in draft.creates and owns(state)
+    result = draft.outcomes.get(state.key)
+    is_replaced = state.observed.key in draft.deletes
+    gets_mark = result is not None and result.mark is not None
+    return is_replaced or gets_mark or owns(state)

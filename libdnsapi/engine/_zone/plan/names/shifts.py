@@ -15,16 +15,22 @@ from libdnsapi.engine._zone.plan.names.draft import NameDraft
 
 def wait_for_members(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Cancel the changes that move traffic within a routing group, if one of its record sets cannot be written."""
+    # A member that cannot be written must not block the deletion of its Zone or namespace.
+    if context.zone_deleting:
+        return
     groups: dict[tuple[str, str], list[RecordState]] = {}
     for state in states:
-        if state.item.set_identifier and state.key.namespace not in context.terminating and not context.zone_deleting:
+        if state.item.set_identifier and state.key.namespace not in context.terminating:
             groups.setdefault((state.item.type, state.key.namespace), []).append(state)
+
     for members in groups.values():
-        blocked = [each for each in members if _is_blocked(each, draft, context)]
+        blocked = [member for member in members if _is_blocked(member, draft, context)]
         if not blocked or not _is_shift(members, blocked, draft):
             continue
-        cause = min(blocked, key=lambda each: (each.attempt.rejection is None, each.key))
-        for member in [each for each in members if _moves_traffic(each, draft)]:
+        # The status names a member that the provider has refused, if there is one.
+        cause = min(blocked, key=lambda member: (member.attempt.rejection is None, member.key))
+        moving = [member for member in members if _moves_traffic(member, draft)]
+        for member in moving:
             draft.cancel(member.item, Wait(WaitCause.MEMBER, str(cause.key)))
 
 

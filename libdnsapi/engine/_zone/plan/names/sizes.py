@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.record_sets import fits
@@ -21,20 +22,37 @@ def refuse_oversized(items: Sequence[Item], draft: NameDraft, dialect: Dialect) 
     If each record type fits alone, the types are sent one after the other. If types exclude each other, the deletion
     goes first. If the existing record set is too large for any batch, the change is refused.
     """
-    if fits(dialect.load(draft.record_sets), dialect) or (group := draft.group(dialect)) is None:
+    if fits(dialect.load(draft.record_sets), dialect):
         return
-    going: tuple[RecordSet, ...] = ()
-    blocked, too_large = False, False
-    for part in group.steps:
-        alone = fits(dialect.load(part.record_sets), dialect)
-        if alone and not blocked and fits(dialect.load((*going, *part.record_sets)), dialect):
-            going = (*going, *part.record_sets)
+    group = draft.group(dialect)
+    if group is None:
+        return
+
+    batch: tuple[RecordSet, ...] = ()
+    is_blocked = False  # True once a step is left out that the later ones must not overtake
+    is_refused = False
+    for step in group.steps:
+        fits_alone = fits(dialect.load(step.record_sets), dialect)
+        if fits_alone and not is_blocked and fits(dialect.load((*batch, *step.record_sets)), dialect):
+            batch = (*batch, *step.record_sets)
             continue
-        too_large = not alone or (blocked and too_large)
-        blocked = blocked or group.bound or not group.shifts.isdisjoint(part.types)
-        if not too_large:
-            draft.later.append(part)
-        why = Refuse(Reason.PROVIDER_INVALID_REQUEST, _TOO_LARGE) if too_large else Wait(WaitCause.NEXT_BATCH)
-        keys = {affected.key for affected in part.affected}
-        for item in (item for item in items if item.key in keys):
+
+        # A step behind a refused one would wait for ever, so it is refused too.
+        follows_refused = is_blocked and is_refused
+        is_refused = not fits_alone or follows_refused
+        if is_refused:
+            _cancel_step(step, items, Refuse(Reason.PROVIDER_INVALID_REQUEST, _TOO_LARGE), draft)
+        else:
+            draft.later.append(step)
+            _cancel_step(step, items, Wait(WaitCause.NEXT_BATCH), draft)
+
+        # The order of the steps matters where new records clash with old ones, and within a shift.
+        if group.bound or not group.shifts.isdisjoint(step.types):
+            is_blocked = True
+
+
+def _cancel_step(step: ChangeGroup, items: Sequence[Item], why: Wait | Refuse, draft: NameDraft) -> None:
+    keys = {affected.key for affected in step.affected}
+    for item in items:
+        if item.key in keys:
             draft.cancel(item, why)
