@@ -469,7 +469,7 @@
 - rule: A pending change holds up completion
   story: test_a_record_that_returns_to_its_first_content_is_programmed_only_with_the_last_change
   function: engine.plan.names.pending:hold_completion
-  old: if each.evidence.open}
+  old: if state.evidence.open}
   new: if False}
   provider: route53
 - rule: A change without an answer gets time to propagate

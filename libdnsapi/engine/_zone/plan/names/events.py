@@ -56,6 +56,7 @@ def _retained(item: Item, why: str) -> Notice:
 def overwrite_notices(batch: Iterable[ChangeGroup]) -> Iterator[Notice]:
     """Yield an Event for each record set that a batch takes over and corrects. Nothing else keeps its old content."""
     for group in batch:
-        for each in (each for each in group.affected if each.overwrites):
-            note = f"Taking over {group.name} and correcting it. Until now it was {each.overwrites}."
-            yield Notice("RecordSet", each.key, "ExternalResourceOverwritten", note, "Adopt")
+        for affected in group.affected:
+            if affected.overwrites:
+                note = f"Taking over {group.name} and correcting it. Until now it was {affected.overwrites}."
+                yield Notice("RecordSet", affected.key, "ExternalResourceOverwritten", note, "Adopt")

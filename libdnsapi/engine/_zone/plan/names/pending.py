@@ -27,10 +27,20 @@ def busy(states: Sequence[RecordState], context: ZoneContext) -> Sequence[Record
     """
     if states[0].item.name in context.stale_names:
         return states
-    pending = {each.item.type for each in states if each.evidence.open and _holds_up(each.evidence.open, context)}
-    types = {*(each.item.type for each in states), *(each.key.type for each in states[0].seen)} if pending else ()
-    excluding = any(one != other and context.dialect.excludes(one, other) for one in pending for other in types)
-    return states if excluding else [each for each in states if each.item.type in pending]
+
+    pending_types = set()
+    for state in states:
+        write = state.evidence.open
+        if write is not None and _holds_up(write, context):
+            pending_types.add(state.item.type)
+    if not pending_types:
+        return []
+
+    types = {state.item.type for state in states} | {record_set.key.type for record_set in states[0].seen}
+    for pending_type in pending_types:
+        if any(context.dialect.excludes(pending_type, other) for other in types if other != pending_type):
+            return states
+    return [state for state in states if state.item.type in pending_types]
 
 
 def decide_busy(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
@@ -55,13 +65,18 @@ def decide_busy(states: Sequence[RecordState], draft: NameDraft, context: ZoneCo
 
 def hold_completion(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Report no item as programmed or deleted while its record set is being written. Call this after all decisions."""
-    pending = {each.item.set_key for each in states if each.evidence.open}
-    for state in (each for each in states if each.item.set_key in pending and each.key not in draft.affected):
-        result, write = draft.outcomes.get(state.key), state.evidence.open
+    pending_keys = {state.item.set_key for state in states if state.evidence.open}
+    for state in states:
+        if state.item.set_key not in pending_keys or state.key in draft.affected:
+            continue
+        result = draft.outcomes.get(state.key)
+        write = state.evidence.open
         if write and write.content == state.wanted:
+            # Reads show the wanted content, but some name servers may not have it yet.
             draft.outcomes.pop(state.key, None)
             _report_on_its_way(state, write, draft, context)
         elif result is not None and outcomes.is_final(result):
+            # Another write of this record set is still open, such as that of a predecessor.
             draft.report(state.item, Wait(outcomes.progress(state.item)))
 
 

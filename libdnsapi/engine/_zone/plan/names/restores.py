@@ -25,7 +25,8 @@ from libdnsapi.ledger._zone_size import short_hash
 
 def may_overwrite(item: Item) -> bool:
     """Return True if a restored item asks to overwrite a record set, and had not done so before the backup."""
-    return item.overwrites and not (item.facts.mark and item.restored and item.restored.overwrote)
+    has_overwritten = item.facts.mark is not None and item.restored is not None and item.restored.overwrote
+    return item.overwrites and not has_overwritten
 
 
 def conflict(state: RecordState, observed: RecordSet) -> Refuse:

@@ -18,11 +18,17 @@ def is_settled(states: Sequence[RecordState], context: ZoneContext) -> bool:
 
 
 def _is_settled(state: RecordState, context: ZoneContext) -> bool:
-    item, observed, mark = state.item, state.observed, state.item.facts.mark
-    if observed is None or mark is None or state.leaves or state.evidence.open or item.name in context.stale_names:
+    item = state.item
+    observed = state.observed
+    mark = item.facts.mark
+    if observed is None or mark is None or state.leaves:
+        return False
+    # The last read says nothing certain while a write is open, or the name must be read again.
+    if state.evidence.open or item.name in context.stale_names:
         return False
     if not (item.allowed and outcomes.says_programmed(item) and state.has_mark and state.is_as_desired):
         return False
+    # In a shared zone, a mark proves only the content that it names.
     if state.is_shared and mark.digest != item.digest:
         return False
     is_alone = len(state.seen) == 1 or len(in_place_of(item, state.seen)) == 1
