@@ -10,35 +10,56 @@ from itertools import combinations, islice
 from libdnsapi.engine._zone.model.record_sets import picked
 from libdnsapi.engine._zone.plan.evidence.fingerprints import is_made_of
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.adapter import Dialect, RecordSet
 
 MOST_VALUES = 8
 """The search for our earlier ACME tokens tries all subsets of a record set with up to this many values."""
 
 
-def own_tokens(state: RecordState, observed: RecordSet) -> RecordSet | None:
-    """Return the observed ACME tokens that the ledger item wants or has written, or None.
-
-    Tokens of earlier writes are often known only by one digest of them all.
-    """
-    mark, desired, dialect = state.item.facts.mark, state.item.desired, state.dialect
-    written = state.evidence.all_contents | ({mark.digest} if mark and state.has_mark else set())
-    if not written or desired is None:
+def find_own_tokens(state: RecordState, observed: RecordSet) -> RecordSet | None:
+    """Return the observed ACME tokens that the ledger item wants or has written, or None."""
+    mark = state.item.facts.mark
+    desired = state.item.desired
+    digests = state.evidence.all_contents
+    if mark is not None and state.has_mark:
+        digests = digests | {mark.digest}
+    # An item that has never written owns nothing, even if the record set has the token that it wants.
+    if not digests or desired is None:
         return None
-    places = range(len(observed.values))
-    own = {place for place in places if observed.values[place] in desired.values}
-    if prints := state.evidence.written | state.evidence.unapplied_deletions:
-        own |= {place for place in places if place in own or is_made_of(picked(observed, [place]), prints, dialect)}
-    for part in islice(_parts(set(places), set(own)), 1 << MOST_VALUES):
-        if len(own) == len(places) or not written:
-            break
-        found = picked(observed, part)
-        if digests := written & {dialect.digest(replace(found, ttl=ttl)) for ttl in {found.ttl, desired.ttl}}:
-            own.update(part)
-            written -= digests
-    if len(own) == len(places):
+
+    # A token that stays blocks every later renewal at its name, so those of earlier writes must be found too.
+    prints = state.evidence.written | state.evidence.unapplied_deletions
+    own = set()
+    for place, value in enumerate(observed.values):
+        is_wanted = value in desired.values
+        if is_wanted or (prints and is_made_of(picked(observed, [place]), prints, state.dialect)):
+            own.add(place)
+    own = _add_earlier_tokens(own, digests, observed, desired, state.dialect)
+
+    if len(own) == len(observed.values):
         return observed
     return picked(observed, sorted(own)) if own else None
+
+
+def _add_earlier_tokens(
+    known: set[int], digests: frozenset[str], observed: RecordSet, desired: RecordSet, dialect: Dialect
+) -> set[int]:
+    """Return the positions of our known tokens, and of all that were written with one of these digests.
+
+    Tokens of earlier writes are often known only by one digest of them all, so this tries subsets of the values.
+    """
+    places = set(range(len(observed.values)))
+    own = set(known)
+    for part in islice(_parts(places, known), 1 << MOST_VALUES):
+        if len(own) == len(places) or not digests:
+            break
+        candidate = picked(observed, part)
+        # The provider or another client may have changed the TTL since our write.
+        candidate_digests = {dialect.digest(replace(candidate, ttl=ttl)) for ttl in {candidate.ttl, desired.ttl}}
+        if not digests.isdisjoint(candidate_digests):
+            own.update(part)
+            digests = digests - candidate_digests
+    return own
 
 
 def _parts(places: set[int], own: set[int]) -> Iterator[list[int]]:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from libdnsapi.engine._zone.model.record_sets import is_empty, others, picked
 from libdnsapi.engine._zone.plan.evidence import fingerprints, record_ids
-from libdnsapi.engine._zone.plan.evidence.acme_tokens import own_tokens
+from libdnsapi.engine._zone.plan.evidence.acme_tokens import find_own_tokens
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Guard, RecordSet
 
@@ -40,14 +40,21 @@ def ownership(state: RecordState, predecessors: Iterable[RecordState] = ()) -> O
     observed = state.observed
     if observed is None:
         return OwnedRecords(Ownership.ABSENT)
+
     own = own_records(state)
-    inherited = [part for each in predecessors if owns(each) and (part := own_records(each))]
+    inherited = []
+    for predecessor in predecessors:
+        part = own_records(predecessor) if owns(predecessor) else None
+        if part is not None:
+            inherited.append(part)
     parts = [own, *inherited] if own else inherited
     if not parts:
         return OwnedRecords(Ownership.THEIRS, theirs=observed)
     theirs = others(observed, parts)
     if theirs is None:
         return OwnedRecords(Ownership.OURS, observed)
+
+    # The record set has records of both. Whoever had it first keeps it.
     was_ours = bool(inherited) or state.has_mark or is_marked(state) or _written_content(state, observed)
     kind = Ownership.OURS_WITH_THEIRS if was_ours else Ownership.THEIRS_WITH_OURS
     return OwnedRecords(kind, others(observed, [theirs]), theirs)
@@ -61,21 +68,29 @@ def owns(state: RecordState) -> bool:
 
 
 def own_records(state: RecordState) -> RecordSet | None:
-    """Return the item's records within the observed record set, or None.
-
-    While one record with a known id exists, all others are somebody else's.
-    """
+    """Return the item's records within the observed record set, or None."""
     observed = state.observed
     if observed is None or any(denies(state, observed) for denies in DENIALS):
         return None
+
+    # The name may have a new owner since the backup, so neither a mark nor an id is enough.
     if state.item.restored is not None:
-        return observed if any(proves(state, observed) for proves in PROOFS_AFTER_RESTORE) else None
-    if places := sorted({*record_ids.in_status(state, observed), *record_ids.in_writes(state, observed)}):
+        is_proven = any(proves(state, observed) for proves in PROOFS_AFTER_RESTORE)
+        return observed if is_proven else None
+
+    # While one record with a known id exists, all others are somebody else's.
+    places = sorted({*record_ids.in_status(state, observed), *record_ids.in_writes(state, observed)})
+    if places:
         own = observed if len(places) == len(observed.values) else picked(observed, places)
-        return own if _is_published(state, own) or _has_published_values(state, own) else None
+        is_proven = _is_published(state, own) or _has_published_values(state, own)
+        return own if is_proven else None
+
+    # A mark would cover the tokens of other ACME clients as drift, and a repair would delete them.
     if state.item.has_tokens:
-        return own_tokens(state, observed)
-    return observed if any(proves(state, observed) for proves in PROOFS) and _is_published(state, observed) else None
+        return find_own_tokens(state, observed)
+
+    is_proven = any(proves(state, observed) for proves in PROOFS)
+    return observed if is_proven and _is_published(state, observed) else None
 
 
 def _is_published(state: RecordState, own: RecordSet) -> bool:
@@ -104,10 +119,12 @@ def is_marked(state: RecordState) -> bool:
 
 
 def _zones_own_name_servers(state: RecordState, _: RecordSet) -> bool:
+    """Return True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
     return state.item.zones_own
 
 
 def _applied_deletion(state: RecordState, _: RecordSet) -> bool:
+    """Return True if we have certainly deleted the record set. Somebody else has then created the one that is there."""
     return state.evidence.is_deleted
 
 

@@ -9,6 +9,7 @@ from libdnsapi.engine._zone.model.work import ZoneWork
 from libdnsapi.engine._zone.plan.evidence.fingerprints import has_old_values
 from libdnsapi.engine._zone.plan.evidence.ownership import Ownership, own_records, ownership, owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine.adapter import RecordSet
 
 
 def needs_its_changes(state: RecordState) -> bool:
@@ -25,24 +26,43 @@ def store_proofs(states: Iterable[RecordState], work: ZoneWork) -> None:
         facts = state.item.facts
         result = work.items.get(state.key) or outcome(state.item, None, rejected=facts.rejected)
         if state.evidence.is_finished and not is_final(result):
-            proven = _with_proof(state, result)
+            proven = _add_proof(state, result)
             if not is_same_mark(proven.mark, facts.mark) or proven.data not in (None, facts.data):
                 work.items[state.key] = replace(proven, minor=False)
 
 
-def _with_proof(state: RecordState, result: RecordOutcome) -> RecordOutcome:
+def _add_proof(state: RecordState, result: RecordOutcome) -> RecordOutcome:
+    """Return the result with the mark and the record ids that the item's finished changes prove."""
     if not owns(state):
-        if (state.is_shared or state.item.was_unattended) and state.evidence.applied_content:
+        # Such an item owns only the content that it wrote. The mark names it, in case somebody undoes their edit.
+        owns_by_content = state.is_shared or state.item.was_unattended
+        if owns_by_content and state.evidence.applied_content:
             return replace(result, mark=_as_written(state))
-        return without_mark(result) if state.evidence.has_deletion else result
+        # Once the deletion is forgotten, the old mark would count again, and cover somebody else's record.
+        if state.evidence.has_deletion:
+            return without_mark(result)
+        return result
+
     own = own_records(state)
-    digest = state.dialect.digest(own) if own else ""
-    # Elsewhere the mark also covers drift. That must not count as ours if the zone becomes shared.
-    is_proven = state.is_shared or state.item.restored is not None or digest in state.evidence.all_contents
-    is_inherited = own and not state.has_mark and has_old_values(own, state.evidence.written, state.dialect)
-    has_no_drift = state.item.was_unattended or state.item.has_tokens or is_inherited
-    mark = state.mark_for(digest, own) if own and (is_proven or has_no_drift) else _as_written(state)
-    return replace(result, mark=mark, data=state.dialect.record_set_data(own) if own else None)
+    if own is None:
+        return replace(result, mark=_as_written(state), data=None)
+    # A mark also covers drift, but must not name it. It would count as ours if the zone becomes shared.
+    digest = state.dialect.digest(own)
+    mark = _as_written(state) if _may_be_drift(state, own, digest) else state.mark_for(digest, own)
+    return replace(result, mark=mark, data=state.dialect.record_set_data(own))
+
+
+def _may_be_drift(state: RecordState, own: RecordSet, digest: str) -> bool:
+    """Return True if the item's records may have a content that somebody else wrote."""
+    item = state.item
+    if digest in state.evidence.all_contents:
+        return False
+    # In these cases, other content counts as somebody else's record, not as drift.
+    if state.is_shared or item.restored is not None or item.was_unattended or item.has_tokens:
+        return False
+    # A predecessor's values must be marked, or they would stay behind a successor that never wrote its own.
+    is_inherited = not state.has_mark and has_old_values(own, state.evidence.written, state.dialect)
+    return not is_inherited
 
 
 def _as_written(state: RecordState) -> Mark:
