@@ -699,9 +699,9 @@
   provider: bridge
 - rule: The rest of a deleted record set is ours
   story: test_a_deletion_that_broke_off_is_finished
-  function: engine.plan.evidence.fingerprints:_of_item
-  old: alters(dialect) and not
-  new: False and not
+  function: engine.plan.evidence.fingerprints:_fingerprint_old_content
+  old: if not alters(dialect) or
+  new: if True or
   provider: bridge
 - rule: A predecessor's content with an adjusted TTL is ours
   story: test_a_successor_owns_the_old_content_that_it_writes_after_its_predecessor_is_gone

@@ -100,8 +100,11 @@ def with_fingerprints(group: ChangeGroup, dialect: Dialect) -> ChangeGroup:
     """Return the group with the fingerprints of each item."""
     if not group.before and not _needs_values(dialect):
         return group
-    affected = (replace(each, fingerprints=tuple(_of_item(each, group, dialect))) for each in group.affected)
-    return replace(group, affected=tuple(affected))
+    fingerprinted = []
+    for affected in group.affected:
+        prints = tuple(_fingerprint_item(affected, group, dialect))
+        fingerprinted.append(replace(affected, fingerprints=prints))
+    return replace(group, affected=tuple(fingerprinted))
 
 
 def with_ids(group: ChangeGroup, answer: Completed) -> ChangeGroup:
@@ -128,31 +131,55 @@ def proving(prints: frozenset[bytes]) -> frozenset[bytes]:
 
 
 def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> frozenset[bytes]:
-    """Return an item's fingerprints in a change. Earlier releases stored none: the item's content is used instead."""
-    found, mark = change.fingerprints_of(item.hash), item.facts.mark
-    if found and digest and item.was_unattended and mark and replaced(mark.digest) not in found:
-        return frozenset(each for each in found if not each.startswith(_OLD_VALUE))  # it may have replaced drift
-    if found:
-        return found
-    if not digest:
-        return frozenset({replaced(item.digest)})
-    return frozenset(_values(item.desired, dialect) if item.desired is not None and digest == item.digest else ())
+    """Return an item's fingerprints in a change. `digest` is of what the change writes, or "" if it deletes."""
+    prints = change.fingerprints_of(item.hash)
+    if not prints:
+        # Earlier releases stored none, so the item's content is used instead.
+        if not digest:
+            return frozenset({replaced(item.digest)})
+        if item.desired is not None and digest == item.digest:
+            return frozenset(_values(item.desired, dialect))
+        return frozenset()
+
+    # A write that replaced another content than the marked one may have been a repair. The old values are then
+    # somebody else's, and must not be deleted with a record that has waited without its RecordSet.
+    mark = item.facts.mark
+    if digest and item.was_unattended and mark and replaced(mark.digest) not in prints:
+        return frozenset(fingerprint for fingerprint in prints if not fingerprint.startswith(_OLD_VALUE))
+    return prints
 
 
-def _of_item(affected: Affected, group: ChangeGroup, dialect: Dialect) -> Iterator[bytes]:
-    before = next((each for each in group.before if each.key.set_key == affected.set_key), None)
-    after = next((each for each in group.after if each.key.set_key == affected.set_key), None)
-    if before is not None and has_ids(before) and (after is None or after.handles):
-        yield from map(deleted, sorted(set(before.handles).difference(after.handles if after else ())))
-    elif before is not None:
-        yield replaced(dialect.digest(before))
-        if alters(dialect) and not affected.overwrites:
-            is_written = any(each.digest for each in group.affected if each.set_key == affected.set_key)
-            theirs = () if after is None or is_written else after.values  # what a deletion leaves
-            ours = (value for value in before.values if value not in theirs)
-            yield from (_hash(_OLD_VALUE, _value_digest(before, value, dialect)) for value in ours)
+def _fingerprint_item(affected: Affected, group: ChangeGroup, dialect: Dialect) -> Iterator[bytes]:
+    """Yield the fingerprints of what a change removes for an item, and then of what it writes."""
+    before = next((old for old in group.before if old.key.set_key == affected.set_key), None)
+    after = next((new for new in group.after if new.key.set_key == affected.set_key), None)
+    if before is not None:
+        yield from _fingerprint_old_content(before, after, affected, group, dialect)
+    # Without a digest, the item writes nothing of its own, and `after` must not count as its content.
     if after is not None and affected.digest:
         yield from _values(after, dialect)
+
+
+def _fingerprint_old_content(
+    before: RecordSet, after: RecordSet | None, affected: Affected, group: ChangeGroup, dialect: Dialect
+) -> Iterator[bytes]:
+    """Yield the fingerprints of what a change deletes or replaces."""
+    # A deletion of records with ids names exactly those. What stays in `after` is somebody else's.
+    if has_ids(before) and (after is None or after.handles):
+        staying_ids = after.handles if after else ()
+        yield from map(deleted, sorted(set(before.handles).difference(staying_ids)))
+        return
+
+    yield replaced(dialect.digest(before))
+
+    # A change that breaks off can leave some old values. They are still ours, unless the change was a takeover.
+    if not alters(dialect) or affected.overwrites:
+        return
+    is_written = any(other.digest for other in group.affected if other.set_key == affected.set_key)
+    theirs = () if after is None or is_written else after.values  # what a deletion leaves
+    for value in before.values:
+        if value not in theirs:
+            yield _hash(_OLD_VALUE, _value_digest(before, value, dialect))
 
 
 def _needs_values(dialect: Dialect) -> bool:
@@ -165,8 +192,11 @@ def _needs_values(dialect: Dialect) -> bool:
 
 def _values(record_set: RecordSet, dialect: Dialect) -> Iterator[bytes]:
     """Yield the fingerprints of new records."""
-    for value in record_set.values if _needs_values(dialect) else ():
-        yield from (written(record_set, value, dialect, value_only=only) for only in (True, False))
+    if not _needs_values(dialect):
+        return
+    for value in record_set.values:
+        yield written(record_set, value, dialect, value_only=True)
+        yield written(record_set, value, dialect, value_only=False)
 
 
 def _hash(kind: bytes, text: str) -> bytes:

@@ -20,16 +20,22 @@ def confirm_by_reads(
 ) -> tuple[PendingChange, ...]:
     """Return the stored changes, with each item's last write marked as accepted if it is unanswered but visible."""
     changes = snapshot.state.pending_record_set_changes
-    lost = [each for each in changes if each.ref in observation.settled and _may_propagate(each, snapshot)]
+    lost = [change for change in changes if change.ref in observation.settled and _may_propagate(change, snapshot)]
     if not lost:
         return changes
-    last = {key: change for change in changes for key in change.contents}
+
+    # A read can confirm only an item's last write.
+    last: dict[bytes, PendingChange] = {}
+    for change in changes:
+        for key in change.contents:
+            last[key] = change
     shown = {item.hash: _shown(item, snapshot, observation) for item in items if item.hash in last}
-    confirmed = [
-        change.only(keys).confirmed_by_read(snapshot.now)
-        for change in lost
-        if (keys := {key for key, sent in change.contents.items() if last[key] is change and shown.get(key) == sent})
-    ]
+
+    confirmed = []
+    for change in lost:
+        visible = {key for key, sent in change.contents.items() if last[key] is change and shown.get(key) == sent}
+        if visible:
+            confirmed.append(change.only(visible).confirmed_by_read(snapshot.now))
     return (*without_replaced(changes, confirmed), *confirmed)
 
 

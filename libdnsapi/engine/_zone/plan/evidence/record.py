@@ -69,9 +69,14 @@ class RecordState:
     @property
     def was_accepted_before(self) -> bool:
         """True if the provider has already accepted the wanted change."""
-        applied, last, repeat = self.evidence.applied, self.evidence.last, self.attempt.repeat
-        ignored = last.content if last and last.phase is Phase.IGNORED else None
-        return self.wanted in (applied and applied.content, ignored, repeat and repeat.digest)
+        applied = self.evidence.applied
+        if applied is not None and applied.content == self.wanted:
+            return True
+        last = self.evidence.last
+        if last is not None and last.phase is Phase.IGNORED and last.content == self.wanted:
+            return True
+        repeat = self.attempt.repeat
+        return repeat is not None and repeat.digest == self.wanted
 
     @property
     def survived_refusal(self) -> bool:
@@ -109,10 +114,13 @@ class RecordState:
 
     def mark_for(self, digest: str, content: RecordSet | None = None) -> Mark:
         """Return the ownership mark that the item gets for the content with this digest."""
-        item, known = self.item, self.item.facts.mark
+        item = self.item
+        known = item.facts.mark
+        if digest == item.digest:
+            content = item.desired
         records = known.records if known and known.digest == digest else ""
-        if content := item.desired if digest == item.digest else content:
-            records = records or pack_records(content, self.dialect)
+        if not records and content is not None:
+            records = pack_records(content, self.dialect)
         return replace(item.mark_in(self.zone_id), digest=digest, records=records)
 
     def programmed(self, observed: RecordSet) -> RecordOutcome:

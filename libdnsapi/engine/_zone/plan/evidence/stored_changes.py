@@ -23,25 +23,39 @@ def drop_settled(
     under_way = [change for change in changes if change.ref not in observation.settled]
     if len(under_way) == len(changes):
         return
+
     known = {item.hash: key for key, item in snapshot.items.items()}
-    staying = {snapshot.items[key].hash for key in needed}.union(*(change.contents for change in under_way))
+    needing_proof = {snapshot.items[key].hash for key in needed}
+    for change in under_way:
+        needing_proof.update(change.contents)
+
     left: list[PendingChange] = []
     for place, change in enumerate(changes):
         if change in under_way:
             left.append(change)
             continue
-        finished = (later for later in changes[place + 1 :] if later not in under_way)
-        repeats = [later for later in finished if _can_stand_for(later, change, snapshot)]
-        proof = {key for key in staying & change.contents.keys() if not _is_repeated(key, change, repeats)}
+
+        finished_later = [later for later in changes[place + 1 :] if later not in under_way]
+        staying = _drop_repeated(needing_proof & change.contents.keys(), change, finished_later, snapshot)
         if hidden := _out_of_sight(change, known, snapshot):
-            proof |= hidden
+            staying |= hidden
+            # Plan again when these items count as removed by force.
             until = change.submitted_at + snapshot.settings.drift_interval
             work.rest_at = earliest(work.rest_at, until if until > snapshot.now else None)
-        if proof:
-            left.append(change.only(proof))
-        contents = [known[key] for key in change.contents if key in known and key not in proof]
-        work.notices.extend(_in_sync(change, contents, snapshot))
+        if staying:
+            left.append(change.only(staying))
+
+        done = [known[key] for key in change.contents if key in known and key not in staying]
+        work.notices.extend(_in_sync(change, done, snapshot))
     work.state = work.state.with_changes(tuple(left))
+
+
+def _drop_repeated(
+    hashes: set[bytes], change: PendingChange, finished_later: Iterable[PendingChange], snapshot: ZoneSnapshot
+) -> set[bytes]:
+    """Return these items of a change, without those for which a later change proves the same."""
+    substitutes = [later for later in finished_later if _can_stand_for(later, change, snapshot)]
+    return {key for key in hashes if not _is_repeated(key, change, substitutes)}
 
 
 def _can_stand_for(later: PendingChange, earlier: PendingChange, snapshot: ZoneSnapshot) -> bool:
@@ -81,7 +95,8 @@ def _out_of_sight(change: PendingChange, known: Mapping[bytes, ObjectKey], snaps
     if snapshot.foreign:
         return unknown
     if not snapshot.state.own_markers:  # a marker must not be forgotten while its write may still appear
-        unknown -= {item_hash(key) for each in snapshot.objects.values() for key in each.removed}
+        for ledger_object in snapshot.objects.values():
+            unknown.difference_update(map(item_hash, ledger_object.removed))
     recent = snapshot.now - change.submitted_at < snapshot.settings.drift_interval
     return {key for key in unknown if recent and change.contents[key] != NOTHING}
 
@@ -91,9 +106,14 @@ def without_replaced(earlier: Iterable[PendingChange], accepted: Iterable[Pendin
 
     Otherwise an earlier change that ends later would be mistaken for the current content.
     """
-    replaced = {key for change in accepted if change.answer.accepts for key in change.contents}
-    left = (
-        change if replaced.isdisjoint(change.contents) else change.only(change.contents.keys() - replaced)
-        for change in earlier
-    )
-    return [change for change in left if change.items]
+    replaced: set[bytes] = set()
+    for change in accepted:
+        if change.answer.accepts:
+            replaced.update(change.contents)
+
+    left = []
+    for change in earlier:
+        rest = change if replaced.isdisjoint(change.contents) else change.only(change.contents.keys() - replaced)
+        if rest.items:
+            left.append(rest)
+    return left

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from functools import reduce
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.items import Item
@@ -57,14 +56,20 @@ class Evidence:
     def after(self, write: Write) -> "Evidence":
         """Return the evidence with one more write."""
         is_certain = write.phase in CERTAIN
-        contents, written, unapplied = self.contents, self.written, self.unapplied_deletions
+        contents = self.contents
+        written = self.written
+        unapplied = self.unapplied_deletions
         if not write.deletes:
-            contents, written = contents | {write.content}, written | fingerprints.proving(write.prints)
+            contents = contents | {write.content}
+            written = written | fingerprints.proving(write.prints)
         else:
             unapplied = frozenset() if is_certain else unapplied | write.prints
+            # After a deletion, somebody else may create an equal record, so the earlier writes prove nothing.
             # A deletion that followed a lagging read names what an accepted write replaced, so it ends no proof.
             if is_certain or not fingerprints.replace_the_same(write.prints, self.accepted or frozenset()):
-                contents, written = frozenset(), frozenset()
+                contents = frozenset()
+                written = frozenset()
+
         earlier = self.applied if self.applied and self.applied.deletes == write.deletes else None
         return Evidence(
             last=write,
@@ -84,13 +89,22 @@ NO_EVIDENCE = Evidence()
 
 def read_evidence(snapshot: ZoneSnapshot, observation: Observation, items: Iterable[Item]) -> dict[ObjectKey, Evidence]:
     """Return the evidence of each of these items that has stored changes."""
-    found, changes, records = {}, snapshot.state.pending_record_set_changes, observation.records or {}
-    for item in items if changes else ():
-        if own := [change for change in changes if item.hash in change.contents]:
-            progress = Progress(item, same_set(item, records.get(item.name, ())), snapshot, observation)
-            writes = (progress.of(each, is_last=each is own[-1]) for each in own)
-            known = reduce(Evidence.after, writes, NO_EVIDENCE)
-            found[item.key] = replace(known, applied=None) if _is_of_another(item, known.applied_content) else known
+    changes = snapshot.state.pending_record_set_changes
+    if not changes:
+        return {}
+    records = observation.records or {}
+    found = {}
+    for item in items:
+        own_changes = [change for change in changes if item.hash in change.contents]
+        if not own_changes:
+            continue
+        progress = Progress(item, same_set(item, records.get(item.name, ())), snapshot, observation)
+        evidence = NO_EVIDENCE
+        for change in own_changes:
+            evidence = evidence.after(progress.of(change, is_last=change is own_changes[-1]))
+        if _is_of_another(item, evidence.applied_content):
+            evidence = replace(evidence, applied=None)
+        found[item.key] = evidence
     return found
 
 
