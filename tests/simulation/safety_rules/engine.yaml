@@ -436,13 +436,13 @@
   provider: route53
 - rule: The removal of a marker gives its record to nobody else
   story: test_a_marker_stays_if_its_removal_would_give_the_record_to_another_owner
-  function: engine.plan.markers.removal:_decide
+  function: engine.plan.markers.removal:_decide_markers_at
   old: of_another_owner(fallbacks,
   new: of_another_owner((),
   provider: route53
 - rule: The other markers of a record are read before a removal
   story: test_a_marker_stays_if_its_removal_would_give_the_record_to_another_owner
-  function: engine.plan.markers.removal:_decide
+  function: engine.plan.markers.removal:_decide_markers_at
   old: relied_on += fallbacks
   new: pass
   provider: route53
@@ -461,8 +461,8 @@
 - rule: An adoption waits for a removal that may still arrive
   story: test_a_marker_is_not_adopted_while_its_removal_may_still_arrive
   function: engine.plan.markers.removal:names_in_removal
-  old: if pending else
-  new: if False else
+  old: 'if not pending:'
+  new: 'if True:'
   provider: rfc2136
 
 # Pending changes

@@ -21,6 +21,7 @@ from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
 from libdnsapi.engine._zone.model.marker_survey import Marker
 from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState, name_hash
 from libdnsapi.engine._zone.model.work import ZoneWork
@@ -61,8 +62,11 @@ def places_of_marker(record_set: RecordSet, settings: MarkerSettings, dialect: D
 
 def possible_markers(item: Item, record_set: RecordSet, index: MarkerIndex, dialect: Dialect) -> set[str]:
     """Return the names where any ExternalDNS may have marked a record set, whether the item expects it or not."""
-    known = (each for each in (_WITHOUT_AFFIX, item.marker) if each is not None)
-    return {*index.places(item.name), *(name for each in known for name in places_of_marker(record_set, each, dialect))}
+    names = set(index.places(item.name))
+    names.update(places_of_marker(record_set, _WITHOUT_AFFIX, dialect))
+    if item.marker is not None:
+        names.update(places_of_marker(record_set, item.marker, dialect))
+    return names
 
 
 def find_other_owners(
@@ -85,7 +89,10 @@ def markers_of(
 
 def marker_at(key: RecordKey, records: Records) -> Marker:
     """Return the owners that one TXT record set names."""
-    values = (value for each in records.get(key.name, ()) if each.key == key for value in each.values)
+    values: list[str] = []
+    for record_set in records.get(key.name, ()):
+        if record_set.key == key:
+            values += record_set.values
     return Marker(key, owners_in(values))
 
 
@@ -103,15 +110,21 @@ def needed_markers(item: Item, records: Records, dialect: Dialect) -> tuple[str,
     """Return the names whose markers decide whether an item takes over the record set at its name."""
     if item.marker is None or item.leaving or item.facts.mark is not None:
         return ()
-    there = (each for each in records.get(item.name, ()) if each.key.set_key == item.set_key)
-    return tuple(name for each in there for name in places_of_marker(each, item.marker, dialect))
+    names: list[str] = []
+    for record_set in records.get(item.name, ()):
+        if record_set.key.set_key == item.set_key:
+            names += places_of_marker(record_set, item.marker, dialect)
+    return tuple(names)
 
 
 def outdated_markers(snapshot: ZoneSnapshot, known: Records, read: Records) -> set[str]:
     """Return the markers that must be read again. Their record sets have changed, so their owner may have too."""
     changed = [name for name, found in read.items() if found != known.get(name, ())]
-    there = (item for items in at_names(changed, snapshot.objects, snapshot.items).values() for item in items)
-    return {name for item in there for name in needed_markers(item, read, snapshot.dialect)} - read.keys()
+    names: set[str] = set()
+    for items in at_names(changed, snapshot.objects, snapshot.items).values():
+        for item in items:
+            names.update(needed_markers(item, read, snapshot.dialect))
+    return names - read.keys()
 
 
 def unread_markers(adopting: Iterable[Item], observation: Observation, dialect: Dialect) -> frozenset[str]:
@@ -134,18 +147,35 @@ def note_own_markers(
 
     `sent` are the keys of items with a planned or stored change.
     """
-    coming, going = set[bytes](), set[bytes]()
-    for item in (item for item in items if item.type == "TXT"):
+    coming: set[bytes] = set()
+    going: set[bytes] = set()
+    for item in items:
+        if item.type != "TXT":
+            continue
         key = RecordKey(item.name, *item.set_key)
-        result, exists = work.items.get(item.key), bool(marker_at(key, records).owners)
-        owned = item.facts.mark is not None or item.key in sent or (result is not None and result.mark is not None)
-        if result is not None and result.deletion_completed and not exists:
+        result = work.items.get(item.key)
+        # A deletion can complete while the marker stays. If it were forgotten, it would count as ExternalDNS's.
+        is_deleted = result is not None and result.deletion_completed
+        if is_deleted and not marker_at(key, records).owners:
             going.add(_hash(key))
-        elif owned and item.desired is not None and owners_in(item.desired.values):
+        elif _may_own(item, result, sent) and _wants_marker(item):
             coming.add(_hash(key))
+
+    # A stored change without an item may be the call of a retained item, which may still bring a marker.
     if going and not snapshot.state.changing <= {item.hash for item in snapshot.items.values()}:
-        going.clear()  # the call of a retained item may still bring a marker
+        going.clear()
     work.state = _with_own_markers(work.state, coming, going)
+
+
+def _may_own(item: Item, result: RecordOutcome | None, sent: Container[object]) -> bool:
+    """Return True if an item has a mark, gets one in this plan, or has a write that may arrive."""
+    if item.facts.mark is not None or item.key in sent:
+        return True
+    return result is not None and result.mark is not None
+
+
+def _wants_marker(item: Item) -> bool:
+    return item.desired is not None and bool(owners_in(item.desired.values))
 
 
 def _with_own_markers(state: UnitState, coming: set[bytes], going: set[bytes]) -> UnitState:

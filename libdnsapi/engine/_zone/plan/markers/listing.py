@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from itertools import combinations, groupby
+from itertools import chain, combinations
 
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._marker_report import (
@@ -34,13 +34,25 @@ _ENCRYPTED = re.compile(r'"?[A-Za-z0-9+/]{120,}={0,2}"?')
 
 def survey(request: MarkerRequest, snapshot: ZoneSnapshot, records: Records) -> MarkerSurvey:
     """Scan the whole zone for ExternalDNS markers. The module `removal` later adds the results for removable ones."""
-    owner = request.settings.txt_owner_id
-    texts = [each for seen in records.values() for each in seen if each.key.type == TXT]
-    fits = _fitting(request.settings, snapshot, records)
-    markers = sorted((each for each in texts if has_marker(each, owner)), key=lambda each: _order(each.key))
-    reasons = list(_lasting_reasons(markers, owner, fits, snapshot, records))
-    lasting = [(each.key, reason) for each, reason in zip(markers, reasons, strict=True) if reason]
-    unmanaged = sorted(_unmanaged(request.settings, snapshot, records), key=_order)
+    settings = request.settings
+    owner = settings.txt_owner_id
+    fits = _fitting(settings, snapshot, records)
+    texts = [record_set for record_set in chain.from_iterable(records.values()) if record_set.key.type == TXT]
+    markers = [text for text in texts if has_marker(text, owner)]
+    markers.sort(key=lambda marker: _order(marker.key))
+
+    # Some markers stay at least until the next complete list. Each plan decides again about the others.
+    lasting: list[tuple[RecordKey, KeptReason]] = []
+    open_keys: dict[str, tuple[RecordKey, ...]] = {}
+    reasons = _lasting_reasons(markers, owner, fits, snapshot, records)
+    for marker, reason in zip(markers, reasons, strict=True):
+        key = marker.key
+        if reason is None:
+            open_keys[key.name] = (*open_keys.get(key.name, ()), key)
+        else:
+            lasting.append((key, reason))
+
+    unmanaged = sorted(_unmanaged(settings, snapshot, records), key=_order)
     report = MarkerReport(
         request=request.text,
         removing=request.removes or None,
@@ -48,14 +60,20 @@ def survey(request: MarkerRequest, snapshot: ZoneSnapshot, records: Records) -> 
         unmanaged=tuple(map(_marked, unmanaged[:MAX_UNMANAGED])) or None,
         unmanaged_count=len(unmanaged),
         other_owners=_other_owners(texts, owner) or None,
-        encrypted_count=sum(any(map(_ENCRYPTED.fullmatch, each.values)) and fits(each.key.name) for each in texts)
-        or None,
+        encrypted_count=_count_encrypted(texts, fits) or None,
     )
-    left = (each.key for each, reason in zip(markers, reasons, strict=True) if not reason)
-    open_keys = {name: tuple(keys) for name, keys in groupby(left, key=lambda key: key.name)}
-    shown = tuple(kept(*each) for each in lasting[:MAX_KEPT])
-    fallbacks = _fallbacks(request.settings, snapshot, records)
+    shown = tuple(kept(key, reason) for key, reason in lasting[:MAX_KEPT])
+    fallbacks = _fallbacks(settings, snapshot, records)
     return MarkerSurvey(report, open_keys, lasting=shown, lasting_count=len(lasting), fallbacks=fallbacks)
+
+
+def _count_encrypted(texts: Sequence[RecordSet], fits: Callable[[str], bool]) -> int:
+    """Return how many TXT record sets look like encrypted markers, by their value and their name."""
+    count = 0
+    for text in texts:
+        if any(map(_ENCRYPTED.fullmatch, text.values)) and fits(text.key.name):
+            count += 1
+    return count
 
 
 def _fallbacks(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> dict[RecordKey, list[RecordKey]]:
@@ -101,15 +119,17 @@ def _fitting(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records)
     shapes = (re.escape(name) for name in sorted(samples - {"<label>.<rest>"}))
     shape = re.compile("|".join(shapes).replace("<label>", "[^.]+").replace("<rest>", ".+"))
     owner = settings.txt_owner_id
-    beside = {
-        name
-        for each in _records(records)
-        for name in marker_names(each.key.name, each.key.type, settings, alias=bool(snapshot.dialect.targets(each)))
-    }
+    beside: set[str] = set()
+    for record_set in _records(records):
+        is_alias = bool(snapshot.dialect.targets(record_set))
+        beside.update(marker_names(record_set.key.name, record_set.key.type, settings, alias=is_alias))
 
     def has_typed_marker(name: str) -> bool:
         typed_marker_names = (marker_names(name, type_, settings)[0] for type_ in MARKED_TYPES)
-        return any(has_marker(each, owner) for typed_name in typed_marker_names for each in records.get(typed_name, ()))
+        for typed_name in typed_marker_names:
+            if any(has_marker(record_set, owner) for record_set in records.get(typed_name, ())):
+                return True
+        return False
 
     return lambda name: name in beside or shape.fullmatch(name) is not None or has_typed_marker(name)
 
