@@ -62,7 +62,9 @@ def without_saved_consent(snapshot: ZoneSnapshot, state: UnitState) -> UnitState
     newest = max((item.restored.at for item in restored if item.restored), default=None)
     if newest is None or (state.restored_at is not None and newest <= state.restored_at):
         return state
-    guard = DeletionGuard(held_since=state.deletion_guard.held_since and snapshot.now)
+    # A confirmation from the backup was given for other deletions, and must not release those of the restore.
+    was_held = state.deletion_guard.held_since is not None
+    guard = DeletionGuard(held_since=snapshot.now if was_held else None)
     is_used = snapshot.unit.metadata.annotations.get(RESTORE_ANNOTATION) == "adopt-matching"
     return state.model_copy(
         update={"restored_at": newest, "deletion_guard": guard, "restore": state.restore if is_used else None}
@@ -76,11 +78,9 @@ def with_restore(snapshot: ZoneSnapshot, work: ZoneWork) -> UnitState:
     can be restored only after their ZoneUnit.
     """
     state = work.state
-    if state.restore is None and not _restoring(snapshot):
-        return state
-    if state.restore is None and snapshot.foreign:
-        return state
     if state.restore is None:
+        if not _restoring(snapshot) or snapshot.foreign:
+            return state
         complete_at = (snapshot.arrived_at or snapshot.now) + snapshot.settings.restore_lull
         if snapshot.now < complete_at:
             work.rest_at = complete_at
