@@ -742,7 +742,7 @@
 - rule: An unanswered deletion of replaced content ends no proof
   story: test_an_unanswered_deletion_of_what_lagging_reads_showed_leaves_no_record_behind
   function: engine.plan.evidence.fingerprints:replace_the_same
-  old: one & other
+  old: first & second
   new: ()
   provider: rfc2136
 - rule: A deletion waits for a creation that lists may still show

@@ -70,13 +70,15 @@ def is_made_of(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) 
 
 def has_old_values(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
     """Return True if each value of a record set was ours before one of the changes with these fingerprints."""
-    return is_made_of(observed, frozenset(each for each in prints if each.startswith(_OLD_VALUE)), dialect)
+    return is_made_of(
+        observed, frozenset(fingerprint for fingerprint in prints if fingerprint.startswith(_OLD_VALUE)), dialect
+    )
 
 
 def has_written_values(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
     """Return True if a record set has exactly the values that a change writes, whatever its TTL is."""
     shown = {written(observed, value, dialect, value_only=True) for value in observed.values}
-    return bool(shown) and shown == {each for each in prints if each.startswith(_VALUE)}
+    return bool(shown) and shown == {fingerprint for fingerprint in prints if fingerprint.startswith(_VALUE)}
 
 
 def is_before(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
@@ -88,12 +90,12 @@ def is_before(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -
     if not prints.isdisjoint((replaced(dialect.digest(observed)), *map(deleted, observed.handles))):
         return True
     shown = {written(observed, value, dialect, value_only=True) for value in observed.values}
-    return any(each.startswith(_VALUE) and each not in shown for each in prints)
+    return any(fingerprint.startswith(_VALUE) and fingerprint not in shown for fingerprint in prints)
 
 
-def replace_the_same(one: frozenset[bytes], other: frozenset[bytes]) -> bool:
+def replace_the_same(first: frozenset[bytes], second: frozenset[bytes]) -> bool:
     """Return True if the changes with these fingerprints replace or delete the same whole content."""
-    return any(each.startswith(_REPLACED) for each in one & other)
+    return any(fingerprint.startswith(_REPLACED) for fingerprint in first & second)
 
 
 def with_fingerprints(group: ChangeGroup, dialect: Dialect) -> ChangeGroup:
@@ -112,13 +114,13 @@ def with_ids(group: ChangeGroup, answer: Completed) -> ChangeGroup:
 
     They replace the fingerprints that only an unanswered change needs, so the stored change does not grow.
     """
-    sizes = {each.key.set_key: len(each.values) for each in group.after}
+    sizes = {new.key.set_key: len(new.values) for new in group.after}
 
     def identified(affected: Affected) -> Affected:
         handles = sorted(answer.handles.get(RecordKey(group.name, *affected.set_key), ()))
         if not affected.digest or len(handles) != sizes.get(affected.set_key):
             return affected
-        others = (each for each in affected.fingerprints if not each.startswith(_RECORD))
+        others = (fingerprint for fingerprint in affected.fingerprints if not fingerprint.startswith(_RECORD))
         return replace(affected, fingerprints=(*others, *map(written_id, handles)))
 
     return replace(group, affected=tuple(map(identified, group.affected)))
@@ -126,8 +128,10 @@ def with_ids(group: ChangeGroup, answer: Completed) -> ChangeGroup:
 
 def proving(prints: frozenset[bytes]) -> frozenset[bytes]:
     """Return the fingerprints of a write that prove ownership. If record ids are known, values prove nothing."""
-    knows_ids = any(each.startswith(_ID) for each in prints)
-    return frozenset(each for each in prints if not each.startswith(_VALUE)) if knows_ids else prints
+    knows_ids = any(fingerprint.startswith(_ID) for fingerprint in prints)
+    return (
+        frozenset(fingerprint for fingerprint in prints if not fingerprint.startswith(_VALUE)) if knows_ids else prints
+    )
 
 
 def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> frozenset[bytes]:

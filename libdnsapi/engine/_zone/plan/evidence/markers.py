@@ -49,7 +49,9 @@ class OwnMarkers:
         snapshot, stored = self.snapshot, self.snapshot.state.own_marker_hashes
         if snapshot.foreign or len(stored) >= MOST_OWN_MARKERS or _hash(key) in stored:
             return True
-        there = (item for each in snapshot.objects.values() for item in each.by_name.get(key.name, ()))
+        there = (
+            item for ledger_object in snapshot.objects.values() for item in ledger_object.by_name.get(key.name, ())
+        )
         return any(item.set_key == key.set_key and item.facts.mark is not None for item in there)
 
 
@@ -98,12 +100,12 @@ def marker_at(key: RecordKey, records: Records) -> Marker:
 
 def first_marker(markers: Iterable[Marker]) -> Marker | None:
     """Return the marker that ExternalDNS would read, or None."""
-    return next((each for each in markers if each.owners), None)
+    return next((marker for marker in markers if marker.owners), None)
 
 
 def of_another_owner(markers: Iterable[Marker], owner: str) -> Marker | None:
     """Return the first marker that names somebody else, or None."""
-    return next((each for each in markers if each.owners - {owner}), None)
+    return next((marker for marker in markers if marker.owners - {owner}), None)
 
 
 def needed_markers(item: Item, records: Records, dialect: Dialect) -> tuple[str, ...]:

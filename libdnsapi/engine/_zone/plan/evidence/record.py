@@ -89,7 +89,7 @@ class RecordState:
 
         A provider without a guard may answer with an empty list instead of an error.
         """
-        if any(each.key.set_key == self.item.set_key for each in self.seen):
+        if any(found.key.set_key == self.item.set_key for found in self.seen):
             return False
         may_exist = self.item.facts.mark is not None or bool(self.evidence.contents)
         return may_exist and not self.evidence.is_deleted and self.dialect.traits.guard is Guard.NONE
@@ -100,7 +100,7 @@ class RecordState:
         old = self.replaced.content(self.item.desired) if self.replaced else None
         if old is None or in_place_of(self.item, self.seen) or blocked_by(old, self.seen, self.dialect):
             return None
-        return None if any(each.key == old.key for each in self.seen) else old
+        return None if any(found.key == old.key for found in self.seen) else old
 
     @property
     def may_be_lost(self) -> bool:

@@ -84,16 +84,18 @@ def removal_of(markers: RecordSet, seen: Seen, owner: str, dialect: Dialect) -> 
         return None
     # With `again`, a marker that still shows after its removal is not sent at once a second time.
     affected = Affected(*marker_key(name), type=TXT, again=True)
-    return MarkerRemoval(name, (markers,), after, (affected,), tuple(each for each in seen if each is not markers))
+    return MarkerRemoval(name, (markers,), after, (affected,), tuple(other for other in seen if other is not markers))
 
 
 def together(removals: Sequence[MarkerRemoval], relied_on: Sequence[Marker], dialect: Dialect) -> MarkerRemoval:
     """Return one change for as many removals at a name as fit into a batch."""
     group = removals[0]
-    for each in removals[1:]:
-        if fits(dialect.load((*group.record_sets, *each.record_sets)), dialect):
-            beside = tuple(other for other in group.beside if other.key != each.before[0].key)
-            group = replace(group, before=group.before + each.before, after=group.after + each.after, beside=beside)
+    for removal in removals[1:]:
+        if fits(dialect.load((*group.record_sets, *removal.record_sets)), dialect):
+            beside = tuple(other for other in group.beside if other.key != removal.before[0].key)
+            group = replace(
+                group, before=group.before + removal.before, after=group.after + removal.after, beside=beside
+            )
     return replace(group, affected=(replace(group.affected[0], markers=tuple(relied_on)),))
 
 

@@ -78,8 +78,8 @@ def _count_encrypted(texts: Sequence[RecordSet], fits: Callable[[str], bool]) ->
 
 def _fallbacks(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> dict[RecordKey, list[RecordKey]]:
     found: dict[RecordKey, list[RecordKey]] = {}
-    for each in _records(records):
-        for marker, later in combinations(markers_of(each, settings, records, snapshot.dialect), 2):
+    for record_set in _records(records):
+        for marker, later in combinations(markers_of(record_set, settings, records, snapshot.dialect), 2):
             found.setdefault(marker.key, []).append(later.key)
     return found
 
@@ -97,16 +97,16 @@ def _lasting_reasons(
     markers: Sequence[RecordSet], owner: str, fits: Callable[[str], bool], snapshot: ZoneSnapshot, records: Records
 ) -> Iterator[KeptReason | None]:
     """Yield for each record set why its markers stay, or None."""
-    items = at_names({each.key.name for each in markers}, snapshot.objects, snapshot.items)
+    items = at_names({marker.key.name for marker in markers}, snapshot.objects, snapshot.items)
     changing, own = snapshot.state.changing, OwnMarkers(snapshot)
-    for each in markers:
-        name = each.key.name
-        if each.key in own or is_claimed(each.key, items.get(name, ()), owner, changing):
+    for marker in markers:
+        name = marker.key.name
+        if marker.key in own or is_claimed(marker.key, items.get(name, ()), owner, changing):
             yield KeptReason.WRITTEN_BY_RECORD_SET
         elif not fits(name):
             yield KeptReason.OTHER_NAME
         else:
-            yield None if removal_of(each, records[name], owner, snapshot.dialect) else KeptReason.NOT_REMOVABLE
+            yield None if removal_of(marker, records[name], owner, snapshot.dialect) else KeptReason.NOT_REMOVABLE
 
 
 def _fitting(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> Callable[[str], bool]:
@@ -136,10 +136,12 @@ def _fitting(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records)
 
 def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> Iterator[RecordKey]:
     asked = {(item.name, item.set_key) for item in snapshot.items.values()}
-    unasked = (each for each in _records(records) if (each.key.name, each.key.set_key) not in asked)
+    unasked = (
+        record_set for record_set in _records(records) if (record_set.key.name, record_set.key.set_key) not in asked
+    )
     own = OwnMarkers(snapshot)
-    for each in unasked:
-        key, marker = each.key, first_marker(markers_of(each, settings, records, snapshot.dialect))
+    for record_set in unasked:
+        key, marker = record_set.key, first_marker(markers_of(record_set, settings, records, snapshot.dialect))
         if marker is None or marker.owners != {settings.txt_owner_id} or marker.key in own:
             continue
         # A marker without a type is not about the MX, NS or SOA that happens to have the same name.
@@ -149,10 +151,10 @@ def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Record
 
 def _records(records: Records) -> Iterator[RecordSet]:
     """Yield the record sets that contain anything other than markers, such as an alias."""
-    return (each for seen in records.values() for each in seen if not has_only_markers(each))
+    return (record_set for seen in records.values() for record_set in seen if not has_only_markers(record_set))
 
 
 def _other_owners(texts: Sequence[RecordSet], owner: str) -> tuple[str, ...]:
-    counts = Counter(other for each in texts for other in owners_in(each.values) - {owner, ""})
+    counts = Counter(other for text in texts for other in owners_in(text.values) - {owner, ""})
     frequent = sorted(counts, key=lambda other: (-counts[other], other))[:MAX_OWNERS]
     return tuple(printable(other)[:MAX_NAME] for other in frequent)

@@ -33,7 +33,7 @@ def note_deletions(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork)
         if not result.deletion_completed or item.facts.deletion_completed or item.facts.mark is None:
             continue
         seen = in_place_of(item, context.records.get(item.name, ()))
-        there = [each for each in seen if each.foreign or each.key.set_key == item.set_key]
+        there = [found for found in seen if found.foreign or found.key.set_key == item.set_key]
         if not there:
             note = f"The record set {item.name} {item.type} was deleted at {provider}."
             work.notices.append(Notice("RecordSet", key, "ExternalResourceDeleted", note, "Delete"))

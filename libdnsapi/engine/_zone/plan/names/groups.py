@@ -30,7 +30,7 @@ def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect, ten
     while refused := _first_misfit(coming, draft, dialect):
         item, other = refused
         message = _misfit_message(item, other, live, draft, dialect, tenancy)
-        coming = [each for each in coming if each.key != item.key]
+        coming = [candidate for candidate in coming if candidate.key != item.key]
         draft.cancel(item, Refuse(Reason.PROVIDER_CONFLICT, message))
 
 
@@ -57,7 +57,7 @@ def _misfit_message(
             f"{there} {found} at this name, which delegates the challenge. Keep it. The issuer needs a solver with "
             "cnameStrategy: Follow and the CNAME's target in config.recordName."
         )
-    if any(each.waiting and each.set_key == other.key.set_key for each in live):
+    if any(neighbour.waiting and neighbour.set_key == other.key.set_key for neighbour in live):
         return (
             f"{there} {found} at this name, whose RecordSet was deleted. When that record goes, this one gets its "
             "clients. To keep that record, apply its RecordSet again."
@@ -67,7 +67,7 @@ def _misfit_message(
             f"{there} {found} at this name, which excludes a record set of type {desired.key.type}. "
             "To use this name, that record must be deleted."
         )
-    if any(each.set_key == other.key.set_key for each in live):
+    if any(neighbour.set_key == other.key.set_key for neighbour in live):
         advice = "Edit that member too; then one batch changes both."
     else:
         advice = (

@@ -45,7 +45,7 @@ def busy(states: Sequence[RecordState], context: ZoneContext) -> Sequence[Record
 
 def decide_busy(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Set the status of these waiting items."""
-    writes = [each.evidence.open for each in states if each.evidence.open]
+    writes = [state.evidence.open for state in states if state.evidence.open]
     for state in states:
         item = state.item
         match state.evidence.open:

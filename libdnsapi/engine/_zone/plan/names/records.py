@@ -51,7 +51,7 @@ def decide_records(items: Mapping[str, Sequence[Item]], context: ZoneContext) ->
     plan = RecordPlan()
     for name, at_name in items.items():
         states = list(map(context.state_of, at_name))
-        if is_settled(states, context) and not any(has_open_offer(each, context) for each in states):
+        if is_settled(states, context) and not any(has_open_offer(state, context) for state in states):
             continue
         draft = _decide_with_removals(name, states, context)
         if not _waits_for_its_change(states, draft, context):
@@ -73,7 +73,7 @@ def _decide_with_removals(name: str, states: Sequence[RecordState], context: Zon
     seen = context.records.get(name, ())
     for state in states:
         if going := find_confirmed(state, context):
-            draft = decide_name(states, NameDraft(name, seen, deletes={each.key: each for each in going}), context)
+            draft = decide_name(states, NameDraft(name, seen, deletes={other.key: other for other in going}), context)
             if bind_removals(state, going, states, draft):
                 return draft
     return decide_name(states, NameDraft(name, seen), context)
@@ -96,16 +96,16 @@ def decide_name(states: Sequence[RecordState], draft: NameDraft, context: ZoneCo
     """
     held_up = busy(states, context)
     decide_busy(held_up, draft, context)
-    if free := [each for each in states if each not in held_up]:
+    if free := [state for state in states if state not in held_up]:
         _decide_each(free, draft, context)
         refuse_joining(free, draft, context)
         refuse_blocked(
-            [each.item for each in free if not each.leaves], draft, context.dialect, context.adoption.tenancy
+            [state.item for state in free if not state.leaves], draft, context.dialect, context.adoption.tenancy
         )
         wait_for_successors(free, draft, context)
         keep_chain(free, held_up, draft, context)
         wait_for_delegation(free, held_up, draft, context)
-        refuse_oversized([each.item for each in free], draft, context.dialect)
+        refuse_oversized([state.item for state in free], draft, context.dialect)
         wait_for_delegation(free, held_up, draft, context)  # a new NS may have been too large
         put_back(free, draft, context)
         hold_completion(free, draft, context)

@@ -63,7 +63,7 @@ def in_the_way(state: RecordState, leaving: Sequence[RecordState]) -> Refuse | N
     for other in in_place_of(state.item, state.seen):
         if other.foreign:
             return Refuse(Reason.PROVIDER_CONFLICT, routed_message(other))
-        owners = (each for each in leaving if each.item.set_key == other.key.set_key)
+        owners = (old for old in leaving if old.item.set_key == other.key.set_key)
         if other.key.set_key != state.item.set_key and not any(map(owns, owners)):
             message = (
                 f"{state.dialect.words.subject} has {state.shown(other)} at this name. Record sets of "

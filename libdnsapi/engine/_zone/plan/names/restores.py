@@ -51,7 +51,7 @@ def unconfirmed(state: RecordState) -> Wait | Refuse:
 
 def in_review(item: Item, group: ChangeGroup, dialect: Dialect) -> RecordOutcome:
     """Return the status of an item that waits for the review of a restore. It shows the record to be replaced."""
-    before = next((each for each in group.before if each.key.set_key == item.set_key), None)
+    before = next((old for old in group.before if old.key.set_key == item.set_key), None)
     there = shown(before, dialect) if before else "no such record"
     return outcomes.waiting(item, WaitCause.RESTORE, f"{dialect.words.subject} has {there}")
 

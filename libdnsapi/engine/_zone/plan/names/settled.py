@@ -12,9 +12,9 @@ from libdnsapi.engine._zone.plan.names.delays import is_reported
 
 def is_settled(states: Sequence[RecordState], context: ZoneContext) -> bool:
     """Return True if all items of a name wait for their deletion, or are programmed as the provider shows."""
-    if len(states) > 1 and len({each.item.set_key for each in states}) < len(states):
+    if len(states) > 1 and len({state.item.set_key for state in states}) < len(states):
         return False
-    return all(is_reported(each) if each.item.waiting else _is_settled(each, context) for each in states)
+    return all(is_reported(state) if state.item.waiting else _is_settled(state, context) for state in states)
 
 
 def _is_settled(state: RecordState, context: ZoneContext) -> bool:

@@ -45,8 +45,8 @@ def _is_shift(members: Sequence[RecordState], blocked: Sequence[RecordState], dr
 
     Otherwise the waiting changes are new members and new values, which do not depend on each other.
     """
-    planned = (each for each in members if each.leaves or each.key in draft.creates)
-    published = (each for each in blocked if each.item.facts.mark is not None)
+    planned = (member for member in members if member.leaves or member.key in draft.creates)
+    published = (member for member in blocked if member.item.facts.mark is not None)
     return any(map(_gives_up_its_share, (*planned, *published))) or _leaves_standbys(members[0], draft)
 
 
