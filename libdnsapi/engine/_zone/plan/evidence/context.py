@@ -98,7 +98,8 @@ class ZoneContext:
 
     def state_of(self, item: Item) -> RecordState:
         """Return the state of an item's record set."""
-        key, seen = item.key, self.records.get(item.name, ())
+        key = item.key
+        seen = self.records.get(item.name, ())
         state = RecordState(
             item,
             self.evidence.get(key, NO_EVIDENCE),

@@ -13,7 +13,12 @@ from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.state import FINGERPRINT_SIZE, PendingChange
 from libdnsapi.engine.adapter import Completed, Dialect, Guard, RecordKey, RecordSet
 
-_REPLACED, _DELETED, _VALUE, _RECORD, _OLD_VALUE, _ID = b"p", b"d", b"v", b"r", b"o", b"i"
+_REPLACED = b"p"
+_DELETED = b"d"
+_VALUE = b"v"
+_RECORD = b"r"
+_OLD_VALUE = b"o"
+_ID = b"i"
 """The first byte of each kind of fingerprint."""
 
 

@@ -44,7 +44,8 @@ def _may_propagate(change: PendingChange, snapshot: ZoneSnapshot) -> bool:
 
     Providers with `Guard.NONE` are excluded, because an empty list would confirm a deletion.
     """
-    traits, is_recent = snapshot.dialect.traits, snapshot.now - change.submitted_at < snapshot.settings.read_lag
+    traits = snapshot.dialect.traits
+    is_recent = snapshot.now - change.submitted_at < snapshot.settings.read_lag
     return change.answer is Answer.NONE and is_recent and traits.propagates and traits.guard is not Guard.NONE
 
 

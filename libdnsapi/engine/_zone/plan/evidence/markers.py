@@ -46,7 +46,8 @@ class OwnMarkers:
         """
         if not isinstance(key, RecordKey):
             return False
-        snapshot, stored = self.snapshot, self.snapshot.state.own_marker_hashes
+        snapshot = self.snapshot
+        stored = self.snapshot.state.own_marker_hashes
         if snapshot.foreign or len(stored) >= MOST_OWN_MARKERS or _hash(key) in stored:
             return True
         there = (

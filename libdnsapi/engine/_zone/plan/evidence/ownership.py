@@ -102,7 +102,8 @@ def _is_published(state: RecordState, own: RecordSet) -> bool:
 
 def _has_published_values(state: RecordState, own: RecordSet) -> bool:
     """Return True if the item wrote or adopted each value. An id says which record it is, not whose content it has."""
-    mark, evidence = state.item.facts.mark, state.evidence
+    mark = state.item.facts.mark
+    evidence = state.evidence
     marked = map(bytes.fromhex, state.mark_for(mark.digest).records.split()) if mark else ()
     known = evidence.written.union(marked, evidence.accepted or ())
     return all(record_ids.has_fingerprint(state, own, value, known) for value in own.values)
@@ -133,7 +134,8 @@ def _takeover_that_never_arrived(state: RecordState, observed: RecordSet) -> boo
 
     Values that the write would keep then prove nothing, but an earlier write of this content does.
     """
-    evidence, dialect = state.evidence, state.dialect
+    evidence = state.evidence
+    dialect = state.dialect
     if not evidence.written or state.item.facts.mark is not None or evidence.applied is not None:
         return False
     if fingerprints.alters(dialect) and fingerprints.has_old_values(observed, evidence.written, dialect):
@@ -160,7 +162,8 @@ def _unapplied_deletion(state: RecordState, observed: RecordSet) -> bool:
 
     An alias that was emptied because its target was deleted also counts.
     """
-    item, deleted = state.item, state.evidence.unapplied_deletions
+    item = state.item
+    deleted = state.evidence.unapplied_deletions
     if not deleted:
         return False
     is_alias = item.desired is not None and not item.desired.values
@@ -186,7 +189,8 @@ def _known_content(state: RecordState, observed: RecordSet) -> bool:
 
     The backup must also prove that the item owned a record.
     """
-    item, mark = state.item, state.item.facts.mark
+    item = state.item
+    mark = state.item.facts.mark
     if not (state.has_mark or state.evidence.contents):
         return False
     saved = replace(state, item=replace(item, desired=item.restored.saved if item.restored else None))
@@ -199,7 +203,9 @@ def _is_as_marked(state: RecordState, observed: RecordSet) -> bool:
 
     A mark of an earlier release may have no digest. It covers the declared content, and that before an edit.
     """
-    mark, desired, dialect = state.item.facts.mark, state.item.desired, state.dialect
+    mark = state.item.facts.mark
+    desired = state.item.desired
+    dialect = state.dialect
     if mark is None or state.evidence.applied is not None:
         return False
     if mark.digest:

@@ -74,7 +74,8 @@ class Progress:
 
     def of(self, change: PendingChange, *, is_last: bool) -> Write:
         """Return the item's write within a stored change. Reads can confirm only the item's last write."""
-        stored, dialect = change.contents[self.item.hash], self.snapshot.dialect
+        stored = change.contents[self.item.hash]
+        dialect = self.snapshot.dialect
         content = {NOTHING: "", UNKNOWN: self.item.digest}.get(stored, stored.hex())
         if change.ref not in self.observation.settled:
             return Write(change, content, self._until_over(change, content))
@@ -109,7 +110,8 @@ class Progress:
         """
         if not self.snapshot.dialect.traits.best_effort or not change.answer.accepts:
             return False
-        age, settings = abs(self.snapshot.now - change.submitted_at), self.snapshot.settings
+        age = abs(self.snapshot.now - change.submitted_at)
+        settings = self.snapshot.settings
         if self.item.leaving and self.observed is None:
             return age >= settings.read_lag
         return age >= settings.unconfirmed_wait or self._is_repeat()
@@ -130,13 +132,15 @@ class Progress:
 
         A change that nobody waits for is not read again and again, so only a comparison can end that time.
         """
-        read_at, lag = self.observation.compared_at, self.snapshot.settings.read_lag
+        read_at = self.observation.compared_at
+        lag = self.snapshot.settings.read_lag
         is_unread = is_given_up and read_at is not None and read_at < change.submitted_at + lag
         return is_unread or abs(self.snapshot.now - change.submitted_at) < lag
 
     def _shows_earlier_state(self, content: str, prints: frozenset[bytes]) -> bool:
         """Return True if reads show the state before a change. Any other content is somebody else's later edit."""
-        observed, dialect = self.observed, self.snapshot.dialect
+        observed = self.observed
+        dialect = self.snapshot.dialect
         if observed is None:
             return bool(content)
         if dialect.traits.adjusts_ttl and fingerprints.has_written_values(observed, prints, dialect):
@@ -151,7 +155,8 @@ class Progress:
 
         If only the TTL changed, a read cannot prove that, so the provider must have accepted the write.
         """
-        observed, dialect = self.observed, self.snapshot.dialect
+        observed = self.observed
+        dialect = self.snapshot.dialect
         if observed is None or not dialect.traits.adjusts_ttl:
             return False
         is_new = write.change.answer.accepts or fingerprints.replaced(dialect.digest(observed)) not in write.prints

@@ -57,12 +57,15 @@ class RecordState:
     @property
     def is_as_desired(self) -> bool:
         """True if the provider shows the wanted record set, possibly with a TTL that the provider adjusted."""
-        item, observed, last = self.item, self.observed, self.evidence.last
+        item = self.item
+        observed = self.observed
+        last = self.evidence.last
         if observed is None:
             return False
         if item.desired is not None and self.dialect.matches(item.desired, observed):
             return True
-        ttl, mark = adjusted(item, observed, self.dialect), item.facts.mark
+        ttl = adjusted(item, observed, self.dialect)
+        mark = item.facts.mark
         is_result = last is not None and last.shows_values and last.content == item.digest
         return ttl is not None and (is_result or (mark is not None and mark.ttl == ttl))
 

@@ -17,7 +17,8 @@ def in_status(state: RecordState, observed: RecordSet) -> tuple[int, ...]:
 
 def in_writes(state: RecordState, observed: RecordSet) -> tuple[int, ...]:
     """Return the positions of the records that a stored change of the item writes, or deletes without an answer."""
-    written, deleted = state.evidence.written, state.evidence.unapplied_deletions
+    written = state.evidence.written
+    deleted = state.evidence.unapplied_deletions
     if not (written or deleted) or not fingerprints.has_ids(observed):
         return ()
     return tuple(

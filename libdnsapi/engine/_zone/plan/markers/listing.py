@@ -98,7 +98,8 @@ def _lasting_reasons(
 ) -> Iterator[KeptReason | None]:
     """Yield for each record set why its markers stay, or None."""
     items = at_names({marker.key.name for marker in markers}, snapshot.objects, snapshot.items)
-    changing, own = snapshot.state.changing, OwnMarkers(snapshot)
+    changing = snapshot.state.changing
+    own = OwnMarkers(snapshot)
     for marker in markers:
         name = marker.key.name
         if marker.key in own or is_claimed(marker.key, items.get(name, ()), owner, changing):
@@ -141,7 +142,8 @@ def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Record
     )
     own = OwnMarkers(snapshot)
     for record_set in unasked:
-        key, marker = record_set.key, first_marker(markers_of(record_set, settings, records, snapshot.dialect))
+        key = record_set.key
+        marker = first_marker(markers_of(record_set, settings, records, snapshot.dialect))
         if marker is None or marker.owners != {settings.txt_owner_id} or marker.key in own:
             continue
         # A marker without a type is not about the MX, NS or SOA that happens to have the same name.

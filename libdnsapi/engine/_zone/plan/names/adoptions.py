@@ -35,7 +35,9 @@ def decide_foreign(state: RecordState, desired: RecordSet, observed: RecordSet, 
 
 def with_offer(refusal: Refuse, state: RecordState, context: ZoneContext) -> Refuse:
     """Add to the refusal of somebody else's record set what the Zone's owner can confirm."""
-    item, desired, observed = state.item, state.item.desired, state.observed
+    item = state.item
+    desired = state.item.desired
+    observed = state.observed
     if desired is None or observed is None or not _is_meant(item, observed):
         return refusal
     return offered(refusal, state, context, same=_is_same(item, desired, observed, context))
@@ -186,13 +188,15 @@ def _is_meant(item: Item, observed: RecordSet) -> bool:
 
 def _unproven(state: RecordState, observed: RecordSet, context: ZoneContext) -> Wait | Refuse | None:
     """Delay or refuse a takeover unless ExternalDNS's markers prove that the record set has the expected owner."""
-    settings, dialect = state.item.marker, context.dialect
+    settings = state.item.marker
+    dialect = context.dialect
     if settings is None:
         return None
     # A marker may have got another owner since it was read.
     if not context.stale_names.isdisjoint(needed_markers(state.item, context.records, dialect)):
         return Wait(WaitCause.READ)
-    markers, owner = markers_of(observed, settings, context.records, dialect), settings.txt_owner_id
+    markers = markers_of(observed, settings, context.records, dialect)
+    owner = settings.txt_owner_id
     if (first := first_marker(markers)) is None:
         why = "It has no marker of ExternalDNS with this prefix and suffix"
     elif other := of_another_owner(markers, owner):

@@ -22,7 +22,10 @@ SIDE = 400
 
 def offered(refusal: Refuse, state: RecordState, context: ZoneContext, *, same: bool) -> Refuse:
     """Add to a refusal what the Zone's owner can confirm, if the record set can be taken over at all."""
-    item, desired, observed, dialect = state.item, state.item.desired, state.observed, state.dialect
+    item = state.item
+    desired = state.item.desired
+    observed = state.observed
+    dialect = state.dialect
     if desired is None or observed is None or not _can_be_confirmed(state, observed, context):
         return refusal
     owners = find_other_owners(item, observed, context.adoption.markers, context.records, dialect)

@@ -136,7 +136,8 @@ class NameDraft:
         } | self._renewed_groups()
         unbound = frozenset(old - excluded if excluded else ())
         beside = tuple(record_set for record_set in self.seen if record_set.key not in self.deletes)
-        affected, shifts = tuple(self.affected.values()), self._shifts(dialect)
+        affected = tuple(self.affected.values())
+        shifts = self._shifts(dialect)
         return ChangeGroup(self.name, before, after, affected, beside, bool(excluded), unbound, shifts=shifts)
 
     def _shifts(self, dialect: Dialect) -> frozenset[str]:

@@ -50,7 +50,8 @@ def _first_misfit(coming: Iterable[Item], draft: NameDraft, dialect: Dialect) ->
 def _misfit_message(
     item: Item, other: RecordSet, live: Iterable[Item], draft: NameDraft, dialect: Dialect, tenancy: Tenancy
 ) -> str:
-    desired, found = draft.creates[item.key], shown(other, dialect, hidden=tenancy.hides_from(item))
+    desired = draft.creates[item.key]
+    found = shown(other, dialect, hidden=tenancy.hides_from(item))
     there = f"{dialect.words.subject} has" if other in draft.seen else "Another RecordSet asks for"
     if item.acme_tokens and other.key.type == "CNAME":
         return (

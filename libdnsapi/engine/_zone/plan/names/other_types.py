@@ -103,7 +103,9 @@ def _is_blocked(state: RecordState, others: Iterable[RecordSet]) -> bool:
 
 def _describe(other: RecordSet, state: RecordState, context: ZoneContext) -> OtherType:
     scope = describe_scope(state, context) if _is_blocked(state, [other]) else context.adoption.ledger_uid
-    item, dialect, member = state.item, context.dialect, other.key.set_identifier
+    item = state.item
+    dialect = context.dialect
+    member = other.key.set_identifier
     owners = find_other_owners(item, other, context.adoption.markers, context.records, dialect)
     ours = (*item.key, context.zone_id, item.name, *item.set_key, item.digest)
     theirs = (str(other.key.type), member, dialect.digest(other), owners)

@@ -93,7 +93,8 @@ def _free_at(writes: Iterable[Write], context: ZoneContext) -> datetime | None:
 def _report_on_its_way(state: RecordState, write: Write, draft: NameDraft, context: ZoneContext) -> None:
     if state.key in context.in_bulk:
         return
-    item, age = state.item, context.now - write.change.submitted_at
+    item = state.item
+    age = context.now - write.change.submitted_at
     if state.evidence.unseen and not context.dialect.traits.best_effort and age >= context.quiet:
         draft.report(item, Wait(WaitCause.LAGGING_READS))
     elif timedelta() <= age < context.quiet:
@@ -117,7 +118,8 @@ def _report_queued(item: Item, writes: Sequence[Write], draft: NameDraft, contex
 
 def _status_is_current(state: RecordState, context: ZoneContext) -> bool:
     """Return True if the item's status is about its current content. That can change without a new generation."""
-    item, condition = state.item, state.item.facts.programmed
+    item = state.item
+    condition = state.item.facts.programmed
     if condition is None or condition.generation != item.generation:
         return False
     served = context.serving and item.allowed and not item.leaving

@@ -73,8 +73,10 @@ def _result(item: Item, draft: NameDraft, context: ZoneContext) -> RecordOutcome
 
 
 def _prediction(item: Item, draft: NameDraft, context: ZoneContext) -> ConditionValue:
-    dialect, provider = context.dialect, context.dialect.words.provider
-    desired, observed = draft.creates.get(item.key), draft.observed(item)
+    dialect = context.dialect
+    provider = context.dialect.words.provider
+    desired = draft.creates.get(item.key)
+    observed = draft.observed(item)
     if desired is None:
         return unprogrammed(item, Reason.WOULD_ADOPT, "Preview: the record set would be taken over as it is.")
     if observed is None:

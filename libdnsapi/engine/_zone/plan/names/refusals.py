@@ -30,7 +30,9 @@ def unwritable(item: Item, dialect: Dialect) -> Refuse:
 
 def rejected(state: RecordState, now: datetime) -> Refuse | None:
     """Refuse a change that the provider has refused, until it may be tried again."""
-    digest, rejection, programmed = state.wanted, state.attempt.rejection, state.item.facts.programmed
+    digest = state.wanted
+    rejection = state.attempt.rejection
+    programmed = state.item.facts.programmed
     if rejection is not None and rejection.digest == digest:
         if rejection.retry_at is None:
             return Refuse(rejection.reason, rejection.message, rejected=digest)
@@ -48,7 +50,9 @@ def rejected(state: RecordState, now: datetime) -> Refuse | None:
 
 def repeated(state: RecordState, now: datetime) -> Refuse | None:
     """Refuse a change that the provider has accepted several times without an effect, until it may be tried again."""
-    repeat, observed, dialect = state.attempt.repeat, state.observed, state.dialect
+    repeat = state.attempt.repeat
+    observed = state.observed
+    dialect = state.dialect
     if repeat is None or repeat.digest != state.wanted or repeat.retry_at <= now:
         return None
     found = "nothing" if observed is None else shown(observed, dialect)

@@ -40,7 +40,8 @@ def conflict(state: RecordState, observed: RecordSet) -> Refuse:
 
 def unconfirmed(state: RecordState) -> Wait | Refuse:
     """Refuse an unconfirmed item from a backup, or make it wait if confirming it may cause a write."""
-    observed, dialect = state.observed, state.dialect
+    observed = state.observed
+    dialect = state.dialect
     if observed is not None and not owns(state) and not may_overwrite(state.item):
         return conflict(state, observed)
     there = "no such record, so it may have been deleted since the backup"

@@ -55,7 +55,8 @@ def _leaves_standbys(member: RecordState, draft: NameDraft) -> bool:
 
 
 def _gives_up_its_share(member: RecordState) -> bool:
-    desired, observed = member.item.desired, member.observed
+    desired = member.item.desired
+    observed = member.observed
     return observed is not None and (member.leaves or desired is None or desired.routing != observed.routing)
 
 
