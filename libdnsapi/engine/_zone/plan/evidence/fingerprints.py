@@ -75,9 +75,8 @@ def is_made_of(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) 
 
 def has_old_values(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
     """Return True if each value of a record set was ours before one of the changes with these fingerprints."""
-    return is_made_of(
-        observed, frozenset(fingerprint for fingerprint in prints if fingerprint.startswith(_OLD_VALUE)), dialect
-    )
+    old_values = frozenset(fingerprint for fingerprint in prints if fingerprint.startswith(_OLD_VALUE))
+    return is_made_of(observed, old_values, dialect)
 
 
 def has_written_values(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
@@ -134,9 +133,9 @@ def with_ids(group: ChangeGroup, answer: Completed) -> ChangeGroup:
 def proving(prints: frozenset[bytes]) -> frozenset[bytes]:
     """Return the fingerprints of a write that prove ownership. If record ids are known, values prove nothing."""
     knows_ids = any(fingerprint.startswith(_ID) for fingerprint in prints)
-    return (
-        frozenset(fingerprint for fingerprint in prints if not fingerprint.startswith(_VALUE)) if knows_ids else prints
-    )
+    if knows_ids:
+        return frozenset(fingerprint for fingerprint in prints if not fingerprint.startswith(_VALUE))
+    return prints
 
 
 def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> frozenset[bytes]:

@@ -50,10 +50,11 @@ class OwnMarkers:
         stored = self.snapshot.state.own_marker_hashes
         if snapshot.foreign or len(stored) >= MOST_OWN_MARKERS or _hash(key) in stored:
             return True
-        there = (
-            item for ledger_object in snapshot.objects.values() for item in ledger_object.by_name.get(key.name, ())
-        )
-        return any(item.set_key == key.set_key and item.facts.mark is not None for item in there)
+        for ledger_object in snapshot.objects.values():
+            for item in ledger_object.by_name.get(key.name, ()):
+                if item.set_key == key.set_key and item.facts.mark is not None:
+                    return True
+        return False
 
 
 def places_of_marker(record_set: RecordSet, settings: MarkerSettings, dialect: Dialect) -> tuple[str, ...]:

@@ -137,12 +137,11 @@ def _fitting(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records)
 
 def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> Iterator[RecordKey]:
     asked = {(item.name, item.set_key) for item in snapshot.items.values()}
-    unasked = (
-        record_set for record_set in _records(records) if (record_set.key.name, record_set.key.set_key) not in asked
-    )
     own = OwnMarkers(snapshot)
-    for record_set in unasked:
+    for record_set in _records(records):
         key = record_set.key
+        if (key.name, key.set_key) in asked:
+            continue
         marker = first_marker(markers_of(record_set, settings, records, snapshot.dialect))
         if marker is None or marker.owners != {settings.txt_owner_id} or marker.key in own:
             continue
