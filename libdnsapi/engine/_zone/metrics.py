@@ -122,12 +122,17 @@ class ZoneMetrics:
             _remove(self._dnssec, zone)
         else:
             servers = with_vanity_servers(snapshot.zone_status.name_servers, snapshot.unit.spec.zone.dnssec)
-            is_wrong = any(has_wrong_ds(one, servers, signing) for one in snapshot.parents)
+            is_wrong = any(has_wrong_ds(report, servers, signing) for report in snapshot.parents)
             self._dnssec.labels(zone).set(is_wrong or bool(signing.lost_at) or signing.state == SigningState.FAILING)
 
     def _note_batch(self, zone: str, snapshot: ZoneSnapshot, action: SubmitChanges) -> None:
         self.batch_elements.observe(sum(_elements(snapshot.dialect, group.record_sets) for group in action.batch))
-        affected = (each.key for group in action.batch for each in group.affected if each.digest and not each.removes)
+        affected = (
+            affected_item.key
+            for group in action.batch
+            for affected_item in group.affected
+            if affected_item.digest and not affected_item.removes
+        )
         self.drift.labels(zone).inc(sum(claims_programmed(snapshot.items[key]) for key in affected))
 
     def forget(self, key: ObjectKey) -> None:
@@ -144,8 +149,8 @@ class ZoneMetrics:
 
 def states(snapshot: ZoneSnapshot, plan: Plan) -> dict[str, int]:
     """Count a zone's record sets by state."""
-    said = (key for key in plan.status.items if key not in snapshot.unsettled_items)
-    tally = Tally(_state(snapshot, plan, key) for key in snapshot.select_unsettled(said, is_served))
+    decided = (key for key in plan.status.items if key not in snapshot.unsettled_items)
+    tally = Tally(_state(snapshot, plan, key) for key in snapshot.select_unsettled(decided, is_served))
     for part in summaries(snapshot.unsettled_items, _unserved_states):
         tally.update(part)
     tally["programmed"] += len(snapshot.items) - tally.total()

@@ -272,7 +272,7 @@ def _identity_is_looked_at_again(snapshot: ZoneSnapshot) -> bool:
 
 def _waits_for_core(snapshot: ZoneSnapshot) -> bool:
     """Return True while core has not marked a restored ledger. Even a status write could hide the restore from it."""
-    return any(each.from_backup for each in snapshot.objects.values())
+    return any(ledger_object.from_backup for ledger_object in snapshot.objects.values())
 
 
 def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:

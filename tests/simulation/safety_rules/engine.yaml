@@ -71,7 +71,7 @@
 - rule: The engine leaves a restored ledger alone until core has marked it
   story: test_a_restore_with_kubectl_writes_nothing
   function: engine.reconciler:_waits_for_core
-  old: each.from_backup
+  old: ledger_object.from_backup
   new: 'False'
   provider: route53-restores
 - rule: A restored mark proves only known content
@@ -331,7 +331,7 @@
 - rule: The ledger gets the engine's finalizer
   story: test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down
   function: engine.apply.writes:LedgerWriter.hold
-  old: if each and not
+  old: if ledger_object and not
   new: if False and not
   provider: cloudflare
 
@@ -643,8 +643,8 @@
   provider: route53
 - rule: The change of an earlier RecordSet of the same name is no mark
   function: engine.plan.render:item_statuses
-  old: for each in changes
-  new: for each in ()
+  old: for change in changes
+  new: for change in ()
   provider: route53
   story: test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name
 - rule: An adoption reads a name that another item still seems to own
@@ -730,7 +730,7 @@
 - rule: The refusal of another instance is no result
   story: test_an_adoption_reads_its_name_although_another_instance_has_refused_it_first
   function: engine.observe.stale_reads:_is_new
-  old: said is None or said.generation != item.generation
+  old: programmed is None or programmed.generation != item.generation
   new: item.facts.observed_generation != item.generation
   provider: bridge
 - rule: A change that seems altered is kept while reads can lag

@@ -205,7 +205,9 @@ class Applier:
                 places.update(snapshot.items[key].places)
         for action in plan.actions:
             if isinstance(action, SubmitChanges):
-                keys = (each.key for group in action.batch for each in group.affected if not is_marker(each.key))
+                keys = (
+                    affected.key for group in action.batch for affected in group.affected if not is_marker(affected.key)
+                )
                 places.update(place for key in keys for place in snapshot.items[key].places)
         await self._writer.hold(snapshot, places)
 

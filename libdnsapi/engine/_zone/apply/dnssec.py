@@ -53,35 +53,35 @@ class SigningCalls:
         return Result()
 
     async def _made(self, call: SigningCall, service: Service, before: ObservedSigning | None) -> ObservedSigning:
-        sight = ObservedSigning(call, None, ds_found_at=before.ds_found_at if before else None)
+        observed = ObservedSigning(call, None, ds_found_at=before.ds_found_at if before else None)
         if before is not None and (before.call.circumstances, before.call.wanted) == (call.circumstances, call.wanted):
-            sight = replace(before, call=call, signing=None, read_error=None, again_at=None, has_propagated=False)
+            observed = replace(before, call=call, signing=None, read_error=None, again_at=None, has_propagated=False)
         if call.switches:
-            sight = await _switched(sight, service, self.clock.now())
-        sight = await _read(sight, service)
-        if sight.read_error is None and not sight.change_id and _is_reached(sight):
-            return replace(sight, attempts=0, switch_error=None)
-        if sight.read_error is None and not sight.change_id and not call.switches:
-            return sight
-        error, settings = sight.read_error or sight.switch_error, self.settings
+            observed = await _switched(observed, service, self.clock.now())
+        observed = await _read(observed, service)
+        if observed.read_error is None and not observed.change_id and _is_reached(observed):
+            return replace(observed, attempts=0, switch_error=None)
+        if observed.read_error is None and not observed.change_id and not call.switches:
+            return observed
+        error, settings = observed.read_error or observed.switch_error, self.settings
         is_brief = error is None or consequence(error).mends is Recovery.SOON
         pause = doubled(
-            settings.retry_first if is_brief else settings.later_first, sight.attempts + 1, settings.drift_interval
+            settings.retry_first if is_brief else settings.later_first, observed.attempts + 1, settings.drift_interval
         )
-        return replace(sight, attempts=sight.attempts + 1, again_at=self.clock.now() + pause)
+        return replace(observed, attempts=observed.attempts + 1, again_at=self.clock.now() + pause)
 
 
-def _is_reached(sight: ObservedSigning) -> bool:
-    wanted, seen = sight.call.wanted, sight.signing
+def _is_reached(observed: ObservedSigning) -> bool:
+    wanted, seen = observed.call.wanted, observed.signing
     return wanted is None or seen is None or seen.switch is (Switch.ON if wanted else Switch.OFF)
 
 
-async def _switched(sight: ObservedSigning, service: Service, now: datetime) -> ObservedSigning:
+async def _switched(observed: ObservedSigning, service: Service, now: datetime) -> ObservedSigning:
     try:
-        change_id = await _send(sight.call, service)
+        change_id = await _send(observed.call, service)
     except ServiceError as error:
-        return replace(sight, switch_error=error, ds_found_at=now if error.parent_has_ds else sight.ds_found_at)
-    return replace(sight, switch_error=None, change_id=change_id)
+        return replace(observed, switch_error=error, ds_found_at=now if error.parent_has_ds else observed.ds_found_at)
+    return replace(observed, switch_error=None, change_id=change_id)
 
 
 async def _send(call: SigningCall, service: Service) -> str:
@@ -97,13 +97,15 @@ async def _send(call: SigningCall, service: Service) -> str:
     return await service.set_signing(call.zone_id, call.key, signed=signed)
 
 
-async def _read(sight: ObservedSigning, service: Service) -> ObservedSigning:
+async def _read(observed: ObservedSigning, service: Service) -> ObservedSigning:
     if not hasattr(service, "signing"):  # an older provider that does not inherit from Service
-        return sight
+        return observed
     try:
-        if sight.change_id and await service.is_over(sight.call.zone_id, sight.change_id, priority=Priority.VERIFY):
-            sight = replace(sight, change_id="", has_propagated=True)
-        return replace(sight, signing=await service.signing(sight.call.zone_id))
+        if observed.change_id and await service.is_over(
+            observed.call.zone_id, observed.change_id, priority=Priority.VERIFY
+        ):
+            observed = replace(observed, change_id="", has_propagated=True)
+        return replace(observed, signing=await service.signing(observed.call.zone_id))
     except ServiceError as error:
-        change_id = "" if error.failure is Failure.NO_SUCH_CHANGE else sight.change_id
-        return replace(sight, read_error=error, change_id=change_id)
+        change_id = "" if error.failure is Failure.NO_SUCH_CHANGE else observed.change_id
+        return replace(observed, read_error=error, change_id=change_id)

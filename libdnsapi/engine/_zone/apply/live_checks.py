@@ -77,7 +77,7 @@ class LiveChecks:
     async def _finds_successors(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
         """Return True if a record is about to be deleted only because the caches do not show its successor yet."""
         batches = (action.batch for action in plan.actions if isinstance(action, SubmitChanges))
-        keys = (each.key for batch in batches for group in batch for each in group.affected)
+        keys = (affected.key for batch in batches for group in batch for affected in group.affected)
         named = (snapshot.items[key].successor for key in keys if not is_marker(key))
         missing = {key for key in named if key and (key not in snapshot.items or snapshot.items[key].leaving)}
         if not missing:
@@ -85,7 +85,12 @@ class LiveChecks:
         await self._ledgers.having(snapshot.unit.key, missing)
         unit, slices = snapshot.unit.key, self._stores.slices
         ledger_objects = (self._stores.units.get(unit), *map(slices.get, slices.by_index(BY_UNIT, str(unit))))
-        items = (item for each in ledger_objects if each is not None for item in each.spec.record_sets)
+        items = (
+            item
+            for ledger_object in ledger_objects
+            if ledger_object is not None
+            for item in ledger_object.spec.record_sets
+        )
         return any(item.key in missing and not item.is_leaving for item in items)
 
     async def _stands(self, snapshot: ZoneSnapshot, place: ObjectKey, keys: set[ObjectKey]) -> bool:
@@ -111,7 +116,12 @@ def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey])
     for action in plan.actions:
         match action:
             case SubmitChanges(batch=batch):
-                for affected in (each for group in batch for each in group.affected if not is_marker(each.key)):
+                for affected in (
+                    affected_item
+                    for group in batch
+                    for affected_item in group.affected
+                    if not is_marker(affected_item.key)
+                ):
                     item = snapshot.items[affected.key]
                     for place in item.places:
                         if not affected.digest or place not in checked or _may_be_retained(item):

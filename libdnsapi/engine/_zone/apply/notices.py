@@ -48,8 +48,8 @@ def outside_bulks(notices: Iterable[Notice]) -> list[Notice]:
     Writes of the ledger have priority at the API server, and core reports the progress of a bulk on its Zone.
     """
     found = list(notices)
-    alike = Counter((one.key.namespace, one.reason) for one in found)
-    return [one for one in found if not one.progress or alike[one.key.namespace, one.reason] <= SMALL]
+    alike = Counter((notice.key.namespace, notice.reason) for notice in found)
+    return [notice for notice in found if not notice.progress or alike[notice.key.namespace, notice.reason] <= SMALL]
 
 
 class ProgressLimit:
@@ -64,10 +64,10 @@ class ProgressLimit:
         """Yield the planned Events, except progress Events beyond the limit for their namespace and reason."""
         if self._since is None or abs(now - self._since) >= PROGRESS_WINDOW:
             self._since, self._alike = now, Counter()
-        for one in notices:
-            self._alike[one.key.namespace, one.reason] += 1
-            if not one.progress or self._alike[one.key.namespace, one.reason] <= SMALL:
-                yield one
+        for notice in notices:
+            self._alike[notice.key.namespace, notice.reason] += 1
+            if not notice.progress or self._alike[notice.key.namespace, notice.reason] <= SMALL:
+                yield notice
 
 
 def _reference(resource: ResourceType, claims: Claims, key: ObjectKey) -> ObjectReference | None:

@@ -28,7 +28,11 @@ def note_refused_change(
     if refused_change.cause in _DOUBTFUL:
         memory.content.names_in_doubt([refused_change.group.name])
     at_fault = list(_at_fault(refused_change))
-    suspects = tuple((each.key, each.digest) for each in at_fault if each.digest) if len(at_fault) > 1 else ()
+    suspects = (
+        tuple((affected_item.key, affected_item.digest) for affected_item in at_fault if affected_item.digest)
+        if len(at_fault) > 1
+        else ()
+    )
     stale = tuple(old.key for old in refused_change.group.before if refused_change.cause is Cause.STALE)
     for affected in at_fault:
         if refused_change.cause is Cause.STALE and memory.attempts.item_stale(affected.key) < STALE_LIMIT:
@@ -41,7 +45,7 @@ def note_refused_change(
 
 def after_put_backs(batch: Iterable[ChangeGroup], memory: ZoneMemory, now: datetime) -> dict[ObjectKey, Rejection]:
     """Return the rejections of the items whose change this batch undoes."""
-    failed = (pair for group in batch for each in group.affected for pair in each.undoes or ())
+    failed = (pair for group in batch for affected in group.affected for pair in affected.undoes or ())
     return {key: _undone(memory.attempts.of(key).rejection, digest, now) for key, digest in failed}
 
 
@@ -82,9 +86,9 @@ def _at_fault(refused_change: RefusedChange) -> Iterable[Affected]:
     ):
         return affected
     return (
-        each
-        for each in affected
-        if each.digest and (not refused_change.culprits or each.set_key in refused_change.culprits)
+        affected_item
+        for affected_item in affected
+        if affected_item.digest and (not refused_change.culprits or affected_item.set_key in refused_change.culprits)
     )
 
 

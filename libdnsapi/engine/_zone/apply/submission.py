@@ -115,12 +115,12 @@ class Submission:
 
     def _follow_targets(self) -> None:
         """Schedule a read of aliases whose targets we deleted, and a retry of refused ones whose targets we created."""
-        changes = [(each, call) for call in self.calls for group in call.batch for each in set_changes(group)]
-        deleted = {each.key.name for each, _ in changes if each.new is None}
+        changes = [(change, call) for call in self.calls for group in call.batch for change in set_changes(group)]
+        deleted = {change.key.name for change, _ in changes if change.new is None}
         self.memory.content.names_in_doubt(item.name for item in self._aliases_to(deleted, self.items.values()))
-        created = {each.key.name for each, call in changes if each.old is None and call.confirmed}
+        created = {change.key.name for change, call in changes if change.old is None and call.confirmed}
         rejections = self.memory.attempts.rejections()
-        waiting = [self.items[key] for key, each in rejections.items() if each.retry_at and key in self.items]
+        waiting = [self.items[key] for key, rejection in rejections.items() if rejection.retry_at and key in self.items]
         for item in self._aliases_to(created, waiting):
             self.memory.attempts.item_refused(item.key, replace(rejections[item.key], retry_at=self.calls[0].time))
 
@@ -234,7 +234,7 @@ class Submission:
         )
         for group in batch:
             contents = event_sentences(group, self.items, self.dialect)
-            for key in (each.key for each in group.affected if not is_marker(each.key)):
+            for key in (affected.key for affected in group.affected if not is_marker(affected.key)):
                 text = note + contents.get(key, "")
                 self.notices.append(
                     Notice(

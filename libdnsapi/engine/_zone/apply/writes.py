@@ -35,7 +35,9 @@ class LedgerWriter:
         """
         touched = {place for key, news in plan.items.items() if not news.minor for place in snapshot.items[key].places}
         waits = {place for key, news in plan.items.items() if news.minor for place in snapshot.items[key].places}
-        waits.update(key for key, each in snapshot.objects.items() if generation_can_wait(each, plan.in_bulk))
+        waits.update(
+            key for key, ledger_object in snapshot.objects.items() if generation_can_wait(ledger_object, plan.in_bulk)
+        )
         differing = [
             ledger_object
             for ledger_object in snapshot.objects.values()
@@ -43,8 +45,8 @@ class LedgerWriter:
             or ledger_object.key in touched
             or (ledger_object.key not in waits and ledger_object.generation != ledger_object.observed_generation)
         ]
-        slices = (each for each in differing if each.key != snapshot.unit.key)
-        return await _write_all(partial(self._write_slice, each, plan, snapshot) for each in slices)
+        slices = (ledger_object for ledger_object in differing if ledger_object.key != snapshot.unit.key)
+        return await _write_all(partial(self._write_slice, ledger_object, plan, snapshot) for ledger_object in slices)
 
     async def write_unit(self, snapshot: ZoneSnapshot, plan: StatusPlan) -> bool:
         """Write the ZoneUnit's status if it differs."""
@@ -69,7 +71,11 @@ class LedgerWriter:
 
     async def hold(self, snapshot: ZoneSnapshot, places: Iterable[ObjectKey]) -> None:
         """Add our finalizer to ledger objects that lack it. An object that is being deleted cannot get one."""
-        lacking = [each.key for each in map(snapshot.objects.get, places) if each and not (each.held or each.deleting)]
+        lacking = [
+            ledger_object.key
+            for ledger_object in map(snapshot.objects.get, places)
+            if ledger_object and not (ledger_object.held or ledger_object.deleting)
+        ]
         if snapshot.unit.key in lacking:
             lacking.remove(snapshot.unit.key)
             await self._ledgers.units.edit_finalizers(snapshot.unit.key, self._with_finalizer)

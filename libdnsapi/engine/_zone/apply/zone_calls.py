@@ -80,7 +80,9 @@ async def change_apex(
     """Change the apex NS. After a refusal, its new servers are not ours: somebody may now add them by hand."""
     earlier = tuple(server for server in state.added_servers if server in snapshot.state.added_servers)
     unsent, name = state.model_copy(update={"added_servers": earlier}), change.before.key.name
-    beside = tuple(each for each in (memory.content.records or {}).get(name, ()) if each.key != change.before.key)
+    beside = tuple(
+        record_set for record_set in (memory.content.records or {}).get(name, ()) if record_set.key != change.before.key
+    )
     try:
         if await is_shared_now(change.zone_id, snapshot, memory, service) or not await may_write():
             return unsent, []

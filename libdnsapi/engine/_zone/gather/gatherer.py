@@ -186,7 +186,9 @@ class Gatherer:
     def _terminating(self, items: dict[ObjectKey, Item]) -> frozenset[str]:
         names = {item.key.namespace for item in matching(items, is_leaving)}
         found = (self._stores.namespaces.get(ObjectKey("", name)) for name in names)
-        return frozenset(each.metadata.name for each in found if each is not None and each.metadata.deleting)
+        return frozenset(
+            namespace.metadata.name for namespace in found if namespace is not None and namespace.metadata.deleting
+        )
 
     def _doomed(self, items: dict[ObjectKey, Item], terminating: frozenset[str]) -> frozenset[ObjectKey]:
         claims = ((key, self._stores.record_sets.digest(key)) for key in items if key.namespace in terminating)

@@ -24,15 +24,15 @@ class Relatives:
     def below(self, domain: str) -> dict[str, list[RelatedZone]]:
         """Return the Zones below a domain, by their own domain."""
         found: dict[str, list[RelatedZone]] = {}
-        for one in self._summaries(self._units.by_index(BY_ANCESTOR, domain)):
-            found.setdefault(one.domain, []).append(one)
+        for zone in self._summaries(self._units.by_index(BY_ANCESTOR, domain)):
+            found.setdefault(zone.domain, []).append(zone)
         return found
 
     def reports_on(self, domain: str) -> tuple[ChildReport, ...]:
         """Return what the Zones above a domain report about its DS."""
         keys = (key for above in ancestors(domain) for key in self._units.by_index(BY_DOMAIN, above))
         parents = self._summaries(key for key in keys if _has_dnssec(self._units.raw(key)))
-        return tuple(one.children[domain] for one in parents if domain in one.children)
+        return tuple(parent.children[domain] for parent in parents if domain in parent.children)
 
     def find_passive_parents(self, domain: str) -> dict[ObjectKey, ChildReport]:
         """Return what the passive Zones above a domain report about its delegation. It parses their ZoneUnits."""
@@ -65,7 +65,11 @@ def affected_domains(change: Change[ZoneUnit]) -> Iterator[str]:
     old, new = (RelatedZone("", "") if unit is None else RelatedZone.of(unit) for unit in (change.old, change.new))
     if old != new:
         yield from ancestors(new.domain or old.domain)
-    yield from (one for one in sorted({*old.children, *new.children}) if old.children.get(one) != new.children.get(one))
+    yield from (
+        domain
+        for domain in sorted({*old.children, *new.children})
+        if old.children.get(domain) != new.children.get(domain)
+    )
 
 
 def _has_dnssec(raw: bytes | None) -> bool:

@@ -69,15 +69,19 @@ class Attempts:
 
     def rejections(self) -> dict[ObjectKey, Rejection]:
         """Return the refused items, the earliest first. The Zone's status reports the first one."""
-        return {key: each.rejection for key, each in self.by_item.items() if each.rejection is not None}
+        return {key: attempt.rejection for key, attempt in self.by_item.items() if attempt.rejection is not None}
 
     def repeats(self, now: datetime) -> dict[ObjectKey, Repeat]:
         """Return the contents that the provider has recently accepted more than once."""
-        return {key: each.repeat for key, each in self.by_item.items() if each.repeat and each.repeat.forget_at > now}
+        return {
+            key: attempt.repeat
+            for key, attempt in self.by_item.items()
+            if attempt.repeat and attempt.repeat.forget_at > now
+        }
 
     def edited_from(self) -> dict[ObjectKey, str]:
         """Return the digest of the published content for each item whose edit is not sent yet."""
-        return {key: each.edited_from for key, each in self.by_item.items() if each.edited_from is not None}
+        return {key: attempt.edited_from for key, attempt in self.by_item.items() if attempt.edited_from is not None}
 
     def note_edits(self, before: LedgerObject, after: LedgerObject, records: Records, dialect: Dialect) -> None:
         """Remember the old content of each edited item, if the records show it."""
@@ -104,7 +108,7 @@ class Attempts:
 
     def call_began(self, batch: Sequence[ChangeGroup]) -> None:
         """Note whether a call has changes suspected of failing a batch, so that they alternate with other changes."""
-        keys = (each.key for group in batch for each in group.affected)
+        keys = (affected.key for group in batch for affected in group.affected)
         refused = {key: rejection for key in keys if (rejection := self.of(key).rejection)}
         self.bulk.suspects_first = not any(batch_limit(group, refused) for group in batch)
 
@@ -137,8 +141,11 @@ class Attempts:
         known = self.rejections()
         parts = [part for group in batch for part in group.parts]
         if len(parts) == 1:
-            earlier = ((known.get(each.key), each.digest) for each in parts[0].affected)
-            failures = 1 + max((one.failures for one, digest in earlier if one and one.digest == digest), default=0)
+            earlier = ((known.get(affected.key), affected.digest) for affected in parts[0].affected)
+            failures = 1 + max(
+                (rejection.failures for rejection, digest in earlier if rejection and rejection.digest == digest),
+                default=0,
+            )
             wait = doubled(settings.retry_first, failures, settings.drift_interval)
             rejections = failed_alone(parts[0], error, now + wait, failures)
         else:

@@ -143,7 +143,9 @@ class ZoneContent:
         """Store the result of an accepted batch as the provider lists it now, so that the next change needs no read."""
         for group in batch:
             gone = {record_set.key for record_set in group.record_sets}
-            staying = (each for each in (self.records or {}).get(group.name, ()) if each.key not in gone)
+            staying = (
+                record_set for record_set in (self.records or {}).get(group.name, ()) if record_set.key not in gone
+            )
             self._store({group.name: (*staying, *group.after)})
 
     def _store(self, found: Records) -> None:

@@ -29,7 +29,7 @@ class Losses:
         for name, record_sets in found.items():
             if record_sets == known.get(name, ()):
                 continue
-            old, new = ({each.key.type for each in side} for side in (known.get(name, ()), record_sets))
+            old, new = ({record_set.key.type for record_set in side} for side in (known.get(name, ()), record_sets))
             self._changed.add(name)  # with the same types, a CNAME or alias may lead elsewhere
             if not CUTS.isdisjoint(old ^ new):
                 self._changed.add(f"*.{name}")

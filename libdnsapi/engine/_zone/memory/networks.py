@@ -84,7 +84,7 @@ class NetworkMemory:
 
     def sight(self) -> ObservedNetworks:
         """Return the state of the zone's networks for the planner."""
-        failures = {network: each.hold for network, each in self.changing.items() if each.hold is not None}
+        failures = {network: retry.hold for network, retry in self.changing.items() if retry.hold is not None}
         return ObservedNetworks(
             self.authorized, self.in_doubt, self.look_at, self.reading.hold, failures, self.unanswered_until
         )

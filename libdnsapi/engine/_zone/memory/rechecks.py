@@ -46,8 +46,8 @@ class Rechecks:
 
 
 def _is_in_conflict(item: Item) -> bool:
-    said = item.facts.programmed  # `Rereads` has a faster schedule for tokens
-    return said is not None and said.reason in _CONFLICTS and not (item.preview or item.has_tokens)
+    programmed = item.facts.programmed  # `Rereads` has a faster schedule for tokens
+    return programmed is not None and programmed.reason in _CONFLICTS and not (item.preview or item.has_tokens)
 
 
 def _is_new_and_passive(item: Item) -> bool:

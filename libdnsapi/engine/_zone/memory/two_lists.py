@@ -57,7 +57,9 @@ class TwoLists:
     def sent(self, batch: Iterable[ChangeGroup]) -> None:
         """Note that a call for these changes begins. Earlier lists say nothing about its result."""
         self._last = None
-        self._created = {each.name: self._digests((*each.beside, *each.after)) for each in batch if not each.before}
+        self._created = {
+            group.name: self._digests((*group.beside, *group.after)) for group in batch if not group.before
+        }
 
     async def _read(
         self,
@@ -86,7 +88,7 @@ class TwoLists:
         return listing.found
 
     def _digests(self, record_sets: Iterable[RecordSet]) -> frozenset[str]:
-        return frozenset(self.dialect.digest(replace(each, ttl=None)) for each in record_sets)
+        return frozenset(self.dialect.digest(replace(record_set, ttl=None)) for record_set in record_sets)
 
 
 def _at(names: Iterable[str], found: Records) -> Records:
@@ -100,4 +102,4 @@ def _lacks(latest: Records, earlier: Records, names: Iterable[str]) -> bool:
 
 
 def _records(record_sets: Iterable[RecordSet]) -> set[tuple[RecordKey, str]]:
-    return {(each.key, value) for each in record_sets for value in each.values or ("",)}
+    return {(record_set.key, value) for record_set in record_sets for value in record_set.values or ("",)}

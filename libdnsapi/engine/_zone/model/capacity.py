@@ -50,7 +50,9 @@ class ZoneCapacity:
 def count_growth(group: ChangeGroup, dialect: Dialect) -> int:
     """Return how much a change adds to the zone. A provider that stores single records counts each value."""
     if dialect.traits.guard is Guard.PRESENCE:
-        return sum(len(each.values) for each in group.after) - sum(len(each.values) for each in group.before)
+        return sum(len(record_set.values) for record_set in group.after) - sum(
+            len(record_set.values) for record_set in group.before
+        )
     return len(group.after) - len(group.before)
 
 
@@ -61,8 +63,8 @@ def needs_room(group: ChangeGroup, state: UnitState, dialect: Dialect) -> bool:
 
 def waits_for_room(item: Item) -> bool:
     """Return True if the item's status says that the zone has no room for its current generation."""
-    said = item.facts.programmed
-    return said is not None and said.cause == WaitCause.ROOM and said.generation == item.generation
+    programmed = item.facts.programmed
+    return programmed is not None and programmed.cause == WaitCause.ROOM and programmed.generation == item.generation
 
 
 def find_waiting_for_room(snapshot: ZoneSnapshot, results: Mapping[ObjectKey, RecordOutcome]) -> Iterator[ObjectKey]:

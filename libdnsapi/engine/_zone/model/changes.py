@@ -83,12 +83,12 @@ class ChangeGroup:
     @property
     def puts_back(self) -> bool:
         """True if the group restores what an earlier change has deleted."""
-        return any(each.undoes is not None for each in self.affected)
+        return any(affected.undoes is not None for affected in self.affected)
 
     @property
     def other_types(self) -> dict[RecordSetKey, Affected]:
         """The confirmed removals of somebody else's record sets, each with its item."""
-        return {key: each for each in self.affected for key in each.removes}
+        return {key: affected for affected in self.affected for key in affected.removes}
 
     @property
     def removal(self) -> bool:
@@ -103,7 +103,7 @@ class ChangeGroup:
     @property
     def markers(self) -> tuple[Marker, ...]:
         """The ExternalDNS markers that the changes depend on."""
-        return tuple(marker for each in self.affected for marker in each.markers)
+        return tuple(marker for affected in self.affected for marker in affected.markers)
 
     @property
     def change(self) -> NameChange:
@@ -150,17 +150,18 @@ class ChangeGroup:
     @property
     def guarded_part(self) -> "ChangeGroup":
         """The group without the deletions that the guard ignores."""
-        if not (keys := {each.set_key for each in self.affected if each.unguarded}):
+        if not (keys := {affected.set_key for affected in self.affected if affected.unguarded}):
             return self
-        keys -= {each.set_key for each in self.affected if not each.unguarded}
-        return self.omit_keys(keys.intersection(each.key.set_key for each in self.gone))
+        keys -= {affected.set_key for affected in self.affected if not affected.unguarded}
+        return self.omit_keys(keys.intersection(record_set.key.set_key for record_set in self.gone))
 
     def omit_keys(self, keys: Container[RecordSetKey]) -> "ChangeGroup":
         """Return the group without the changes of these record sets."""
         before, after = (
-            tuple(one for one in side if one.key.set_key not in keys) for side in (self.before, self.after)
+            tuple(record_set for record_set in side if record_set.key.set_key not in keys)
+            for side in (self.before, self.after)
         )
-        affected = tuple(each for each in self.affected if each.set_key not in keys)
+        affected = tuple(affected_item for affected_item in self.affected if affected_item.set_key not in keys)
         return replace(self, before=before, after=after, affected=affected)
 
     def join_parts(self, parts: Iterable["ChangeGroup"]) -> "ChangeGroup":
@@ -172,5 +173,5 @@ class ChangeGroup:
         before = tuple(record_set for record_set in self.before if record_set.key.set_key in keys)
         after = tuple(record_set for record_set in self.after if record_set.key.set_key in keys)
         beside = tuple(record_set for record_set in self.before + self.beside if record_set not in before)
-        affected = tuple(each for each in self.affected if each.set_key in keys)
+        affected = tuple(affected_item for affected_item in self.affected if affected_item.set_key in keys)
         return ChangeGroup(self.name, before, after, affected, beside, shifts=self.shifts)

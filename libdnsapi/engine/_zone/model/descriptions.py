@@ -23,13 +23,13 @@ def in_full(record_set: RecordSet, dialect: Dialect) -> str:
     return _side(record_set, _content(record_set, dialect), 0, IN_FULL)
 
 
-def difference(one: RecordSet, other: RecordSet, dialect: Dialect, length: int = SIDE) -> tuple[str, str]:
+def difference(record_set: RecordSet, other: RecordSet, dialect: Dialect, length: int = SIDE) -> tuple[str, str]:
     """Describe two record sets for a message. Long ones are shortened to the part where they begin to differ."""
-    first, second = _content(one, dialect), _content(other, dialect)
+    first, second = _content(record_set, dialect), _content(other, dialect)
     is_long = first != second and max(len(first), len(second)) > length
     alike = sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(first, second, strict=False)))
     start = max(alike - BEFORE, 0) if is_long else 0
-    return _side(one, first, start, length), _side(other, second, start, length)
+    return _side(record_set, first, start, length), _side(other, second, start, length)
 
 
 def same_answers(desired: RecordSet, observed: RecordSet, dialect: Dialect) -> bool:

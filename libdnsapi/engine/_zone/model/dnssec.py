@@ -42,7 +42,7 @@ def shown_time(moment: datetime) -> str:
 
 def last_expiry(former: Sequence[FormerDS], at_least: datetime) -> tuple[datetime, str]:
     """Return when no resolver has any of these DS record sets, and that time for a message."""
-    until = max([at_least, *(one.until for one in former)])
+    until = max([at_least, *(former_ds.until for former_ds in former)])
     is_assumed = FormerDS(ds=(), until=until) in former
     return until, shown_time(until) + (", because the delegation's past is unknown" if is_assumed else "")
 
@@ -70,7 +70,7 @@ class RelatedZone:
     def of(cls, unit: ZoneUnit) -> "RelatedZone":
         """Summarise a ZoneUnit."""
         zone, status = unit.spec.zone, unit.status.zone or ZoneTargetStatus()
-        children = {one.domain_name: one for one in status.child_zones or () if one.dnssec is not None}
+        children = {child.domain_name: child for child in status.child_zones or () if child.dnssec is not None}
         servers = server_names(with_vanity_servers(status.name_servers, zone.dnssec))
         has_dnssec, is_followed = zone.dnssec is not None, bool(zone.followed)
         return cls(unit.metadata.uid, zone.domain_name, servers, has_dnssec, status.dnssec, children, is_followed)

@@ -253,8 +253,8 @@ class Item:
     @property
     def is_edited(self) -> bool:
         """True if the status says that an earlier generation is programmed."""
-        said = self.facts.programmed
-        return said is not None and said.generation < self.generation and said.status == _TRUE
+        programmed = self.facts.programmed
+        return programmed is not None and programmed.generation < self.generation and programmed.status == _TRUE
 
     @property
     def needs_observed_generation(self) -> bool:

@@ -129,18 +129,18 @@ def merge(objects: Collection[LedgerObject]) -> tuple[dict[ObjectKey, Item], dic
     return items, {key: item for key, item in items.items() if not item.is_settled}
 
 
-def _merged(one: Item, two: Item) -> Item:
-    newer = two if two.generation > one.generation else one
-    known = one.facts if one.facts.mark or not two.facts.mark else two.facts
-    same = (one.name, one.set_key) == (two.name, two.set_key)
-    leaving = one.leaving or two.leaving if same else newer.leaving
-    return replace(newer, places=(*one.places, *two.places), facts=known, leaving=leaving)
+def _merged(first: Item, second: Item) -> Item:
+    newer = second if second.generation > first.generation else first
+    known = first.facts if first.facts.mark or not second.facts.mark else second.facts
+    same = (first.name, first.set_key) == (second.name, second.set_key)
+    leaving = first.leaving or second.leaving if same else newer.leaving
+    return replace(newer, places=(*first.places, *second.places), facts=known, leaving=leaving)
 
 
 def item_facts(status: RecordSetItemStatus) -> ItemFacts:
     """Return the content of an item's status."""
     state = (status.provider.state if status.provider else None) or {}
-    pending = (each.last_transition_time for each in status.conditions if each.status != "True")
+    pending = (condition.last_transition_time for condition in status.conditions if condition.status != "True")
     return ItemFacts(
         observed_generation=status.observed_generation or 0,
         accepted=fact(status.conditions, ConditionType.ACCEPTED),

@@ -119,9 +119,9 @@ def unseen(item: Item, error: ServiceError) -> ConditionValue:
 
 def while_unaccepted(item: Item) -> ConditionValue | None:
     """Return an unaccepted item's Programmed condition: unchanged, unless it is True and the item was edited since."""
-    said = item.facts.programmed
-    if said is None or said.status != _TRUE or said.generation == item.generation:
-        return said
+    programmed = item.facts.programmed
+    if programmed is None or programmed.status != _TRUE or programmed.generation == item.generation:
+        return programmed
     return wait_condition(item, WaitCause.ACCEPTANCE)
 
 

@@ -69,9 +69,13 @@ def _zone_reason(snapshot: ZoneSnapshot, observation: Observation, plan: Plan) -
     accepted = plan.status.zone.accepted
     if accepted.status != ConditionStatus.TRUE:
         return accepted.reason
-    said = plan.status.zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
-    if said is not None and said.status == ConditionStatus.FALSE and said.reason != Reason.PROVIDER_CHANGE_PENDING:
-        return said.reason
+    programmed = plan.status.zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
+    if (
+        programmed is not None
+        and programmed.status == ConditionStatus.FALSE
+        and programmed.reason != Reason.PROVIDER_CHANGE_PENDING
+    ):
+        return programmed.reason
     return consequence(observation.reading.error).reason if observation.reading is not None else ""
 
 

@@ -12,15 +12,23 @@ Seen = tuple[RecordSet, ...]
 
 def same_set(item: Item, seen: Iterable[RecordSet]) -> RecordSet | None:
     """Return the record set of a name that has the item's key and can be ours."""
-    for each in seen:
-        if each.key.type == item.type and each.key.set_identifier == item.set_identifier and not each.foreign:
-            return each
+    for record_set in seen:
+        if (
+            record_set.key.type == item.type
+            and record_set.key.set_identifier == item.set_identifier
+            and not record_set.foreign
+        ):
+            return record_set
     return None
 
 
 def in_place_of(item: Item, seen: Iterable[RecordSet]) -> Seen:
     """Return the record sets of the item's type that conflict with it: those with its key or with other routing."""
-    return tuple(each for each in seen if each.key.type == item.type and each.key.set_key.conflicts_with(item.set_key))
+    return tuple(
+        record_set
+        for record_set in seen
+        if record_set.key.type == item.type and record_set.key.set_key.conflicts_with(item.set_key)
+    )
 
 
 def blocked_by(desired: RecordSet, remaining: Iterable[RecordSet], dialect: Dialect) -> RecordSet | None:
@@ -41,7 +49,9 @@ def clash(one: RecordSet, other: RecordSet, dialect: Dialect) -> str:
 
 def standby_advice(type_: str, record_sets: Iterable[RecordSet], dialect: Dialect) -> str:
     """Return a warning if the members of this type among a name's record sets are all standbys, otherwise ""."""
-    members = [each for each in record_sets if each.key.type == type_ and each.key.set_identifier]
+    members = [
+        record_set for record_set in record_sets if record_set.key.type == type_ and record_set.key.set_identifier
+    ]
     if not members or not hasattr(dialect, "only_standbys"):
         return ""
     return cast("HasStandbys", dialect).only_standbys(members)
@@ -55,8 +65,8 @@ def fits(load: Iterable[int], dialect: Dialect) -> bool:
 def others(observed: RecordSet, own: Collection[RecordSet]) -> RecordSet | None:
     """Return the records of a record set that are in none of these parts, or None."""
     has_ids = len(observed.handles) == len(observed.values)
-    known = {each for part in own for each in (part.handles if has_ids else part.values)}
-    places = [place for place, each in enumerate(observed.handles if has_ids else observed.values) if each in known]
+    known = {record for part in own for record in (part.handles if has_ids else part.values)}
+    places = [place for place, record in enumerate(observed.handles if has_ids else observed.values) if record in known]
     return None if observed in own or len(places) == len(observed.values) else without(observed, places)
 
 

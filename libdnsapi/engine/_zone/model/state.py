@@ -148,7 +148,7 @@ class PendingChange(WireModel):
         """Return a copy of the change with only these items."""
         left = {key: content for key, content in self.contents.items() if key in hashes}
         fingerprints = self.pack_fingerprints(
-            (key, each) for key in left for each in self._fingerprints.get(key[:4], ())
+            (key, fingerprint) for key in left for fingerprint in self._fingerprints.get(key[:4], ())
         )
         return type(self)(**{**self.model_dump(), "items": self.pack(left.items()), "fingerprints": fingerprints})
 
@@ -169,15 +169,15 @@ class PendingChange(WireModel):
         """Read the lists of names and digests that earlier releases stored. Other implementations stored only names."""
         if not isinstance(stored, dict) or not isinstance(stored.get("affectedRecordSets"), list):
             return stored
-        named = [each for each in stored["affectedRecordSets"] if isinstance(each, dict)]
+        named = [entry for entry in stored["affectedRecordSets"] if isinstance(entry, dict)]
         creates = stored.get("operation", "UPSERT_BATCH") == "UPSERT_BATCH"
-        missing = UNKNOWN if creates and not any(each.get("digest") for each in named) else NOTHING
+        missing = UNKNOWN if creates and not any(entry.get("digest") for entry in named) else NOTHING
         contents = (
             (
-                item_hash(ObjectKey(str(each.get("namespace")), str(each.get("name")))),
-                bytes.fromhex(str(each.get("digest") or missing.hex())),
+                item_hash(ObjectKey(str(entry.get("namespace")), str(entry.get("name")))),
+                bytes.fromhex(str(entry.get("digest") or missing.hex())),
             )
-            for each in named
+            for entry in named
         )
         return {**stored, "items": cls.pack(contents)}
 

@@ -23,9 +23,9 @@ class UnsettledItems(dict[ObjectKey, Item]):
 
     def __init__(self, objects: Iterable[LedgerObject]) -> None:
         """Collect the items in the order of their objects."""
-        self.objects = [each for each in objects if each.unsettled_keys]
-        for each in self.objects:
-            self.update(each.unsettled_by_key)
+        self.objects = [ledger_object for ledger_object in objects if ledger_object.unsettled_keys]
+        for ledger_object in self.objects:
+            self.update(ledger_object.unsettled_by_key)
 
 
 def summaries(unsettled_items: Items, summarise: Callable[[Collection[Item]], T]) -> Iterator[T]:
@@ -42,7 +42,7 @@ def short_hashes(unsettled_items: Items, test: ItemTest) -> dict[ObjectKey, str]
     """Return the short hashes of the items that pass a test."""
     found: dict[ObjectKey, str] = {}
     for part in _once(
-        unsettled_items, (test, str), lambda items: {one.key: one.short_hash for one in items if test(one)}
+        unsettled_items, (test, str), lambda items: {item.key: item.short_hash for item in items if test(item)}
     ):
         found.update(part)
     return found
@@ -52,10 +52,10 @@ def _once(unsettled_items: Items, key: Hashable, compute: Callable[[Collection[I
     if not isinstance(unsettled_items, UnsettledItems):
         yield compute(unsettled_items.values())
         return
-    for each in unsettled_items.objects:
-        if key not in each.findings:
-            each.findings[key] = compute(each.unsettled_by_key.values())
-        yield cast("T", each.findings[key])
+    for ledger_object in unsettled_items.objects:
+        if key not in ledger_object.findings:
+            ledger_object.findings[key] = compute(ledger_object.unsettled_by_key.values())
+        yield cast("T", ledger_object.findings[key])
 
 
 def is_leaving(item: Item) -> bool:

@@ -96,9 +96,9 @@ def is_shared(snapshot: ZoneSnapshot, sight: ObservedZone) -> bool:
     return sight.is_shared or (isinstance(policy, ZonePolicy) and is_true(policy.tags.get(api_names.SHARED_TAG)))
 
 
-def is_used_by_others(snapshot: ZoneSnapshot, sight: ObservedZone) -> bool:
+def is_used_by_others(snapshot: ZoneSnapshot, observed_zone: ObservedZone) -> bool:
     """Return True if other clusters may need the zone, so that it outlasts its Zone."""
-    return is_shared(snapshot, sight) or snapshot.is_passive or has_unclear_role(snapshot)
+    return is_shared(snapshot, observed_zone) or snapshot.is_passive or has_unclear_role(snapshot)
 
 
 def is_protected(snapshot: ZoneSnapshot) -> bool:
@@ -119,9 +119,9 @@ def _has_delay(item: Item) -> bool:
 def managed_count(snapshot: ZoneSnapshot) -> int:
     """Count our record sets, except disposable ones and our ACME tokens. With protection, no challenge counts."""
     if snapshot.unit.spec.zone.protection is not None:
-        return sum(len(each.published) for each in snapshot.objects.values())
+        return sum(len(ledger_object.published) for ledger_object in snapshot.objects.values())
     unmarked = set[ObjectKey]().union(*summaries(snapshot.unsettled_items, _unmarked))
-    token_sets = (each.token_sets for each in snapshot.objects.values() if not each.foreign)
+    token_sets = (ledger_object.token_sets for ledger_object in snapshot.objects.values() if not ledger_object.foreign)
     return len(snapshot.items) - len(unmarked.union(*token_sets))
 
 

@@ -35,10 +35,12 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     if content.note_confirmations(confirmations(snapshot)) and snapshot.confirmed_adoptions and content.records:
         content.names_in_doubt(unowned_names(snapshot, content.records, content.marker_index))
     # A name may have left this zone because of a delegation that is gone by now. So they are read together.
-    cuts = {one.delegated_at for one in snapshot.zone_status.child_zones or ()}
+    cuts = {child.delegated_at for child in snapshot.zone_status.child_zones or ()}
     content.names_changed([cut for name in content.changed if cuts for cut in ancestors(name) if cut in cuts])
-    reports = ((one.domain, one.signing) for zones in snapshot.children.values() for one in zones)
-    content.note_questions(frozenset((domain, one.asked_at) for domain, one in reports if one and one.asked_at))
+    reports = ((child.domain, child.signing) for zones in snapshot.children.values() for child in zones)
+    content.note_questions(
+        frozenset((domain, signing.asked_at) for domain, signing in reports if signing and signing.asked_at)
+    )
     if (snapshot.unit.spec.zone.dnssec or snapshot.parents) and memory.comparison.compared_at is None:
         memory.comparison.make_due()  # a zone that was just created has TTLs that no list has shown
     content.note_followed(is_followed=bool(snapshot.unit.spec.zone.followed))

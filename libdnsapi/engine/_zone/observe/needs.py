@@ -23,8 +23,13 @@ def change_waits(snapshot: ZoneSnapshot) -> bool:
 
 
 def _has_no_obstacle(item: Item) -> bool:
-    said, in_progress = item.facts.programmed, WAITS[WaitCause.PROPAGATION].reason
-    return said is None or said.generation != item.generation or said.reason == in_progress or claims_programmed(item)
+    programmed, in_progress = item.facts.programmed, WAITS[WaitCause.PROPAGATION].reason
+    return (
+        programmed is None
+        or programmed.generation != item.generation
+        or programmed.reason == in_progress
+        or claims_programmed(item)
+    )
 
 
 def touches_records(snapshot: ZoneSnapshot, records: Records) -> bool:
@@ -41,15 +46,15 @@ def priority_of(names: Container[str], snapshot: ZoneSnapshot, records: Records)
 
 def is_settled(snapshot: ZoneSnapshot, *, read_failed: bool) -> bool:
     """Return True if the ledger shows no work, and no problem other than a failed read."""
-    state, said = snapshot.state, zone_condition(snapshot, ConditionType.PROGRAMMED)
+    state, programmed = snapshot.state, zone_condition(snapshot, ConditionType.PROGRAMMED)
     if not state.zone_id or state.pending_zone_change or state.pending_record_set_changes:
         return False
     zone, request = snapshot.unit.status.zone, snapshot.reconcile_request[:REQUEST_MAX_LENGTH]
     if zone is None or request not in ("", zone.handled_reconcile_request):
         return False
-    if said is None or said.generation != snapshot.zone_generation:
+    if programmed is None or programmed.generation != snapshot.zone_generation:
         return False
-    if said.status != ConditionStatus.TRUE and not read_failed:
+    if programmed.status != ConditionStatus.TRUE and not read_failed:
         return False
     return not (
         snapshot.unit.metadata.deleting or paused(snapshot) or state.deletion_guard.held or any(_unsent(snapshot))

@@ -78,7 +78,7 @@ def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) ->
     They are not valid for an item that arrived in the meantime, even if its name was read for another item.
     """
     late, read = (
-        {(item.key, item.generation) for item in _doubtful_items(each, records)} for each in (newest, observed)
+        {(item.key, item.generation) for item in _doubtful_items(snapshot, records)} for snapshot in (newest, observed)
     )
     has_wildcards = list_names_above_tokens(newest) <= list_names_above_tokens(observed)
     return late <= read and has_wildcards and ended_delays(newest).items() <= ended_delays(observed).items()
@@ -90,7 +90,7 @@ def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
         return []
     owned = set[tuple[str, RecordSetKey]]().union(*summaries(snapshot.unsettled_items, _owned))
     stored = {
-        key: each for change in snapshot.state.pending_record_set_changes for key, each in change.contents.items()
+        key: content for change in snapshot.state.pending_record_set_changes for key, content in change.contents.items()
     }
     undecided = (
         item
@@ -118,8 +118,12 @@ def _is_new(item: Item) -> bool:
 
     False for an item that is being deleted. Another instance's refusal of the item's zone does not count as a result.
     """
-    said = item.facts.programmed
-    return not item.leaving and item.facts.mark is None and (said is None or said.generation != item.generation)
+    programmed = item.facts.programmed
+    return (
+        not item.leaving
+        and item.facts.mark is None
+        and (programmed is None or programmed.generation != item.generation)
+    )
 
 
 def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect) -> bool:

@@ -19,8 +19,8 @@ async def see_sharing(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Servi
 
     The new generation may be the Zone's deletion, and core then relies on the status.
     """
-    said = zone_condition(snapshot, ConditionType.ACCEPTED)
-    is_new = said is not None and said.generation != snapshot.zone_generation
+    accepted = zone_condition(snapshot, ConditionType.ACCEPTED)
+    is_new = accepted is not None and accepted.generation != snapshot.zone_generation
     if is_new and snapshot.dialect.traits.tags_zones and memory.content.tags is not None:
         memory.content.tags_read(await service.tags(memory.zone_id))
 

@@ -107,10 +107,10 @@ def retains_everything(snapshot: ZoneSnapshot) -> bool:
     return zone_stays and not (leaving or _removes_servers(snapshot))
 
 
-def _removes_servers(snapshot: ZoneSnapshot, sight: ObservedZone | None = None) -> bool:
+def _removes_servers(snapshot: ZoneSnapshot, observed_zone: ObservedZone | None = None) -> bool:
     """Return True if added name servers must go first. Nothing would keep their records equal afterwards."""
     return bool(snapshot.state.added_servers) and not (
-        snapshot.kind_removed or is_used_by_others(snapshot, sight or ObservedZone())
+        snapshot.kind_removed or is_used_by_others(snapshot, observed_zone or ObservedZone())
     )
 
 

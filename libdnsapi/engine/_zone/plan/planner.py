@@ -190,10 +190,10 @@ def _in_zone(
     untagged = work_on_tags(snapshot, observation, work) if tends_zone else None
     exempt = snapshot.zone_deleting and deletes_zones(snapshot, observation.zone)
     children = () if zone.private else child_reports(snapshot, observation)
-    reports = {one.domain_name: one.dnssec for one in children or () if one.dnssec is not None}
-    work.chains = {domain: Chain(one, snapshot.children.get(domain, ())) for domain, one in reports.items()}
+    reports = {child.domain_name: child.dnssec for child in children or () if child.dnssec is not None}
+    work.chains = {domain: Chain(report, snapshot.children.get(domain, ())) for domain, report in reports.items()}
     work_on_records(snapshot, observation, work, serving=serving, exempt=exempt)
-    work.wake_at = earliest(work.wake_at, *(time for one in reports.values() for time in deadlines(one)))
+    work.wake_at = earliest(work.wake_at, *(time for report in reports.values() for time in deadlines(report)))
     if not serving:
         override_live(snapshot, work, unmanaged.without_service(snapshot, acceptance))
     networks = work_on_networks(snapshot, observation, work, zone) if tends_zone else None

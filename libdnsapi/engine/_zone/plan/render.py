@@ -80,7 +80,7 @@ def item_statuses(
             entries.append(_item_status(item, before, result, now))
         elif before is not None:
             entries.append(before.to_json())
-    removed = (key for key in known if any(item_hash(key) in each.contents for each in changes))
+    removed = (key for key in known if any(item_hash(key) in change.contents for change in changes))
     entries.extend({"recordSetNamespace": key.namespace, "recordSetName": key.name} for key in removed)
     return entries
 

@@ -97,13 +97,15 @@ def work_on_records(
     store_proofs(with_writes, work)
     note_own_markers(snapshot, items, _find_writers(with_writes, plan), observation.records, work)
     note_neighbours(snapshot, observation, (*items, *previews), work.items)
-    work.open_names = _keep_open(plan, with_writes, set(find_resting_names(found, work)) - {x.name for x in previews})
+    work.open_names = _keep_open(
+        plan, with_writes, set(find_resting_names(found, work)) - {item.name for item in previews}
+    )
     work.unowned = find_unowned(snapshot, observation, work, names, items)
 
 
 def _find_writers(with_writes: Iterable[RecordState], plan: RecordPlan) -> set[ObjectKey]:
-    sent = {each.key for each in with_writes if each.evidence.contents}
-    return sent.union(each.key for group in plan.groups for each in group.affected)
+    sent = {state.key for state in with_writes if state.evidence.contents}
+    return sent.union(affected.key for group in plan.groups for affected in group.affected)
 
 
 def _compare_only(items: list[Item], snapshot: ZoneSnapshot, context: ZoneContext) -> dict[ObjectKey, RecordOutcome]:
@@ -129,14 +131,19 @@ def _open_names(
 
 def _keep_open(plan: RecordPlan, with_writes: Collection[RecordState], resting: set[str]) -> frozenset[str]:
     """Return the names that the next round plans even if nothing changes."""
-    names = plan.open_names - resting.difference(plan.unsure, (each.item.name for each in with_writes))
-    return frozenset(names).union(each.item.name for each in with_writes if each.evidence.unseen)
+    names = plan.open_names - resting.difference(plan.unsure, (state.item.name for state in with_writes))
+    return frozenset(names).union(state.item.name for state in with_writes if state.evidence.unseen)
 
 
 def _only_awaits_read(item: Item, plan: RecordPlan, context: ZoneContext) -> bool:
     """Return True if an item's status says that it waits for a read, and only that read or an edit can change this."""
-    said, result = item.facts.programmed, plan.outcomes.get(item.key)
-    if said is None or said.cause != WaitCause.READ or item.key in context.evidence or context.denied is not None:
+    programmed, result = item.facts.programmed, plan.outcomes.get(item.key)
+    if (
+        programmed is None
+        or programmed.cause != WaitCause.READ
+        or item.key in context.evidence
+        or context.denied is not None
+    ):
         return False
     return result is None or says_nothing_new(item, result)
 
@@ -150,13 +157,13 @@ def _adopting(items: Iterable[Item], plan: RecordPlan, context: ZoneContext) -> 
 def _needs_changes(states: Iterable[RecordState], plan: RecordPlan) -> set[ObjectKey]:
     """Return the items whose finished changes must stay in the state."""
     done = {key for key, result in plan.outcomes.items() if result.deletion_completed}
-    return {each.key for each in states if each.item.name in plan.unsure or needs_its_changes(each)} - done
+    return {state.key for state in states if state.item.name in plan.unsure or needs_its_changes(state)} - done
 
 
 def _read_again(states: Iterable[RecordState], plan: RecordPlan, markers: frozenset[str], now: datetime) -> ReadAgain:
     """Return the names to read again because their data may be stale or wrong. The pause grows with a change's age."""
-    awaited = (each for each in states if each.evidence.open or each.may_be_lost)
-    lagging = {each.item.name: each.evidence.unseen for each in awaited if each.evidence.unseen}
+    awaited = (state for state in states if state.evidence.open or state.may_be_lost)
+    lagging = {state.item.name: state.evidence.unseen for state in awaited if state.evidence.unseen}
     age = min((now - write.change.submitted_at for write in lagging.values()), default=timedelta())
     return ReadAgain(markers.union(lagging), min(max(age / 2, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
 
@@ -164,8 +171,8 @@ def _read_again(states: Iterable[RecordState], plan: RecordPlan, markers: frozen
 def _occupied(items: Iterable[Item], plan: RecordPlan, now: datetime) -> Iterator[tuple[str, timedelta]]:
     """Yield the names whose ACME tokens are in conflict, each with a growing pause before the next read."""
     for item in (item for item in items if item.has_tokens):
-        said = plan.outcomes.get(item.key, item.facts).programmed
-        if said is not None and said.reason == Reason.PROVIDER_CONFLICT:
+        programmed = plan.outcomes.get(item.key, item.facts).programmed
+        if programmed is not None and programmed.reason == Reason.PROVIDER_CONFLICT:
             yield item.name, max((now - (item.facts.pending_since or now)) / 4, TOKEN_PAUSE)
 
 

@@ -68,7 +68,7 @@ def _host(name: str) -> str:
 
 
 def _is_of_copies(group: ChangeGroup, snapshot: ZoneSnapshot) -> bool:
-    items = (snapshot.items.get(each.key) for each in group.affected)
+    items = (snapshot.items.get(affected.key) for affected in group.affected)
     return bool(group.affected) and all(item is not None and item.copies_wildcard for item in items)
 
 
@@ -89,15 +89,15 @@ def _has_other_records(host: str, snapshot: ZoneSnapshot, records: Mapping[str, 
 
 
 def _seen(host: str, records: Mapping[str, Seen]) -> set[Place]:
-    return {(name, each.key.set_key) for name in (host, f"*.{host}") for each in records.get(name, ())}
+    return {(name, record_set.key.set_key) for name in (host, f"*.{host}") for record_set in records.get(name, ())}
 
 
 def _is_partial(host: str, groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation) -> bool:
     """Return True if these changes would leave a host with some copies of its wildcard, but not with all."""
     after = _seen(host, observation.records or {})
     for group in (group for group in groups if _host(group.name) == host):
-        after -= {(group.name, each.key.set_key) for each in group.before}
-        after |= {(group.name, each.key.set_key) for each in group.after}
+        after -= {(group.name, record_set.key.set_key) for record_set in group.before}
+        after |= {(group.name, record_set.key.set_key) for record_set in group.after}
     needed = {(name, key) for key in _wildcard_keys(host, snapshot) for name in (host, f"*.{host}")}
     return bool(after) and after <= _copies(host, snapshot) and not needed <= after
 

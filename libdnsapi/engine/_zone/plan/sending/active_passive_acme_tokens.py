@@ -53,6 +53,9 @@ def _exists(host: str, snapshot: ZoneSnapshot, seen: Observation) -> bool:
     if not seen.records or host not in seen.records:
         return seen.hosts.uncovered is not None and host in seen.hosts.uncovered.below
     found = (seen.records.get(name, ()) for name in (host, f"*.{host}", f"*.{host.partition('.')[2]}"))
-    contents = {frozenset((each.key.set_key, *sorted(each.values)) for each in record_sets) for record_sets in found}
+    contents = {
+        frozenset((record_set.key.set_key, *sorted(record_set.values)) for record_set in record_sets)
+        for record_sets in found
+    }
     items = at_names([host], snapshot.objects, snapshot.items).get(host, ())
     return len(contents) > 1 or any(item.facts.mark or not item.copies_wildcard for item in items)

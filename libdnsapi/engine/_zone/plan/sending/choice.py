@@ -110,7 +110,12 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
 
 def _drifted(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[Item]:
     """Return the items that are written again although they were programmed and nobody edited their RecordSets."""
-    written = (snapshot.items[one.key] for group in groups for one in group.affected if one.digest and not one.removes)
+    written = (
+        snapshot.items[affected.key]
+        for group in groups
+        for affected in group.affected
+        if affected.digest and not affected.removes
+    )
     return [
         item for item in written if outcomes.claims_programmed(item) and not outcomes.may_follow_child(item, snapshot)
     ]
@@ -146,13 +151,15 @@ def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) ->
 
 def intent(groups: Sequence[ChangeGroup], now: datetime) -> PendingChange:
     """Return the intent for this batch. It is stored before the call."""
-    affected = [each for group in groups for each in group.affected]
+    affected = [affected_item for group in groups for affected_item in group.affected]
     return PendingChange(
         status=Stage.SUBMITTING,
         operation="DELETE_BATCH" if all(group.removal for group in groups) else "UPSERT_BATCH",
         submitted_at=now,
-        items=PendingChange.pack(each.stored for each in affected),
+        items=PendingChange.pack(affected_item.stored for affected_item in affected),
         fingerprints=PendingChange.pack_fingerprints(
-            (each.stored[0], one) for each in affected for one in each.fingerprints
+            (affected_item.stored[0], fingerprint)
+            for affected_item in affected
+            for fingerprint in affected_item.fingerprints
         ),
     )

@@ -63,7 +63,7 @@ def fit_into_room(
     missing = {(part.name, type_) for part in growing for type_ in _find_new_types(part)}
     needed = {name for part in every for name, _ in _find_needs(part, dialect)}
     for name, items in at_names(needed, snapshot.objects, snapshot.items).items():  # resting names have no change here
-        seen = {each.key.type for each in (observation.records or {}).get(name, ())}
+        seen = {record_set.key.type for record_set in (observation.records or {}).get(name, ())}
         resting = {item.type for item in items if item.key not in work.items and _can_rest(item)}
         missing.update((name, type_) for type_ in resting - seen)
     blocked = {id(part) for part in every if not missing.isdisjoint(_find_needs(part, dialect))}
@@ -80,7 +80,9 @@ def fit_into_room(
 
 
 def _find_new_types(part: ChangeGroup) -> set[str]:
-    return {each.key.type for each in part.after} - {each.key.type for each in (*part.before, *part.beside)}
+    return {record_set.key.type for record_set in part.after} - {
+        record_set.key.type for record_set in (*part.before, *part.beside)
+    }
 
 
 def _find_needs(part: ChangeGroup, dialect: Dialect) -> Iterator[tuple[str, str]]:
@@ -101,19 +103,19 @@ def _choose_new(growing: Sequence[ChangeGroup], room: ZoneCapacity, dialect: Dia
             left -= growth
     smallest: dict[frozenset[str], ChangeGroup] = {}
     for part in sorted(growing, key=lambda part: count_growth(part, dialect)):
-        smallest.setdefault(frozenset(each.namespace for each in part.affected), part)
+        smallest.setdefault(frozenset(affected.namespace for affected in part.affected), part)
     return chosen or [list(smallest.values())[max(room.failed_trials - 1, 0) % len(smallest)]]
 
 
 def report_full_zone(
-    said: ConditionValue, snapshot: ZoneSnapshot, results: Mapping[ObjectKey, RecordOutcome]
+    programmed: ConditionValue, snapshot: ZoneSnapshot, results: Mapping[ObjectKey, RecordOutcome]
 ) -> ConditionValue:
     """Return a served zone's condition, with the largest users if records wait for room. Teams get no copy of it."""
     if not any(find_waiting_for_room(snapshot, results)):
-        return said
+        return programmed
     counts = Counter[str]()
-    for each in snapshot.objects.values():
-        counts.update(each.owned_by_namespace)
+    for ledger_object in snapshot.objects.values():
+        counts.update(ledger_object.owned_by_namespace)
     largest = nsmallest(LARGEST_USERS, counts, key=lambda namespace: (-counts[namespace], namespace))
     users = ", ".join(f"{namespace} ({counts[namespace]})" for namespace in largest) or "none"
-    return said._replace(message=WAITS[WaitCause.ZONE_FULL].message.format(users)).because(WaitCause.ZONE_FULL)
+    return programmed._replace(message=WAITS[WaitCause.ZONE_FULL].message.format(users)).because(WaitCause.ZONE_FULL)

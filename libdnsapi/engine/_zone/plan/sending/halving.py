@@ -27,8 +27,10 @@ REFUSED_AFTER = 3
 
 def batch_limit(group: ChangeGroup, rejections: Rejections) -> int:
     """Return the largest batch size for a change that is suspected of failing a batch, or 0 for other changes."""
-    known = ((rejections.get(each.key), each.digest) for each in group.affected)
-    return min((one.batch_limit for one, digest in known if one and one.digest == digest), default=0)
+    known = ((rejections.get(affected.key), affected.digest) for affected in group.affected)
+    return min(
+        (rejection.batch_limit for rejection, digest in known if rejection and rejection.digest == digest), default=0
+    )
 
 
 def next_changes(groups: Sequence[ChangeGroup], rejections: Rejections, *, suspects_first: bool) -> list[ChangeGroup]:
@@ -48,7 +50,8 @@ def failed_alone(group: ChangeGroup, error: ServiceError, retry_at: datetime, fa
     is_open = error.failure is Failure.BATCH_REFUSED and failures < REFUSED_AFTER
     reason = Reason.PROVIDER_UNAVAILABLE if is_open else consequence(error).reason
     return {
-        each.key: Rejection(each.digest, reason, message, retry_at, failures, batch_limit=1) for each in group.affected
+        affected.key: Rejection(affected.digest, reason, message, retry_at, failures, batch_limit=1)
+        for affected in group.affected
     }
 
 
@@ -59,8 +62,8 @@ def failed_together(
     cause, half = WaitCause.SMALLER_BATCH, (len(parts) + 1) // 2
     message = WAITS[cause].message.format(failure_message(error))[:MESSAGE_LIMIT]
     suspect = Rejection("", WAITS[cause].reason, message, now + wait, 0, batch_limit=half, cause=cause)
-    earlier = (each for each in known.items() if each[1].batch_limit and not each[1].failures)
+    earlier = (pair for pair in known.items() if pair[1].batch_limit and not pair[1].failures)
     return {
         **{key: replace(rejection, retry_at=now + wait) for key, rejection in earlier},
-        **{each.key: replace(suspect, digest=each.digest) for part in parts for each in part.affected},
+        **{affected.key: replace(suspect, digest=affected.digest) for part in parts for affected in part.affected},
     }

@@ -157,22 +157,24 @@ def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
         return group  # the record may have been retained since the backup, so not even a successor may replace it
     if not keys:
         return None
-    goes = tuple(each for each in group.affected if each.set_key in keys and snapshot.items[each.key].leaving)
+    goes = tuple(
+        affected for affected in group.affected if affected.set_key in keys and snapshot.items[affected.key].leaving
+    )
     gone = tuple(
-        record_set for record_set in group.gone if any(each.set_key == record_set.key.set_key for each in goes)
+        record_set for record_set in group.gone if any(affected.set_key == record_set.key.set_key for affected in goes)
     )
     return ChangeGroup(group.name, gone, (), goes) if goes else None
 
 
 def _without_successors(removals: Iterable[ChangeGroup], plan: RecordPlan, snapshot: ZoneSnapshot) -> list[Item]:
     """Return the items of these deletions, except members that a new member replaces in the same change."""
-    written = {each.key for group in plan.groups for each in group.affected if each.digest}
+    written = {affected.key for group in plan.groups for affected in group.affected if affected.digest}
     return [item for item in items_of(removals, snapshot) if item.successor not in written]
 
 
 def _parts(removal: ChangeGroup, case: deletions.GuardCase) -> tuple[ChangeGroup, ...]:
     """Split a name's deletions by record set, if some of them may be exempt from the mass deletion guard."""
-    keys = (short_hash(each.key) for each in removal.affected)
+    keys = (short_hash(affected.key) for affected in removal.affected)
     may_pass = any(key in case.urgent or key in case.uncounted for key in keys)
     return removal.steps if may_pass and removal.removal else (removal,)
 
@@ -190,4 +192,6 @@ def report_waiting(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: 
 
 def items_of(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> Iterable[Item]:
     """Return the items that these changes affect."""
-    return (snapshot.items[each.key] for group in groups for each in group.affected if not is_marker(each.key))
+    return (
+        snapshot.items[affected.key] for group in groups for affected in group.affected if not is_marker(affected.key)
+    )

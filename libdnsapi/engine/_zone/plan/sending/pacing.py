@@ -56,7 +56,7 @@ def leave_out_bulks(queue: list[ChangeGroup], snapshot: ZoneSnapshot) -> list[Ch
 
     A bulk needs reads and finalizers of its slices before the call. What precedes a small change may be its target.
     """
-    sent = [one.submitted_at for one in snapshot.state.pending_record_set_changes if len(one.contents) > SMALL]
+    sent = [change.submitted_at for change in snapshot.state.pending_record_set_changes if len(change.contents) > SMALL]
     if not sent or snapshot.now < max(sent):  # another process with another clock may have sent it
         return queue
     waiting = Counter(affected.namespace for group in queue for affected in group.affected)
@@ -78,7 +78,9 @@ def collected_tokens(
 def collected_shifts(groups: Sequence[ChangeGroup], observation: Observation, now: datetime) -> dict[str, datetime]:
     """Return the names whose traffic shift waits for more edits of the routing group, each with the wait's end."""
     edited_at = observation.members_edited_at
-    partial = (group.name for group in groups if any(each.key.type in group.shifts for each in group.beside))
+    partial = (
+        group.name for group in groups if any(record_set.key.type in group.shifts for record_set in group.beside)
+    )
     ends = ((name, edited_at[name] + COLLECTING_SHIFT) for name in partial if name in edited_at)
     return {name: end for name, end in ends if end > now}
 
@@ -117,7 +119,7 @@ def status_can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
         return False
     stored = snapshot.zone_status
     if zone.signing != stored.dnssec or any(
-        one.dnssec for one in {*(zone.children or ())} - {*(stored.child_zones or ())}
+        child.dnssec for child in {*(zone.children or ())} - {*(stored.child_zones or ())}
     ):
         return False  # the Zones above and below depend on these
     accepted, programmed = (

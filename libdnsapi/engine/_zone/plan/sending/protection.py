@@ -90,7 +90,7 @@ def _urgent(unstoppable: Collection[Item], records: Seen) -> Iterator[Item]:
     """
     gone = {item.record_hash for item in unstoppable}
     for item in (item for item in unstoppable if item.skips_delay):
-        members = (each.key for each in records.get(item.name, ()) if each.key.type == item.type)
+        members = (record_set.key for record_set in records.get(item.name, ()) if record_set.key.type == item.type)
         answers = item.set_identifier and any(record_hash(item.name, *key.set_key) not in gone for key in members)
         if answers or item.skips_delay != IMMEDIATE:
             yield item

@@ -123,16 +123,18 @@ def denied(isolation: Isolation, error: ServiceError) -> Isolation:
     """Return `isolation` with its refused changes marked as not permitted by the credentials."""
     reason, message = consequence(error).reason, failure_message(error)
 
-    def told(each: RefusedChange) -> RefusedChange:
-        cause = Cause.UNPROVEN if each.cause is Cause.UNPROVEN else Cause.DENIED
-        return replace(each, cause=cause, reason=reason, message=message)
+    def mark_denied(refused_change: RefusedChange) -> RefusedChange:
+        cause = Cause.UNPROVEN if refused_change.cause is Cause.UNPROVEN else Cause.DENIED
+        return replace(refused_change, cause=cause, reason=reason, message=message)
 
-    return Isolation(tuple(map(told, isolation.offences)), isolation.batches)
+    return Isolation(tuple(map(mark_denied, isolation.offences)), isolation.batches)
 
 
 def over_quota(isolation: Isolation) -> Isolation:
     """Return `isolation` with its refused changes marked as refused by a quota."""
-    return Isolation(tuple(replace(each, over_quota=True) for each in isolation.offences), isolation.batches)
+    return Isolation(
+        tuple(replace(refused_change, over_quota=True) for refused_change in isolation.offences), isolation.batches
+    )
 
 
 def _offence(part: ChangeGroup, refusals: Sequence[Refusal], dialect: Dialect) -> RefusedChange:

@@ -21,11 +21,11 @@ MOST_BYTES = 128 * 1024
 
 def with_old_contents(batch: Sequence[ChangeGroup], state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ChangeGroup]:
     """Yield each change with the old content to store before it is sent. Skip changes for which the status is full."""
-    size = sum(each.size for each in state.replaced_records)
+    size = sum(saved.size for saved in state.replaced_records)
     for group in batch:
         new = list(_replaced(group, snapshot.dialect))
         if not new or size < MOST_BYTES:
-            size += sum(each.size for each in new)
+            size += sum(saved.size for saved in new)
             yield replace(group, replaced=(*_tried(group, state, snapshot), *new))
 
 
@@ -106,8 +106,8 @@ def _can_come_back(old: RecordSet, new: RecordSet | None) -> bool:
 
 def _tried(group: ChangeGroup, state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ReplacedRecord]:
     """Yield the stored old contents at the group's name, updated with this attempt to restore or replace them."""
-    for old in (each for each in state.replaced_records if each.name == group.name and not _deletes(group, each)):
+    for old in (saved for saved in state.replaced_records if saved.name == group.name and not _deletes(group, saved)):
         if group.puts_back:
             yield old.model_copy(update={"put_backs": old.put_backs + 1, "put_back_at": snapshot.now})
         else:
-            yield old.model_copy(update={"retried": tuple(each.digest for each in group.affected)})
+            yield old.model_copy(update={"retried": tuple(affected.digest for affected in group.affected)})

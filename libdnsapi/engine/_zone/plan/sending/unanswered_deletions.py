@@ -23,7 +23,9 @@ def after_call(
     """Return the deletion guard after a batch, with only the batch's unanswered deletions still listed as such."""
     sent = _counted(guard, (*accepted, *unanswered))
     earlier = (
-        UnansweredRemovals(at=entry.at, record_sets=tuple(each for each in entry.record_sets if each not in sent))
+        UnansweredRemovals(
+            at=entry.at, record_sets=tuple(deleted for deleted in entry.record_sets if deleted not in sent)
+        )
         for entry in guard.unanswered
         if entry.at != began
     )
@@ -32,7 +34,7 @@ def after_call(
 
 def maybe_deleted(guard: DeletionGuard, wanted: Iterable[ChangeGroup]) -> int:
     """Count the deletions that the provider did not answer, except those that `wanted` will send again."""
-    stored = {each for entry in guard.unanswered for each in entry.record_sets}
+    stored = {deleted for entry in guard.unanswered for deleted in entry.record_sets}
     return len(stored - _counted(guard, wanted)) if stored else 0
 
 
@@ -47,5 +49,5 @@ def _counted(guard: DeletionGuard, batch: Iterable[ChangeGroup]) -> set[str]:
     """
     confirmed = frozenset(guard.confirmed)
     parts = (group.guarded_part for group in batch)
-    groups = (group for group in parts if any(short_hash(each.key) not in confirmed for each in group.affected))
-    return {record_hash(group.name, *each.key.set_key) for group in groups for each in group.gone}
+    groups = (group for group in parts if any(short_hash(affected.key) not in confirmed for affected in group.affected))
+    return {record_hash(group.name, *record_set.key.set_key) for group in groups for record_set in group.gone}

@@ -32,9 +32,9 @@ def find_unguarded(snapshot: ZoneSnapshot) -> set[str]:
 def flag_unguarded(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> Iterator[ChangeGroup]:
     """Note these deletions in their changes, so that they are not counted when they are sent either."""
     for group in groups:
-        items = (snapshot.items.get(each.key) for each in group.affected) if group.before else ()
+        items = (snapshot.items.get(affected.key) for affected in group.affected) if group.before else ()
         keys = {item.key for item in items if item is not None and is_unguarded(item, snapshot)}
-        flagged = (replace(each, unguarded=each.key in keys) for each in group.affected)
+        flagged = (replace(affected, unguarded=affected.key in keys) for affected in group.affected)
         yield replace(group, affected=tuple(flagged)) if keys else group
 
 

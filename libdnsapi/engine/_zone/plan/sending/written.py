@@ -36,11 +36,13 @@ class SetChange(NamedTuple):
 
 def set_changes(group: ChangeGroup) -> Iterator[SetChange]:
     """Yield the changes of a name, deletions first. Records of others that stay in a record set are left out."""
-    old = {each.key: each for each in group.before}
-    new = {each.key: each for each in group.after}
-    items = [each for each in group.affected if not is_marker(each.key)]
-    writers = {each.set_key: each for each in items if each.digest or group.puts_back} | group.other_types
-    leavers = {each.set_key: each for each in items if not (each.digest or group.puts_back)}
+    old = {record_set.key: record_set for record_set in group.before}
+    new = {record_set.key: record_set for record_set in group.after}
+    items = [affected for affected in group.affected if not is_marker(affected.key)]
+    writers = {
+        affected.set_key: affected for affected in items if affected.digest or group.puts_back
+    } | group.other_types
+    leavers = {affected.set_key: affected for affected in items if not (affected.digest or group.puts_back)}
     for key in {**old, **new}:
         change = SetChange(key, old.get(key), new.get(key), writers.get(key.set_key), leavers.get(key.set_key))
         if change.old and change.new and (change.new.handles or (change.leaver and not change.writer)):
@@ -65,8 +67,8 @@ def cause_of(change: SetChange, snapshot: ZoneSnapshot, drifted: Container[Objec
 
 
 def _says_drifted(item: Item) -> bool:
-    said = item.facts.programmed
-    return said is not None and (said.cause, said.generation) == (WaitCause.REPAIR, item.generation)
+    programmed = item.facts.programmed
+    return programmed is not None and (programmed.cause, programmed.generation) == (WaitCause.REPAIR, item.generation)
 
 
 def event_sentences(group: ChangeGroup, items: Mapping[ObjectKey, Item], dialect: Dialect) -> dict[ObjectKey, str]:
@@ -76,15 +78,15 @@ def event_sentences(group: ChangeGroup, items: Mapping[ObjectKey, Item], dialect
     Nor does it see a record that outlived its RecordSet, which an earlier namespace of its name may have written.
     """
     sentences = {}
-    for change in (each for each in set_changes(group) if each.key.set_key not in group.other_types):
+    for change in (change for change in set_changes(group) if change.key.set_key not in group.other_types):
         holder = change.leaver or change.writer
         held = items.get(holder.key) if holder is not None else None
         owner = held.key.namespace if held is not None and held.allowed and not held.returned else None
-        for each in filter(None, (change.writer, change.leaver)):
-            sees_old = each.key in items and items[each.key].allowed and owner == each.namespace
-            sees_new = change.writer is None or change.writer.namespace == each.namespace
+        for affected in filter(None, (change.writer, change.leaver)):
+            sees_old = affected.key in items and items[affected.key].allowed and owner == affected.namespace
+            sees_new = change.writer is None or change.writer.namespace == affected.namespace
             old, new = _sides(change.old if sees_old else None, change.new if sees_new else None, dialect)
-            sentences[each.key] = f" Old: {old}." * sees_old + f" New: {new}." * sees_new
+            sentences[affected.key] = f" Old: {old}." * sees_old + f" New: {new}." * sees_new
     return sentences
 
 

@@ -29,7 +29,7 @@ def without_ended_ages(snapshot: ZoneSnapshot, guard: DeletionGuard) -> Deletion
     changing = snapshot.state.changing
     sent = {item.record_hash for item in snapshot.unsettled_items.values() if item.hash in changing}
     gone = young.keys() - _published(snapshot) - sent
-    return guard.with_young({one: at for one, at in young.items() if one not in gone}) if gone else guard
+    return guard.with_young({hashed: at for hashed, at in young.items() if hashed not in gone}) if gone else guard
 
 
 def with_batch_counted(snapshot: ZoneSnapshot, plan: Plan) -> Plan:
@@ -38,7 +38,7 @@ def with_batch_counted(snapshot: ZoneSnapshot, plan: Plan) -> Plan:
     if not batch or snapshot.unit.spec.zone.protection is None:
         return plan
     guard, now = plan.status.state.deletion_guard, snapshot.now
-    if gone := {record_hash(group.name, *each.key.set_key) for group in batch for each in group.gone}:
+    if gone := {record_hash(group.name, *record_set.key.set_key) for group in batch for record_set in group.gone}:
         before = counted(snapshot, guard)
         guard = guard.with_deletions(len(before), len(gone & before), now)
     if zone_age(snapshot.unit, now) >= STEP:  # earlier ones are as old as the Zone
@@ -54,7 +54,7 @@ def _young(snapshot: ZoneSnapshot, guard: DeletionGuard) -> dict[str, datetime]:
 
 
 def _published(snapshot: ZoneSnapshot) -> set[str]:
-    return set[str]().union(*(each.published for each in snapshot.objects.values()))
+    return set[str]().union(*(ledger_object.published for ledger_object in snapshot.objects.values()))
 
 
 def _creations(
@@ -66,12 +66,16 @@ def _creations(
     """
     items = at_names({group.name for group in batch}, snapshot.objects, snapshot.items)
     for group in (group for group in batch if not group.puts_back):
-        existing = {each.key.set_key for each in group.before}
-        written = (snapshot.items[each.key] for each in group.affected if each.digest and each.set_key not in existing)
+        existing = {record_set.key.set_key for record_set in group.before}
+        written = (
+            snapshot.items[affected.key]
+            for affected in group.affected
+            if affected.digest and affected.set_key not in existing
+        )
         for new in (item for item in written if item.facts.mark is None and not item.is_transient):
             earlier = [old.record_hash for old in items[group.name] if _precedes(old, new, snapshot)]
-            if all(each in young for each in earlier):
-                yield new.record_hash, min((young[each] for each in earlier), default=snapshot.now)
+            if all(hashed in young for hashed in earlier):
+                yield new.record_hash, min((young[hashed] for hashed in earlier), default=snapshot.now)
 
 
 def _precedes(old: Item, new: Item, snapshot: ZoneSnapshot) -> bool:
