@@ -82,7 +82,7 @@
   provider: route53-restores
 - rule: A restored deletion is held
   story: test_a_restore_with_velero_writes_nothing
-  function: engine.plan.sending.holds:_case
+  function: engine.plan.sending.holds:_build_case
   old: if item.is_unconfirmed
   new: if False
   provider: restores
@@ -94,7 +94,7 @@
   provider: route53-restores
 - rule: A restored deletion is held also for a successor
   story: test_a_successor_does_not_replace_a_record_that_was_kept_since_the_backup
-  function: engine.plan.sending.holds:_removal
+  function: engine.plan.sending.holds:_find_removal
   old: item.is_unconfirmed
   new: 'False'
   provider: route53-restores
@@ -278,7 +278,7 @@
 - rule: A small protected Zone holds all deletions while it terminates
   story: test_a_protected_zone_that_is_deleted_with_its_records_needs_one_confirmation
   function: engine.plan.sending.protection:_is_endangered
-  old: 'return bool(asked)'
+  old: return True
   new: 'return False'
   provider: route53
 - rule: A small protected Zone is guarded under zoneDeletionPolicy Delete

@@ -114,9 +114,15 @@ class ChangeGroup:
     def gone(self) -> Seen:
         """The record sets in which our records are deleted, without new ones of the same or an excluding type."""
         created = {record_set.key for record_set in self.after if not record_set.handles}
-        free = (record_set for record_set in self.before if not self.bound or record_set.key.type in self.unbound)
-        ours = (record_set for record_set in free if record_set.key.set_key not in self.other_types)
-        return tuple(record_set for record_set in ours if record_set.key not in created)
+        gone = []
+        for record_set in self.before:
+            if self.bound and record_set.key.type not in self.unbound:
+                continue  # it makes room for a new record set, so the name keeps an answer
+            if record_set.key.set_key in self.other_types:
+                continue  # it is somebody else's
+            if record_set.key not in created:
+                gone.append(record_set)
+        return tuple(gone)
 
     @property
     def types(self) -> tuple[str, ...]:
@@ -150,17 +156,17 @@ class ChangeGroup:
     @property
     def guarded_part(self) -> "ChangeGroup":
         """The group without the deletions that the guard ignores."""
-        if not (keys := {affected.set_key for affected in self.affected if affected.unguarded}):
+        keys = {affected.set_key for affected in self.affected if affected.unguarded}
+        if not keys:
             return self
+        # A record set stays guarded if a guarded item has a part in its change.
         keys -= {affected.set_key for affected in self.affected if not affected.unguarded}
         return self.omit_keys(keys.intersection(record_set.key.set_key for record_set in self.gone))
 
     def omit_keys(self, keys: Container[RecordSetKey]) -> "ChangeGroup":
         """Return the group without the changes of these record sets."""
-        before, after = (
-            tuple(record_set for record_set in side if record_set.key.set_key not in keys)
-            for side in (self.before, self.after)
-        )
+        before = tuple(record_set for record_set in self.before if record_set.key.set_key not in keys)
+        after = tuple(record_set for record_set in self.after if record_set.key.set_key not in keys)
         affected = tuple(affected_item for affected_item in self.affected if affected_item.set_key not in keys)
         return replace(self, before=before, after=after, affected=affected)
 

@@ -31,7 +31,7 @@ from libdnsapi.engine._zone.plan.sending.active_passive_acme_tokens import hold_
 from libdnsapi.engine._zone.plan.sending.batches import first, in_order, pack
 from libdnsapi.engine._zone.plan.sending.full_zone import fit_into_room
 from libdnsapi.engine._zone.plan.sending.halving import next_changes
-from libdnsapi.engine._zone.plan.sending.holds import guarded, items_of, report_waiting
+from libdnsapi.engine._zone.plan.sending.holds import apply_deletion_guard, items_of, report_waiting
 from libdnsapi.engine._zone.plan.sending.pacing import (
     collected_shifts,
     collected_tokens,
@@ -49,35 +49,42 @@ DRIFTED = "ExternalResourceDrifted"
 
 def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> None:
     """Set the status of waiting changes, and choose the next batch."""
-    drifted = _drifted((group for group in plan.groups if not group.puts_back), snapshot)
-    work.notices.extend(
-        Notice("RecordSet", item.key, DRIFTED, WAITS[WaitCause.REPAIR].message, "Restore", "Warning")
-        for item in drifted
-    )
-    if is_in_review(snapshot.unit):
+    drifted = _find_drifted(plan.groups, snapshot)
+    for item in drifted:
+        message = WAITS[WaitCause.REPAIR].message
+        work.notices.append(Notice("RecordSet", item.key, DRIFTED, message, "Restore", "Warning"))
+
+    if is_in_review(snapshot.unit):  # a restore is unfinished, so its changes are only shown
         _show_changes(plan.groups, snapshot, work)
         return
     records = observation.records or {}
     if paused(snapshot):
         if may_have_delays(snapshot):  # core must know of a hold before the pause ends
-            guarded(snapshot, plan, work, records, exempt=exempt)
-        report_waiting(
-            plan.groups, snapshot, work, WaitCause.RESUME if is_paused_by_owner(snapshot) else WaitCause.ROLE
-        )
+            apply_deletion_guard(snapshot, plan, work, records, exempt=exempt)
+        cause = WaitCause.RESUME if is_paused_by_owner(snapshot) else WaitCause.ROLE
+        report_waiting(plan.groups, snapshot, work, cause)
         return
-    groups = without_unwanted_copies(guarded(snapshot, plan, work, records, exempt=exempt), snapshot, records, work)
-    held = hold_tokens(groups, snapshot, observation, work)
-    groups = [group for group in groups if group.name not in held]
-    if observation.writing is not None:
+
+    # Each of these steps sets the status of the changes that it holds back.
+    groups = apply_deletion_guard(snapshot, plan, work, records, exempt=exempt)
+    groups = without_unwanted_copies(groups, snapshot, records, work)
+    held_names = hold_tokens(groups, snapshot, observation, work)
+    groups = [group for group in groups if group.name not in held_names]
+
+    if observation.writing is not None:  # the last write failed, and the next try is not due yet
         for item in items_of(groups, snapshot):
             work.items[item.key] = outcome(item, outcomes.failed(item, observation.writing.error))
         return
+    _report_under_way(groups, drifted, snapshot, work)
+    _choose_batch(groups, snapshot, observation, work)
+
+
+def _report_under_way(groups: list[ChangeGroup], drifted: list[Item], snapshot: ZoneSnapshot, work: ZoneWork) -> None:
     for item in items_of(groups, snapshot):
         is_trial = waits_for_room(item)  # most trials fail, so the status stays until one succeeds
         work.items[item.key] = outcomes.waiting(item, WaitCause.ROOM) if is_trial else outcomes.under_way(item)
     for item in drifted:
         work.items[item.key] = outcomes.waiting(item, WaitCause.REPAIR)
-    _choose_batch(groups, snapshot, observation, work)
 
 
 def _show_changes(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork) -> None:
@@ -87,38 +94,55 @@ def _show_changes(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: Z
 
 
 def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
-    collected = collected_shifts(groups, observation, snapshot.now) | collected_copies(groups, snapshot, observation)
-    work.wake_at = earliest(work.wake_at, *collected.values())
-    ready = copies_in_pairs([group for group in groups if group.name not in collected], snapshot)
-    queue = fit_into_room(in_order(ready, snapshot.dialect), observation, snapshot, work)
-    queue = [group for group in queue if group.puts_back] or queue
+    queue = _build_queue(groups, snapshot, observation, work)
     together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
     batch = pack(leave_out_bulks([*together], snapshot), _room(snapshot, work), snapshot.dialect)
     if not snapshot.dialect.traits.atomic:
+        # A replacement can fail halfway, and the old record must then be put back.
         batch = tuple(with_old_contents(batch, work.state, snapshot))
     if queue and not batch:
         report_waiting(queue, snapshot, work, WaitCause.QUEUE)
+
     sent_at = observation.sent_at
     due_at = collected_tokens(queue, snapshot, sent_at) or collected_until(queue, sent_at, snapshot.arrived_at)
     if due_at is not None and due_at > snapshot.now:
         work.wake_at = earliest(due_at, work.wake_at)
-    elif batch:
+        return
+
+    if batch:
         batch = tuple(with_fingerprints(group, snapshot.dialect) for group in batch)
         size = sum(len(group.record_sets) for group in queue)
         work.waiting = Waiting(work.state.zone_id, batch, size, small_changes(queue), managed_count(snapshot))
 
 
-def _drifted(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[Item]:
+def _build_queue(
+    groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork
+) -> list[ChangeGroup]:
+    """Return the changes that may enter the next batch, in sending order."""
+    # A traffic shift, or the copies of a wildcard, give wrong answers if only a part is sent. They wait for the rest.
+    collected = collected_shifts(groups, observation, snapshot.now) | collected_copies(groups, snapshot, observation)
+    work.wake_at = earliest(work.wake_at, *collected.values())
+    ready = copies_in_pairs([group for group in groups if group.name not in collected], snapshot)
+    queue = fit_into_room(in_order(ready, snapshot.dialect), observation, snapshot, work)
+
+    # A name whose old record must be put back has no answer now, so nothing else goes before it.
+    put_backs = [group for group in queue if group.puts_back]
+    return put_backs or queue
+
+
+def _find_drifted(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[Item]:
     """Return the items that are written again although they were programmed and nobody edited their RecordSets."""
-    written = (
-        snapshot.items[affected.key]
-        for group in groups
-        for affected in group.affected
-        if affected.digest and not affected.removes
-    )
-    return [
-        item for item in written if outcomes.claims_programmed(item) and not outcomes.may_follow_child(item, snapshot)
-    ]
+    drifted = []
+    for group in groups:
+        if group.puts_back:
+            continue
+        for affected in group.affected:
+            if not affected.digest or affected.removes:
+                continue
+            item = snapshot.items[affected.key]
+            if outcomes.claims_programmed(item) and not outcomes.may_follow_child(item, snapshot):
+                drifted.append(item)
+    return drifted
 
 
 def _room(snapshot: ZoneSnapshot, work: ZoneWork) -> int:
@@ -151,15 +175,18 @@ def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) ->
 
 def intent(groups: Sequence[ChangeGroup], now: datetime) -> PendingChange:
     """Return the intent for this batch. It is stored before the call."""
-    affected = [affected_item for group in groups for affected_item in group.affected]
+    contents = []
+    fingerprints = []
+    for group in groups:
+        for affected in group.affected:
+            item_hash, content = affected.stored
+            contents.append((item_hash, content))
+            for fingerprint in affected.fingerprints:
+                fingerprints.append((item_hash, fingerprint))
     return PendingChange(
         status=Stage.SUBMITTING,
         operation="DELETE_BATCH" if all(group.removal for group in groups) else "UPSERT_BATCH",
         submitted_at=now,
-        items=PendingChange.pack(affected_item.stored for affected_item in affected),
-        fingerprints=PendingChange.pack_fingerprints(
-            (affected_item.stored[0], fingerprint)
-            for affected_item in affected
-            for fingerprint in affected_item.fingerprints
-        ),
+        items=PendingChange.pack(contents),
+        fingerprints=PendingChange.pack_fingerprints(fingerprints),
     )

@@ -74,32 +74,83 @@ def judge(
 ) -> GuardVerdict:
     """Decide which deletions may be sent now, and which need a confirmation."""
     confirmed = case.uncounted.union(guard.confirmed)
-    free = [group for group in removals if _hashes(group) <= confirmed]
-    wanted = [group for group in removals if not _hashes(group) <= confirmed]
+    free, wanted = _split_by_items(removals, confirmed)
+    # A confirmation ends with its deletion. Otherwise it would cover a record that comes back and is deleted again.
     still_confirmed = confirmed & (_all_hashes(free) | case.leaving)
     guard = guard.model_copy(update={"confirmed": tuple(sorted(still_confirmed))})
-    if removals:  # old counts alone are no reason to write
-        guard = _in_window(guard, case, settings)
-    asked = _all_hashes(wanted) | (case.waiting - confirmed)
-    held_items = _still_held(guard, asked, case)
-    coming = len((case.doomed | case.waiting) - confirmed - _all_hashes(wanted))
     recent = _in_window(guard, case, settings)
+    if removals:  # old counts alone are no reason to write
+        guard = recent
+
+    planned = _all_hashes(wanted)
+    asked = planned | (case.waiting - confirmed)
+    held_items = _still_held(guard, asked, case)
+    # Announced deletions count now. Otherwise the first records would be gone before the hold begins.
+    coming = len((case.doomed | case.waiting) - confirmed - planned)
     unanswered = maybe_deleted(recent, removals)
-    is_over = bool(asked) and _too_many(_deletions(wanted) + coming + unanswered, recent, case, settings)
-    is_over |= bool(held_items) and not guard.within_limits
-    within_limits = (case.exempt or not is_over) and case.restored.isdisjoint(asked)
-    passing = case.urgent if within_limits else frozenset()
-    if within_limits and (case.exempt or not (held_items - passing or case.endangered)):
+    count = _deletions(wanted) + coming + unanswered
+    within_limits = _is_within_limits(count, asked, held_items, recent, case, settings)
+    if within_limits and not _is_held_by_protection(held_items, case):
         return GuardVerdict((*free, *wanted), (), guard.model_copy(update=_NOTHING_HELD))
-    if guard.held_since is None or not held_items:
+
+    is_new_hold = guard.held_since is None or not held_items
+    if is_new_hold:
         deleted = unanswered + sum(entry.count for entry in recent.removals)
         guard = guard.model_copy(update={**_NOTHING_HELD, "held_since": case.now, "deleted": deleted})
-    guard = _holding(guard.model_copy(update={"within_limits": within_limits}), (held_items | asked) - passing, case)
-    if case.confirmation == guard.token != guard.used_token:
+    # Urgent deletions pass the hold of a protected Zone, but never the limits that apply to every Zone.
+    passing = case.urgent if within_limits else frozenset()
+    guard = guard.model_copy(update={"within_limits": within_limits})
+    guard = _holding(guard, (held_items | asked) - passing, case)
+    if _is_hold_confirmed(guard, case):
         return GuardVerdict((*free, *wanted), (), _confirmed(guard))
-    free.extend(group for group in wanted if _hashes(group) <= passing)
-    held = tuple(group for group in wanted if not _hashes(group) <= passing)
-    return GuardVerdict(tuple(free), held, guard, guard.token)
+
+    urgent, held = _split_by_items(wanted, passing)
+    return GuardVerdict((*free, *urgent), tuple(held), guard, guard.token)
+
+
+def _split_by_items(
+    removals: Iterable[ChangeGroup], hashes: frozenset[str]
+) -> tuple[list[ChangeGroup], list[ChangeGroup]]:
+    """Return the deletions whose items are all among `hashes`, and then the others."""
+    covered = []
+    others = []
+    for group in removals:
+        if _hashes(group) <= hashes:
+            covered.append(group)
+        else:
+            others.append(group)
+    return covered, others
+
+
+def _is_within_limits(
+    count: int, asked: set[str], held_items: set[str], guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings
+) -> bool:
+    """Return True if the rules for every Zone allow `count` more deletions. `asked` are the unconfirmed items."""
+    if not case.restored.isdisjoint(asked):
+        return False  # only a backup asks for this deletion, and the record may have been retained since
+    if case.exempt:
+        return True
+    if held_items and not guard.within_limits:
+        return False  # otherwise the rest of an accident would be deleted once the counts have expired
+    if not asked:
+        return True
+    return not _too_many(count, guard, case, settings)
+
+
+def _is_held_by_protection(held_items: set[str], case: GuardCase) -> bool:
+    """Return True if the Zone's protection holds deletions that are within the limits."""
+    if case.exempt:
+        return False
+    if held_items - case.urgent:
+        return True  # a hold lasts while any of its records is left, even if the protection is removed
+    return case.endangered
+
+
+def _is_hold_confirmed(guard: DeletionGuard, case: GuardCase) -> bool:
+    """Return True if the owner's annotation confirms exactly the deletions that are held now."""
+    if case.confirmation != guard.token:
+        return False
+    return guard.token != guard.used_token  # the annotation stays on the Zone, and must not confirm a later hold
 
 
 def _holding(guard: DeletionGuard, items: Iterable[str], case: GuardCase) -> DeletionGuard:
@@ -119,10 +170,14 @@ def _still_held(guard: DeletionGuard, wanted: set[str], case: GuardCase) -> set[
     """Return the previously held deletions that are still outstanding."""
     if guard.held_since is None:
         return set()
-    if guard.held:
-        held = set(guard.held) & (wanted | case.leaving) - case.uncounted
-        return held | wanted if case.protected or case.waiting else held  # a waiting item can move to another key
-    return wanted or set(case.leaving) - set(guard.confirmed)  # earlier releases did not store the items
+    if not guard.held:  # earlier releases did not store the items
+        return wanted or (set(case.leaving) - set(guard.confirmed))
+
+    outstanding = (wanted | case.leaving) - case.uncounted
+    held = set(guard.held) & outstanding
+    if case.protected or case.waiting:
+        return held | wanted  # a waiting item can move to another key, which must not end the hold
+    return held
 
 
 def due_at(guard: DeletionGuard, now: datetime) -> datetime:
@@ -152,10 +207,10 @@ def counted(guard: DeletionGuard, now: datetime, count: int, managed: int) -> De
     if not guard.removals:
         guard = guard.model_copy(update={"managed": managed})
     at = now.replace(microsecond=0)
-    *earlier, last = guard.removals or (Removals(at=at, count=0),)
-    if last.at.replace(second=0) != at.replace(second=0):
-        earlier, last = [*earlier, last], Removals(at=at, count=0)
-    return guard.model_copy(update={"removals": (*earlier, Removals(at=at, count=last.count + count))})
+    entries = list(guard.removals)
+    if entries and entries[-1].at.replace(second=0) == at.replace(second=0):
+        count += entries.pop().count
+    return guard.model_copy(update={"removals": (*entries, Removals(at=at, count=count))})
 
 
 def _in_window(guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings) -> DeletionGuard:
@@ -167,11 +222,12 @@ def _in_window(guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings
 
 def _too_many(wanted: int, guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings) -> bool:
     if not settings.max_delete_count or not settings.max_delete_percent:
-        return False
+        return False  # 0 in either limit turns the guard off
+    # Recent deletions count too, or an accident that arrives in small batches would pass.
     total = wanted + sum(entry.count for entry in guard.removals)
-    return total > settings.max_delete_count and total * 100 > settings.max_delete_percent * (
-        guard.managed or case.managed
-    )
+    # The total covers the whole window, so it is compared with the zone's size when the window began.
+    managed = guard.managed or case.managed
+    return total > settings.max_delete_count and total * 100 > settings.max_delete_percent * managed
 
 
 def _deletions(groups: Sequence[ChangeGroup]) -> int:

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
-from functools import reduce
+from itertools import chain
 
 from libdnsapi.api import names as api_names
 from libdnsapi.api._chosen_deletions import is_chosen, read_choices
@@ -28,7 +28,7 @@ from libdnsapi.engine._zone.plan.sending.zone_size import without_ended_ages
 from libdnsapi.ledger._zone_size import short_hash
 
 
-def guarded(
+def apply_deletion_guard(
     snapshot: ZoneSnapshot, plan: RecordPlan, work: ZoneWork, records: Seen, *, exempt: bool
 ) -> list[ChangeGroup]:
     """Return the changes that the deletion guard allows. At a name with held deletions, the other changes still go.
@@ -36,33 +36,60 @@ def guarded(
     The guard also counts deletions that wait for a later batch, so one confirmation covers all of them.
     """
     groups = list(flag_unguarded(plan.groups, snapshot))
-    removals, later = _find_removals(groups, snapshot), _find_removals(flag_unguarded(plan.later, snapshot), snapshot)
-    chosen = _confirm_chosen(snapshot, work)
-    case, guard = _case(snapshot, work, exempt=exempt), work.state.deletion_guard
+    removals = _find_removals(groups, snapshot)
+    later = _find_removals(flag_unguarded(plan.later, snapshot), snapshot)
+
+    chosen = _confirm_chosen(snapshot, work)  # it changes the guard's state, which all later steps read
+    case = _build_case(snapshot, work, exempt=exempt)
+    guard = work.state.deletion_guard
     if is_protected(snapshot):
-        case = with_protection(case, _without_successors((*removals, *later), plan, snapshot), snapshot, records, work)
+        removed = _without_successors((*removals, *later), plan, snapshot)
+        case = with_protection(case, removed, snapshot, records, work)
         guard = without_ended_ages(snapshot, guard)
     else:
         guard = guard.model_copy(update={"young": (), "sizes": ()})
         case = replace(case, waiting=waiting_deletions(snapshot, work))
     case = replace(case, uncounted=chosen)
-    removals = [part for removal in removals for part in _parts(removal, case)]
-    verdict = deletions.judge((*removals, *later), guard, case, snapshot.settings)
+
+    parts: list[ChangeGroup] = []
+    for removal in removals:
+        parts.extend(_parts(removal, case))
+    verdict = deletions.judge((*parts, *later), guard, case, snapshot.settings)
+    work.state = work.state.model_copy(update={"deletion_guard": verdict.guard})
+    _report_hold(verdict, case, snapshot, work)
+    return _drop_held(groups, [removal for removal in verdict.held if removal not in later])
+
+
+def _report_hold(
+    verdict: deletions.GuardVerdict, case: deletions.GuardCase, snapshot: ZoneSnapshot, work: ZoneWork
+) -> None:
+    """Show a hold, if there is one, in the Zone's status, in the statuses of its items and in an Event."""
     guard = verdict.guard
-    work.state = work.state.model_copy(update={"deletion_guard": guard})
-    if guard.held_since is not None:
-        since = guard.held_since.replace(microsecond=0)
-        deleted = {"already_deleted": guard.deleted} if guard.deleted else {}
-        work.held = HeldDeletions(count=len(guard.held), since=since, token=verdict.token, **deleted)
-        work.held = _add_namespaces(work.held, guard, snapshot)
-        cause = WaitCause.CONFIRMATION if case.restored.isdisjoint(guard.held) else WaitCause.RESTORED_DELETION
-        report_waiting(verdict.held, snapshot, work, cause)
-        _tell_of_held(snapshot, guard, outcomes.held_message(work.held, protected=case.protected), work)
-    held: dict[str, list[ChangeGroup]] = {}
-    for group in (group for group in verdict.held if group not in later):
-        held.setdefault(group.name, []).append(group)
-    rests = (reduce(_without, held.get(group.name, ()), group) for group in groups)
-    return [group for group in rests if group.record_sets]
+    if guard.held_since is None:
+        return
+    since = guard.held_since.replace(microsecond=0)
+    deleted = {"already_deleted": guard.deleted} if guard.deleted else {}
+    held = HeldDeletions(count=len(guard.held), since=since, token=verdict.token, **deleted)
+    work.held = _add_namespaces(held, guard, snapshot)
+    cause = WaitCause.CONFIRMATION if case.restored.isdisjoint(guard.held) else WaitCause.RESTORED_DELETION
+    report_waiting(verdict.held, snapshot, work, cause)
+    _tell_of_held(snapshot, guard, outcomes.held_message(work.held, protected=case.protected), work)
+
+
+def _drop_held(groups: Iterable[ChangeGroup], held: Iterable[ChangeGroup]) -> list[ChangeGroup]:
+    """Return the changes without the held deletions. A name at which nothing else changes is left out."""
+    held_by_name: dict[str, list[ChangeGroup]] = {}
+    for removal in held:
+        held_by_name.setdefault(removal.name, []).append(removal)
+
+    allowed = []
+    for group in groups:
+        rest = group
+        for removal in held_by_name.get(group.name, ()):
+            rest = _without(rest, removal)
+        if rest.record_sets:
+            allowed.append(rest)
+    return allowed
 
 
 def _confirm_chosen(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
@@ -94,40 +121,62 @@ def _add_namespaces(held: HeldDeletions, guard: DeletionGuard, snapshot: ZoneSna
     return held.model_copy(update={"namespaces": largest, "namespace_count": count}) if count else held
 
 
-def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.GuardCase:
-    metadata, guard = snapshot.unit.metadata, work.state.deletion_guard
-    confirmation = metadata.annotations.get(api_names.CONFIRM_DELETIONS_ANNOTATION, "")
-    leaving = set(undeleted(snapshot, work, _is_asked).values() if guard.confirmed or guard.held_since else ())
-    leaving -= find_unguarded(snapshot) if leaving else set()
-    if work.markers is not None and work.markers.report.removing and (guard.confirmed or guard.held_since):
-        leaving.update(short_hash(marker_key(name)) for name in work.markers.due)
-    if metadata.deleting and snapshot.unit.spec.zone.protection is not None:  # these may go with the zone
+def _build_case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.GuardCase:
+    metadata = snapshot.unit.metadata
+    restored = matching(snapshot.unsettled_items, is_restored)
+    return deletions.GuardCase(
+        now=snapshot.now,
+        uid=metadata.uid,
+        managed=managed_count(snapshot),
+        confirmation=metadata.annotations.get(api_names.CONFIRM_DELETIONS_ANNOTATION, ""),
+        exempt=exempt,
+        leaving=frozenset(_find_leaving(snapshot, work)),
+        doomed=_find_doomed(snapshot, work),
+        restored=frozenset(item.short_hash for item in restored if item.is_unconfirmed),
+    )
+
+
+def _find_leaving(snapshot: ZoneSnapshot, work: ZoneWork) -> set[str]:
+    """Return the short hashes of the deletions whose hold or confirmation lasts, even if this round plans none."""
+    guard = work.state.deletion_guard
+    leaving: set[str] = set()
+    if guard.confirmed or guard.held_since:
+        leaving.update(undeleted(snapshot, work, _is_asked).values())
+        if leaving:
+            leaving -= find_unguarded(snapshot)
+        if work.markers is not None and work.markers.report.removing:
+            # The guard also holds the removal of ExternalDNS's markers, which have no items.
+            leaving.update(short_hash(marker_key(name)) for name in work.markers.due)
+
+    if snapshot.unit.metadata.deleting and snapshot.unit.spec.zone.protection is not None:
+        # Records without a RecordSet may go with the zone, although core asks for no deletion.
         unclaimed = {short_hash(key) for key in snapshot.items.keys() - snapshot.live_claims}
         leaving.update(unclaimed.intersection((*guard.held, *guard.confirmed)))
     if snapshot.foreign:
         leaving.update(guard.held)  # their items may be in the slices that do not count yet
-    return deletions.GuardCase(
-        snapshot.now,
-        metadata.uid,
-        managed_count(snapshot),
-        confirmation,
-        exempt,
-        frozenset(leaving),
-        _doomed(snapshot, work),
-        frozenset(item.short_hash for item in matching(snapshot.unsettled_items, is_restored) if item.is_unconfirmed),
-    )
+    return leaving
 
 
 def _is_asked(item: Item) -> bool:
     return item.leaving or item.waiting or item.revoked  # a revocation alone must not end a hold
 
 
-def _doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
+def _find_doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
     """Return the items of terminating namespaces whose deletion was not sent yet."""
-    items = [snapshot.items[key] for key in snapshot.doomed if not is_unguarded(snapshot.items[key], snapshot)]
-    sent = snapshot.state.deleting if items else ()
-    published = (item for item in items if item.facts.mark is not None and not is_deleted(item, work))
-    return frozenset(item.short_hash for item in published if not (item.leaving and item.hash in sent))
+    if not snapshot.doomed:
+        return frozenset()
+    sent = snapshot.state.deleting
+    doomed = set()
+    for key in snapshot.doomed:
+        item = snapshot.items[key]
+        if is_unguarded(item, snapshot):
+            continue
+        if item.facts.mark is None or is_deleted(item, work):
+            continue  # it has no record to lose
+        if item.leaving and item.hash in sent:
+            continue  # it was counted when it was sent
+        doomed.add(item.short_hash)
+    return frozenset(doomed)
 
 
 def _tell_of_held(snapshot: ZoneSnapshot, guard: DeletionGuard, message: str, work: ZoneWork) -> None:
@@ -144,31 +193,47 @@ def _tell_of_held(snapshot: ZoneSnapshot, guard: DeletionGuard, message: str, wo
 
 
 def _find_removals(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[ChangeGroup]:
-    parts = (group.guarded_part for group in groups)
-    return [removal for part in parts if part.record_sets and (removal := _removal(part, snapshot)) is not None]
+    removals = []
+    for group in groups:
+        part = group.guarded_part
+        if not part.record_sets:
+            continue
+        removal = _find_removal(part, snapshot)
+        if removal is not None:
+            removals.append(removal)
+    return removals
 
 
-def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
+def _find_removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
     """Return the part of a group that deletes the records of deleted RecordSets without a replacement, or None."""
+    # The owner has already confirmed each removal of somebody else's record, so `gone` leaves those out below.
     if group.removal and not group.other_types:
         return group
-    keys = {record_set.key.set_key for record_set in group.gone}
-    if any(item.is_unconfirmed and item.set_key not in keys for item in items_of([group], snapshot)):
-        return group  # the record may have been retained since the backup, so not even a successor may replace it
-    if not keys:
+
+    gone = group.gone
+    gone_keys = {record_set.key.set_key for record_set in gone}
+    for item in items_of([group], snapshot):
+        if item.is_unconfirmed and item.set_key not in gone_keys:
+            return group  # the record may have been retained since the backup, so not even a successor may replace it
+    if not gone_keys:
         return None
-    goes = tuple(
-        affected for affected in group.affected if affected.set_key in keys and snapshot.items[affected.key].leaving
-    )
-    gone = tuple(
-        record_set for record_set in group.gone if any(affected.set_key == record_set.key.set_key for affected in goes)
-    )
-    return ChangeGroup(group.name, gone, (), goes) if goes else None
+
+    # Only the records of deleted RecordSets count, because edits continue during a hold.
+    leaving = []
+    for affected in group.affected:
+        if affected.set_key in gone_keys and snapshot.items[affected.key].leaving:
+            leaving.append(affected)
+    if not leaving:
+        return None
+    leaving_keys = {affected.set_key for affected in leaving}
+    deleted = tuple(record_set for record_set in gone if record_set.key.set_key in leaving_keys)
+    return ChangeGroup(group.name, before=deleted, after=(), affected=tuple(leaving))
 
 
 def _without_successors(removals: Iterable[ChangeGroup], plan: RecordPlan, snapshot: ZoneSnapshot) -> list[Item]:
     """Return the items of these deletions, except members that a new member replaces in the same change."""
-    written = {affected.key for group in plan.groups for affected in group.affected if affected.digest}
+    changes = chain.from_iterable(group.affected for group in plan.groups)
+    written = {affected.key for affected in changes if affected.digest}
     return [item for item in items_of(removals, snapshot) if item.successor not in written]
 
 
@@ -192,6 +257,7 @@ def report_waiting(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: 
 
 def items_of(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> Iterable[Item]:
     """Return the items that these changes affect."""
-    return (
-        snapshot.items[affected.key] for group in groups for affected in group.affected if not is_marker(affected.key)
-    )
+    for group in groups:
+        for affected in group.affected:
+            if not is_marker(affected.key):
+                yield snapshot.items[affected.key]

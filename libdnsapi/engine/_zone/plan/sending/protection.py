@@ -4,7 +4,7 @@ Waiting deletions count before they are due. A hold also begins if too little of
 itself is being deleted.
 """
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from libdnsapi.api._deletion_delay import IMMEDIATE
@@ -25,25 +25,27 @@ def with_protection(
 ) -> GuardCase:
     """Return the deletion guard's input for a protected Zone. `removed` are the items with planned deletions."""
     guard = work.state.deletion_guard
-    ending, waiting = _ending(snapshot), waiting_deletions(snapshot, work)
-    sent, confirmed = snapshot.state.deleting if ending else (), frozenset(guard.confirmed)
-    only_waits = guard.held_since is not None and not any(item.skips_delay for item in (*ending, *removed))
-    going = {} if only_waits else {item.short_hash: item for item in (*ending, *removed)}
-    unheld = confirmed | find_unguarded(snapshot) if going else confirmed
-    unstoppable = (item for key, item in going.items() if item.skips_delay or _was_sent(item, sent) or key in unheld)
-    urgent = _hashes(_urgent(list(unstoppable), records))
-    asked = [] if only_waits else [going[key] for key in (waiting | _hashes(removed)) - confirmed - urgent]
+    waiting = waiting_deletions(snapshot, work)
     doomed = [snapshot.items[key] for key in snapshot.doomed if short_hash(key) in case.doomed]
-    doomed = [item for item in doomed if not item.yields_to]
-    return replace(
-        case,
-        exempt=False,
-        protected=True,
-        doomed=_hashes(doomed),
-        waiting=waiting,
-        urgent=urgent,
-        endangered=guard.held_since is None and _is_endangered(asked, (*going.values(), *doomed), snapshot, guard),
-    )
+    doomed = [item for item in doomed if not item.yields_to]  # a record that makes room for a successor is no loss
+    # A protected Zone that is deleted by mistake keeps its records, even if its class deletes zones.
+    case = replace(case, exempt=False, protected=True, doomed=_hashes(doomed), waiting=waiting)
+
+    ending = _find_ending(snapshot)
+    is_holding = guard.held_since is not None
+    if is_holding and not any(item.skips_delay for item in (*ending, *removed)):
+        # Nothing can pass the hold. Returning here saves work for each of thousands of waiting items.
+        return replace(case, urgent=frozenset(), endangered=False)
+
+    going = {item.short_hash: item for item in (*ending, *removed)}
+    sent = snapshot.state.deleting if ending else ()
+    urgent = _hashes(_select_urgent(_select_unstoppable(going, sent, snapshot, guard), records))
+    if is_holding:
+        return replace(case, urgent=urgent, endangered=False)
+
+    unconfirmed = (waiting | _hashes(removed)) - frozenset(guard.confirmed)
+    asked = [going[key] for key in unconfirmed - urgent]
+    return replace(case, urgent=urgent, endangered=_is_endangered(asked, (*going.values(), *doomed), snapshot, guard))
 
 
 def waiting_deletions(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
@@ -65,17 +67,20 @@ def _ends_later(item: Item) -> bool:
     return item.due_at is not None and _ends(item)
 
 
-def _ending(snapshot: ZoneSnapshot) -> list[Item]:
+def _find_ending(snapshot: ZoneSnapshot) -> list[Item]:
     """Return the items whose record sets are going to be deleted without a successor. A moving one counts once."""
-    return [
-        item for item in matching(snapshot.unsettled_items, _ends) if not (item.moved_from and _is_copy(item, snapshot))
-    ]
+    ending = matching(snapshot.unsettled_items, _ends)
+    return [item for item in ending if not (item.moved_from and _is_copy(item, snapshot))]
 
 
 def _ends(item: Item) -> bool:
-    if item.facts.mark is None or not (item.leaving or item.waiting) or item.successor or item.yields_to:
+    if item.facts.mark is None:
+        return False  # it has no record to lose
+    if not (item.leaving or item.waiting):
         return False
-    return not item.is_challenge
+    if item.successor or item.yields_to:
+        return False  # the name keeps an answer
+    return not item.is_challenge  # every renewal of a certificate deletes such a record
 
 
 def _is_copy(item: Item, snapshot: ZoneSnapshot) -> bool:
@@ -83,28 +88,59 @@ def _is_copy(item: Item, snapshot: ZoneSnapshot) -> bool:
     return original is not None and original.record_hash == item.record_hash
 
 
-def _urgent(unstoppable: Collection[Item], records: Seen) -> Iterator[Item]:
+def _select_unstoppable(
+    going: Mapping[str, Item], sent: Collection[bytes], snapshot: ZoneSnapshot, guard: DeletionGuard
+) -> list[Item]:
+    """Return the items whose records may go in spite of a hold. A routing group cannot rely on them for an answer."""
+    if not going:
+        return []
+    never_held = find_unguarded(snapshot).union(guard.confirmed)
+    unstoppable = []
+    for key, item in going.items():
+        if item.skips_delay or _was_sent(item, sent) or key in never_held:
+            unstoppable.append(item)
+    return unstoppable
+
+
+def _select_urgent(unstoppable: Collection[Item], records: Seen) -> Iterator[Item]:
     """Yield the ledger items that may still be deleted while only the Zone's protection holds deletions back.
 
     These are withdrawn delegations, and Immediate members whose group has a member that stays or can be held.
     """
     gone = {item.record_hash for item in unstoppable}
-    for item in (item for item in unstoppable if item.skips_delay):
-        members = (record_set.key for record_set in records.get(item.name, ()) if record_set.key.type == item.type)
-        answers = item.set_identifier and any(record_hash(item.name, *key.set_key) not in gone for key in members)
-        if answers or item.skips_delay != IMMEDIATE:
+    for item in unstoppable:
+        if not item.skips_delay:
+            continue
+        is_withdrawal = item.skips_delay != IMMEDIATE
+        if is_withdrawal or _has_remaining_member(item, gone, records):
             yield item
+
+
+def _has_remaining_member(item: Item, gone: Container[str], records: Seen) -> bool:
+    """Return True if the item's routing group still answers without the record sets in `gone`."""
+    if not item.set_identifier:
+        return False
+    for record_set in records.get(item.name, ()):
+        if record_set.key.type == item.type and record_hash(item.name, *record_set.key.set_key) not in gone:
+            return True
+    return False
 
 
 def _is_endangered(asked: list[Item], going: Iterable[Item], snapshot: ZoneSnapshot, guard: DeletionGuard) -> bool:
     """Return True if protection must hold the deletions in `asked`. `going` has all that count toward the limit."""
     if snapshot.unit.spec.zone.protection is None:
+        # The protection was removed. It still covers the deletions that are already delayed.
         asked = [item for item in asked if item.due_at]
-    if not asked or snapshot.zone_deleting or snapshot.unit.metadata.deleting:
-        return bool(asked)
+    if not asked:
+        return False
+    if snapshot.zone_deleting or snapshot.unit.metadata.deleting:
+        return True  # the Zone may have been deleted by mistake, for example with its namespace
+
     counted = zone_size.counted(snapshot, guard, asked)
+    if not any(item.record_hash in counted for item in asked):
+        return False  # young record sets, such as those of previews, are no part of the Zone's size
     lost = {item.record_hash for item in going}
-    return any(item.record_hash in counted for item in asked) and guard.holds(counted, lost, snapshot.now)
+    return guard.holds(counted, lost, snapshot.now)
 
 
 def _hashes(items: Iterable[Item]) -> frozenset[str]:

@@ -22,13 +22,12 @@ def after_call(
 ) -> DeletionGuard:
     """Return the deletion guard after a batch, with only the batch's unanswered deletions still listed as such."""
     sent = _counted(guard, (*accepted, *unanswered))
-    earlier = (
-        UnansweredRemovals(
-            at=entry.at, record_sets=tuple(deleted for deleted in entry.record_sets if deleted not in sent)
-        )
-        for entry in guard.unanswered
-        if entry.at != began
-    )
+    earlier = []
+    for entry in guard.unanswered:
+        if entry.at == began:
+            continue  # this batch's own entry, which was stored before the call
+        not_repeated = tuple(deleted for deleted in entry.record_sets if deleted not in sent)
+        earlier.append(UnansweredRemovals(at=entry.at, record_sets=not_repeated))
     return before_call(_with(guard, earlier), unanswered, began)
 
 
@@ -48,6 +47,9 @@ def _counted(guard: DeletionGuard, batch: Iterable[ChangeGroup]) -> set[str]:
     Only these count for the deletion guard, so only these can replace its earlier entries.
     """
     confirmed = frozenset(guard.confirmed)
-    parts = (group.guarded_part for group in batch)
-    groups = (group for group in parts if any(short_hash(affected.key) not in confirmed for affected in group.affected))
-    return {record_hash(group.name, *record_set.key.set_key) for group in groups for record_set in group.gone}
+    deleted: set[str] = set()
+    for group in batch:
+        part = group.guarded_part
+        if any(short_hash(affected.key) not in confirmed for affected in part.affected):
+            deleted.update(record_hash(part.name, *record_set.key.set_key) for record_set in part.gone)
+    return deleted

@@ -16,14 +16,16 @@ from libdnsapi.engine._zone.model.work import is_protected
 def is_unguarded(item: Item, snapshot: ZoneSnapshot) -> bool:
     """Return True if the guard ignores an item's deletion."""
     if item.is_unconfirmed:
-        return False
+        return False  # only a backup asks for it, and the record may have been retained since
+    # A Zone that is deleted by mistake must keep its disposable records too.
     if item.disposable and not (snapshot.zone_deleting or snapshot.unit.metadata.deleting):
         return True
+    # A wave of certificate renewals must not start a hold.
     return item.acme_tokens or (item.is_challenge and is_protected(snapshot))
 
 
 def find_unguarded(snapshot: ZoneSnapshot) -> set[str]:
-    """Return the short hashes of the restless items whose deletion the guard ignores."""
+    """Return the short hashes of the unsettled items whose deletion the guard ignores."""
     return {
         item.short_hash for item in matching(snapshot.unsettled_items, _is_transient) if is_unguarded(item, snapshot)
     }
@@ -32,10 +34,16 @@ def find_unguarded(snapshot: ZoneSnapshot) -> set[str]:
 def flag_unguarded(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> Iterator[ChangeGroup]:
     """Note these deletions in their changes, so that they are not counted when they are sent either."""
     for group in groups:
-        items = (snapshot.items.get(affected.key) for affected in group.affected) if group.before else ()
-        keys = {item.key for item in items if item is not None and is_unguarded(item, snapshot)}
-        flagged = (replace(affected, unguarded=affected.key in keys) for affected in group.affected)
-        yield replace(group, affected=tuple(flagged)) if keys else group
+        yield _flag_group(group, snapshot) if group.before else group
+
+
+def _flag_group(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup:
+    items = (snapshot.items.get(affected.key) for affected in group.affected)
+    unguarded = {item.key for item in items if item is not None and is_unguarded(item, snapshot)}
+    if not unguarded:
+        return group
+    flagged = (replace(affected, unguarded=affected.key in unguarded) for affected in group.affected)
+    return replace(group, affected=tuple(flagged))
 
 
 def _is_transient(item: Item) -> bool:

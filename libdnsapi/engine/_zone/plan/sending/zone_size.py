@@ -43,7 +43,7 @@ def with_batch_counted(snapshot: ZoneSnapshot, plan: Plan) -> Plan:
         guard = guard.with_deletions(len(before), len(gone & before), now)
     if zone_age(snapshot.unit, now) >= STEP:  # earlier ones are as old as the Zone
         young = _young(snapshot, guard)
-        guard = guard.with_young(dict(_creations(batch, snapshot, young)) | young)
+        guard = guard.with_young(dict(_find_creations(batch, snapshot, young)) | young)
     state = plan.status.state.model_copy(update={"deletion_guard": guard})
     return replace(plan, status=replace(plan.status, state=state))
 
@@ -57,7 +57,7 @@ def _published(snapshot: ZoneSnapshot) -> set[str]:
     return set[str]().union(*(ledger_object.published for ledger_object in snapshot.objects.values()))
 
 
-def _creations(
+def _find_creations(
     batch: list[ChangeGroup], snapshot: ZoneSnapshot, young: dict[str, datetime]
 ) -> Iterator[tuple[str, datetime]]:
     """Yield hash and creation time of each record set in a batch that counts as recently created.
@@ -65,17 +65,27 @@ def _creations(
     A successor is as old as its oldest predecessor.
     """
     items = at_names({group.name for group in batch}, snapshot.objects, snapshot.items)
-    for group in (group for group in batch if not group.puts_back):
-        existing = {record_set.key.set_key for record_set in group.before}
-        written = (
-            snapshot.items[affected.key]
-            for affected in group.affected
-            if affected.digest and affected.set_key not in existing
-        )
-        for new in (item for item in written if item.facts.mark is None and not item.is_transient):
-            earlier = [old.record_hash for old in items[group.name] if _precedes(old, new, snapshot)]
-            if all(hashed in young for hashed in earlier):
-                yield new.record_hash, min((young[hashed] for hashed in earlier), default=snapshot.now)
+    for group in batch:
+        if group.puts_back:
+            continue  # an old record comes back
+        for new in _find_new_items(group, snapshot):
+            predecessors = [old.record_hash for old in items[group.name] if _precedes(old, new, snapshot)]
+            # A young record is not protected, so replacing an old one must not make it young.
+            if all(predecessor in young for predecessor in predecessors):
+                created_at = min((young[predecessor] for predecessor in predecessors), default=snapshot.now)
+                yield new.record_hash, created_at
+
+
+def _find_new_items(group: ChangeGroup, snapshot: ZoneSnapshot) -> Iterator[Item]:
+    """Yield the items that get their first record set from a change, and count toward the Zone's size."""
+    existing = {record_set.key.set_key for record_set in group.before}
+    for affected in group.affected:
+        if not affected.digest or affected.set_key in existing:
+            continue  # a deletion, an edit or a takeover
+        item = snapshot.items[affected.key]
+        # An item with a mark has had its record before, so this is a repair.
+        if item.facts.mark is None and not item.is_transient:
+            yield item
 
 
 def _precedes(old: Item, new: Item, snapshot: ZoneSnapshot) -> bool:
