@@ -141,11 +141,11 @@ class Attempts:
         known = self.rejections()
         parts = [part for group in batch for part in group.parts]
         if len(parts) == 1:
-            earlier = ((known.get(affected.key), affected.digest) for affected in parts[0].affected)
-            failures = 1 + max(
-                (rejection.failures for rejection, digest in earlier if rejection and rejection.digest == digest),
-                default=0,
-            )
+            failures = 1
+            for affected in parts[0].affected:
+                earlier = known.get(affected.key)
+                if earlier and earlier.digest == affected.digest:
+                    failures = max(failures, earlier.failures + 1)
             wait = doubled(settings.retry_first, failures, settings.drift_interval)
             rejections = failed_alone(parts[0], error, now + wait, failures)
         else:

@@ -50,9 +50,9 @@ class ZoneCapacity:
 def count_growth(group: ChangeGroup, dialect: Dialect) -> int:
     """Return how much a change adds to the zone. A provider that stores single records counts each value."""
     if dialect.traits.guard is Guard.PRESENCE:
-        return sum(len(record_set.values) for record_set in group.after) - sum(
-            len(record_set.values) for record_set in group.before
-        )
+        added = sum(len(record_set.values) for record_set in group.after)
+        removed = sum(len(record_set.values) for record_set in group.before)
+        return added - removed
     return len(group.after) - len(group.before)
 
 

@@ -6,6 +6,7 @@ single changes avoids that, so the copies come and go in one batch.
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
+from itertools import product
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns._record_set_key import RecordSetKey
@@ -47,9 +48,13 @@ def collected_copies(
     groups: Sequence[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation
 ) -> dict[str, datetime]:
     """Return the names whose copies wait for the other copies of their host, each with the wait's end."""
-    ends, asked_at = {}, observation.copies_asked_at
-    for group in (group for group in groups if group.name in asked_at and _is_of_copies(group, snapshot)):
-        end, is_edit = asked_at[group.name] + COLLECTING_COPIES, bool(group.before and group.after)
+    ends = {}
+    asked_at = observation.copies_asked_at
+    for group in groups:
+        if group.name not in asked_at or not _is_of_copies(group, snapshot):
+            continue
+        end = asked_at[group.name] + COLLECTING_COPIES
+        is_edit = bool(group.before and group.after)
         if end > snapshot.now and not is_edit and _is_partial(_host(group.name), groups, snapshot, observation):
             ends[group.name] = end
     return ends
@@ -95,11 +100,17 @@ def _seen(host: str, records: Mapping[str, Seen]) -> set[Place]:
 def _is_partial(host: str, groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation) -> bool:
     """Return True if these changes would leave a host with some copies of its wildcard, but not with all."""
     after = _seen(host, observation.records or {})
-    for group in (group for group in groups if _host(group.name) == host):
+    for group in groups:
+        if _host(group.name) != host:
+            continue
         after -= {(group.name, record_set.key.set_key) for record_set in group.before}
         after |= {(group.name, record_set.key.set_key) for record_set in group.after}
-    needed = {(name, key) for key in _wildcard_keys(host, snapshot) for name in (host, f"*.{host}")}
-    return bool(after) and after <= _copies(host, snapshot) and not needed <= after
+    if not after:
+        return False  # the wildcard answers again
+    if not after <= _copies(host, snapshot):
+        return False  # another record ends the wildcard anyway
+    needed = set(product((host, f"*.{host}"), _wildcard_keys(host, snapshot)))
+    return not needed <= after
 
 
 def _wildcard_keys(host: str, snapshot: ZoneSnapshot) -> list[RecordSetKey]:

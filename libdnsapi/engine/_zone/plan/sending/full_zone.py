@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from heapq import nsmallest
+from itertools import chain
 
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import ObjectKey
@@ -56,33 +57,71 @@ def fit_into_room(
     room = observation.room
     if room is None or not room.refused_at <= snapshot.now < room.ends_at:
         return queue
+
+    # The changes of a growing name are split, so that its edits and deletions need not wait for room.
+    parts_by_name = {}
+    for group in queue:
+        parts_by_name[group.name] = group.parts if needs_room(group, work.state, snapshot.dialect) else (group,)
+    parts = list(chain.from_iterable(parts_by_name.values()))
+    held = _hold_parts(parts, room, observation, snapshot, work)
+    report_waiting((part for part in parts if id(part) in held), snapshot, work, WaitCause.ROOM)
+
+    allowed = []
+    for group in queue:
+        free = [part for part in parts_by_name[group.name] if id(part) not in held]
+        if free:
+            allowed.append(group.join_parts(free))
+    return allowed
+
+
+def _hold_parts(
+    parts: list[ChangeGroup], room: ZoneCapacity, observation: Observation, snapshot: ZoneSnapshot, work: ZoneWork
+) -> set[int]:
+    """Return the `id` of each change that must wait. If no trial is due yet, set the time for the next one."""
     dialect = snapshot.dialect
-    parts = {group.name: group.parts if needs_room(group, work.state, dialect) else (group,) for group in queue}
-    every = [part for at_name in parts.values() for part in at_name]
-    growing = [part for part in every if needs_room(part, work.state, dialect)]
-    missing = {(part.name, type_) for part in growing for type_ in _find_new_types(part)}
-    needed = {name for part in every for name, _ in _find_needs(part, dialect)}
-    for name, items in at_names(needed, snapshot.objects, snapshot.items).items():  # resting names have no change here
-        seen = {record_set.key.type for record_set in (observation.records or {}).get(name, ())}
-        resting = {item.type for item in items if item.key not in work.items and _can_rest(item)}
-        missing.update((name, type_) for type_ in resting - seen)
-    blocked = {id(part) for part in every if not missing.isdisjoint(_find_needs(part, dialect))}
+    growing = [part for part in parts if needs_room(part, work.state, dialect)]
+    # The provider would refuse an alias or a DS while the record that it needs waits for room.
+    missing = _find_missing(parts, growing, observation, snapshot, work)
+    blocked = {id(part) for part in parts if not missing.isdisjoint(_find_needs(part, dialect))}
     held = blocked.union(map(id, growing))
-    if growing and snapshot.now < room.opens_at:
+    if not growing:
+        return held
+    if snapshot.now < room.opens_at:
         work.wake_at = earliest(work.wake_at, room.opens_at)
-    elif growing:
-        held -= set(
-            map(id, _choose_new([part for part in growing if id(part) not in blocked] or growing, room, dialect))
-        )
-    report_waiting((part for part in every if id(part) in held), snapshot, work, WaitCause.ROOM)
-    free = ((group, [part for part in parts[group.name] if id(part) not in held]) for group in queue)
-    return [group.join_parts(chosen) for group, chosen in free if chosen]
+        return held
+
+    unblocked = [part for part in growing if id(part) not in blocked]
+    chosen = _choose_new(unblocked or growing, room, dialect)
+    return held.difference(map(id, chosen))
+
+
+def _find_missing(
+    parts: list[ChangeGroup],
+    growing: list[ChangeGroup],
+    observation: Observation,
+    snapshot: ZoneSnapshot,
+    work: ZoneWork,
+) -> set[tuple[str, str]]:
+    """Return the names and types that wait for room, as far as one of these changes may need them."""
+    missing: set[tuple[str, str]] = set()
+    for part in growing:
+        missing.update((part.name, type_) for type_ in _find_new_types(part))
+
+    # Resting names wait for room too, but have no change here.
+    needed: set[str] = set()
+    for part in parts:
+        needed.update(name for name, _ in _find_needs(part, snapshot.dialect))
+    records = observation.records or {}
+    for name, items in at_names(needed, snapshot.objects, snapshot.items).items():
+        existing = {record_set.key.type for record_set in records.get(name, ())}
+        resting = {item.type for item in items if item.key not in work.items and _can_rest(item)}
+        missing.update((name, type_) for type_ in resting - existing)
+    return missing
 
 
 def _find_new_types(part: ChangeGroup) -> set[str]:
-    return {record_set.key.type for record_set in part.after} - {
-        record_set.key.type for record_set in (*part.before, *part.beside)
-    }
+    existing = {record_set.key.type for record_set in (*part.before, *part.beside)}
+    return {record_set.key.type for record_set in part.after} - existing
 
 
 def _find_needs(part: ChangeGroup, dialect: Dialect) -> Iterator[tuple[str, str]]:
@@ -96,15 +135,21 @@ def _find_needs(part: ChangeGroup, dialect: Dialect) -> Iterator[tuple[str, str]
 
 def _choose_new(growing: Sequence[ChangeGroup], room: ZoneCapacity, dialect: Dialect) -> list[ChangeGroup]:
     """Return the first changes that fit, or one as a trial. Namespaces take turns, so that none blocks the trials."""
-    chosen, left = [], room.size
+    chosen = []
+    left = room.size
     for part in growing:
         if (growth := count_growth(part, dialect)) <= left:
             chosen.append(part)
             left -= growth
+    if chosen:
+        return chosen
+
     smallest: dict[frozenset[str], ChangeGroup] = {}
     for part in sorted(growing, key=lambda part: count_growth(part, dialect)):
         smallest.setdefault(frozenset(affected.namespace for affected in part.affected), part)
-    return chosen or [list(smallest.values())[max(room.failed_trials - 1, 0) % len(smallest)]]
+    candidates = list(smallest.values())
+    turn = max(room.failed_trials - 1, 0)
+    return [candidates[turn % len(candidates)]]
 
 
 def report_full_zone(

@@ -27,10 +27,12 @@ REFUSED_AFTER = 3
 
 def batch_limit(group: ChangeGroup, rejections: Rejections) -> int:
     """Return the largest batch size for a change that is suspected of failing a batch, or 0 for other changes."""
-    known = ((rejections.get(affected.key), affected.digest) for affected in group.affected)
-    return min(
-        (rejection.batch_limit for rejection, digest in known if rejection and rejection.digest == digest), default=0
-    )
+    limits = []
+    for affected in group.affected:
+        rejection = rejections.get(affected.key)
+        if rejection and rejection.digest == affected.digest:
+            limits.append(rejection.batch_limit)
+    return min(limits, default=0)
 
 
 def next_changes(groups: Sequence[ChangeGroup], rejections: Rejections, *, suspects_first: bool) -> list[ChangeGroup]:
@@ -62,8 +64,11 @@ def failed_together(
     cause, half = WaitCause.SMALLER_BATCH, (len(parts) + 1) // 2
     message = WAITS[cause].message.format(failure_message(error))[:MESSAGE_LIMIT]
     suspect = Rejection("", WAITS[cause].reason, message, now + wait, 0, batch_limit=half, cause=cause)
-    earlier = (pair for pair in known.items() if pair[1].batch_limit and not pair[1].failures)
-    return {
-        **{key: replace(rejection, retry_at=now + wait) for key, rejection in earlier},
-        **{affected.key: replace(suspect, digest=affected.digest) for part in parts for affected in part.affected},
-    }
+    suspects = {}
+    for key, rejection in known.items():
+        if rejection.batch_limit and not rejection.failures:
+            suspects[key] = replace(rejection, retry_at=now + wait)
+    for part in parts:
+        for affected in part.affected:
+            suspects[affected.key] = replace(suspect, digest=affected.digest)
+    return suspects

@@ -114,18 +114,24 @@ def answer_can_wait(stored: UnitState, after: UnitState) -> bool:
 
 def status_can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
     """Return True if the status would only say that changes are in progress. Such a write can wait."""
-    news, zone = plan.status.items.values(), plan.status.zone
-    if plan.actions or not news or not all(result.minor for result in news) or plan.status.state != snapshot.state:
+    results = plan.status.items.values()
+    if plan.actions or not results:
         return False
+    if not all(result.minor for result in results) or plan.status.state != snapshot.state:
+        return False
+
+    zone = plan.status.zone
     stored = snapshot.zone_status
-    if zone.signing != stored.dnssec or any(
-        child.dnssec for child in {*(zone.children or ())} - {*(stored.child_zones or ())}
-    ):
-        return False  # the Zones above and below depend on these
-    accepted, programmed = (
-        zone_condition(snapshot, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)
-    )
-    return accepted == zone.accepted and zone.programmed in (None, programmed)
+    # The Zones above and below depend on the reports about DNSSEC.
+    if zone.signing != stored.dnssec:
+        return False
+    changed_children = set(zone.children or ()) - set(stored.child_zones or ())
+    if any(child.dnssec for child in changed_children):
+        return False
+
+    if zone_condition(snapshot, ConditionType.ACCEPTED) != zone.accepted:
+        return False
+    return zone.programmed in (None, zone_condition(snapshot, ConditionType.PROGRAMMED))
 
 
 def generation_can_wait(ledger_object: LedgerObject, in_bulk: frozenset[ObjectKey]) -> bool:

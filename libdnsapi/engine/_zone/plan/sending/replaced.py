@@ -82,9 +82,11 @@ def _replaced(group: ChangeGroup, dialect: Dialect) -> Iterator[ReplacedRecord]:
     Unless the provider compares contents, a plain edit may also delete first.
     """
     for key, old, new, writer, leaver in set_changes(group):
-        if old is None or not _can_come_back(old, new) or (holder := writer or leaver) is None:
+        holder = writer or leaver
+        if old is None or holder is None or not _can_come_back(old, new):
             continue
-        if blocked_by(old, group.after, dialect) or (new and dialect.traits.guard is not Guard.CONTENT):
+        edit_may_delete_first = new is not None and dialect.traits.guard is not Guard.CONTENT
+        if blocked_by(old, group.after, dialect) or edit_may_delete_first:
             yield ReplacedRecord(
                 record_set_namespace=holder.namespace,
                 record_set_name=holder.name,
@@ -106,7 +108,9 @@ def _can_come_back(old: RecordSet, new: RecordSet | None) -> bool:
 
 def _tried(group: ChangeGroup, state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ReplacedRecord]:
     """Yield the stored old contents at the group's name, updated with this attempt to restore or replace them."""
-    for old in (saved for saved in state.replaced_records if saved.name == group.name and not _deletes(group, saved)):
+    for old in state.replaced_records:
+        if old.name != group.name or _deletes(group, old):
+            continue
         if group.puts_back:
             yield old.model_copy(update={"put_backs": old.put_backs + 1, "put_back_at": snapshot.now})
         else:

@@ -36,18 +36,31 @@ class SetChange(NamedTuple):
 
 def set_changes(group: ChangeGroup) -> Iterator[SetChange]:
     """Yield the changes of a name, deletions first. Records of others that stay in a record set are left out."""
+    writers = {}
+    leavers = {}
+    for affected in group.affected:
+        if is_marker(affected.key):
+            continue
+        if affected.digest or group.puts_back:
+            writers[affected.set_key] = affected
+        else:
+            leavers[affected.set_key] = affected
+    writers.update(group.other_types)
+
     old = {record_set.key: record_set for record_set in group.before}
     new = {record_set.key: record_set for record_set in group.after}
-    items = [affected for affected in group.affected if not is_marker(affected.key)]
-    writers = {
-        affected.set_key: affected for affected in items if affected.digest or group.puts_back
-    } | group.other_types
-    leavers = {affected.set_key: affected for affected in items if not (affected.digest or group.puts_back)}
     for key in {**old, **new}:
         change = SetChange(key, old.get(key), new.get(key), writers.get(key.set_key), leavers.get(key.set_key))
-        if change.old and change.new and (change.new.handles or (change.leaver and not change.writer)):
+        if change.old and change.new and _only_keeps_others(change.new, change):
             change = change._replace(old=others(change.old, [change.new]), new=None)
         yield change
+
+
+def _only_keeps_others(new: RecordSet, change: SetChange) -> bool:
+    """Return True if the new record set is only what remains of the old one after our records are deleted."""
+    if new.handles:
+        return True  # only records that exist already have ids
+    return change.leaver is not None and change.writer is None
 
 
 def cause_of(change: SetChange, snapshot: ZoneSnapshot, drifted: Container[ObjectKey]) -> WriteCause:
@@ -78,16 +91,32 @@ def event_sentences(group: ChangeGroup, items: Mapping[ObjectKey, Item], dialect
     Nor does it see a record that outlived its RecordSet, which an earlier namespace of its name may have written.
     """
     sentences = {}
-    for change in (change for change in set_changes(group) if change.key.set_key not in group.other_types):
-        holder = change.leaver or change.writer
-        held = items.get(holder.key) if holder is not None else None
-        owner = held.key.namespace if held is not None and held.allowed and not held.returned else None
+    for change in set_changes(group):
+        if change.key.set_key in group.other_types:
+            continue
         for affected in filter(None, (change.writer, change.leaver)):
-            sees_old = affected.key in items and items[affected.key].allowed and owner == affected.namespace
+            sees_old = _may_see_old(affected, change, items)
             sees_new = change.writer is None or change.writer.namespace == affected.namespace
             old, new = _sides(change.old if sees_old else None, change.new if sees_new else None, dialect)
-            sentences[affected.key] = f" Old: {old}." * sees_old + f" New: {new}." * sees_new
+            text = ""
+            if sees_old:
+                text += f" Old: {old}."
+            if sees_new:
+                text += f" New: {new}."
+            sentences[affected.key] = text
     return sentences
+
+
+def _may_see_old(reader: Affected, change: SetChange, items: Mapping[ObjectKey, Item]) -> bool:
+    """Return True if the Event of `reader` may show the old content."""
+    item = items.get(reader.key)
+    if item is None or not item.allowed:
+        return False
+    holder = change.leaver or change.writer
+    owner = items.get(holder.key) if holder is not None else None
+    if owner is None or not owner.allowed or owner.returned:
+        return False
+    return owner.key.namespace == reader.namespace
 
 
 def _sides(old: RecordSet | None, new: RecordSet | None, dialect: Dialect) -> tuple[str, str]:
