@@ -20,11 +20,12 @@ async def with_removals(client: Kubernetes, snapshot: ZoneSnapshot, zone: Claim 
     if not (snapshot.zone_deleting or snapshot.unit.metadata.deleting):
         return snapshot
     zones, units, record_sets = [await read_definition(client, kind) for kind in (ZONES, ZONE_UNITS, RECORD_SETS)]
-    created, deleted = (zone and zone.life) or (None, None)
+    created, deleted = zone.life if zone and zone.life else (None, None)
     took_zone = zones.took(ObjectMeta(creation_timestamp=created, deletion_timestamp=deleted))
     took_unit = units.took(snapshot.unit.metadata)
     return replace(
         snapshot,
+        # A Zone that goes with its CRD must not exempt its records from the deletion guard.
         zone_deleting=snapshot.zone_deleting and not took_zone,
         kind_removed=took_zone or took_unit or record_sets.is_removed,
         unit_stays=took_unit and zone is not None and not zone.leaving,

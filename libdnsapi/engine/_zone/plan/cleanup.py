@@ -62,18 +62,29 @@ def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
 
     In a protected Zone, core releases a RecordSet before its record goes, and the cached item may not show that yet.
     """
+    if snapshot.unit_stays:
+        return True
     may_return = snapshot.unit.spec.zone.protection is not None and not snapshot.kind_removed
-    return snapshot.unit_stays or any(
-        item.waiting or (not item.leaving and (key in snapshot.live_claims or (may_return and item.allowed)))
-        for key, item in snapshot.items.items()
-    )
+    for key, item in snapshot.items.items():
+        if item.waiting:
+            return True  # deleting the ledger must not shorten a deletion delay
+        if item.leaving:
+            continue
+        if key in snapshot.live_claims:
+            return True  # core has yet to decide whether this record is deleted or retained
+        if may_return and item.allowed:
+            return True  # its delay may have begun already
+    return False
 
 
 def deletes_zones(snapshot: ZoneSnapshot, sight: ObservedZone | None = None) -> bool:
     """Return True if the class deletes zones together with their Zones, and this zone is not known to be shared."""
     parameters = snapshot.parameters
-    deletes = isinstance(parameters, ZonePolicy) and parameters.deletes and not snapshot.kind_removed
-    return deletes and not is_used_by_others(snapshot, sight or ObservedZone())
+    if not isinstance(parameters, ZonePolicy) or not parameters.deletes:
+        return False
+    if snapshot.kind_removed:
+        return False  # removing a CRD deletes all its objects, but nobody has asked to delete this zone
+    return not is_used_by_others(snapshot, sight or ObservedZone())
 
 
 def deletes_now(snapshot: ZoneSnapshot, observation: Observation) -> bool:
@@ -102,16 +113,20 @@ def clean_up(snapshot: ZoneSnapshot, observation: Observation, acceptance: Accep
 def retains_everything(snapshot: ZoneSnapshot) -> bool:
     """Return True if nothing must change at the provider: the zone stays, and nothing is being removed."""
     retains = isinstance(snapshot.parameters, ZonePolicy) and not snapshot.parameters.deletes
-    leaving = any(item.leaving and not item.facts.deletion_completed for item in snapshot.items.values())
-    zone_stays = (retains or snapshot.kind_removed) and bool(snapshot.state.zone_id)
-    return zone_stays and not (leaving or _removes_servers(snapshot))
+    if not (retains or snapshot.kind_removed):
+        return False
+    if not snapshot.state.zone_id:
+        return False  # a zone may have been created without an answer, and only the provider can tell
+    if any(item.leaving and not item.facts.deletion_completed for item in snapshot.items.values()):
+        return False  # the record of a deleted RecordSet would stay for ever
+    return not _removes_servers(snapshot)
 
 
 def _removes_servers(snapshot: ZoneSnapshot, observed_zone: ObservedZone | None = None) -> bool:
     """Return True if added name servers must go first. Nothing would keep their records equal afterwards."""
-    return bool(snapshot.state.added_servers) and not (
-        snapshot.kind_removed or is_used_by_others(snapshot, observed_zone or ObservedZone())
-    )
+    if not snapshot.state.added_servers or snapshot.kind_removed:
+        return False
+    return not is_used_by_others(snapshot, observed_zone or ObservedZone())
 
 
 def needs_provider(snapshot: ZoneSnapshot) -> bool:
@@ -130,16 +145,27 @@ def _towards_end(snapshot: ZoneSnapshot, observation: Observation, acceptance: A
             work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private})
             return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work, again=True)
         case CreateZone() | StoreReference() | Refused() if until := _may_appear_until(snapshot, observation):
+            # Without its ledger, a zone that appears later would belong to nobody.
             work.wake_at = until
             message = f"Deletion waits until it is known whether a {snapshot.dialect.words.zone} was created."
             return _waiting(snapshot, observation, acceptance, work, message)
         case Managed(zone=zone):
             first = plan_role(snapshot, observation, acceptance, work, ends=not _deletes_records(snapshot, observation))
             return first or _clean_zone(snapshot, observation, acceptance, work, zone)
-        case Refused() as refused if snapshot.state.zone_id and (not refused.vanished or _awaits_deletions(snapshot)):
+        case Refused() as refused if _may_leave_records(snapshot, refused):
             return _beyond_reach(snapshot, observation, acceptance, work, refused)
         case _:
             return _release(snapshot, observation, acceptance, work)
+
+
+def _may_leave_records(snapshot: ZoneSnapshot, refused: Refused) -> bool:
+    """Return True if releasing the ledger now could leave records behind in a zone that it cannot use."""
+    if not snapshot.state.zone_id:
+        return False
+    if not refused.vanished:
+        return True
+    # A missing zone may only be hidden from these credentials, and still answer with the deleted records.
+    return _awaits_deletions(snapshot)
 
 
 def _may_appear_until(snapshot: ZoneSnapshot, observation: Observation) -> datetime | None:
@@ -218,11 +244,14 @@ def _delete_zone(
     if observation.writing is not None:
         programmed = zone_failed(snapshot, observation.writing)
         return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
+
     change = work.state.pending_zone_change
-    if change is None or change.operation != DELETE:
+    is_sent = change is not None and change.operation == DELETE
+    if not is_sent:
         if message := _wait_for_resolvers(snapshot, observation, work, zone):
             return _waiting(snapshot, observation, acceptance, work, message)
         if found := observation.active_record.found:
+            # Only an empty zone can be deleted, and the record that names the active ledger goes last.
             if can_write_record(snapshot, observation):
                 work.actions.append(ChangeActiveRecord(found, ()))
             programmed = report_role_problem(snapshot, observation)

@@ -4,7 +4,10 @@ The order is acceptance, then the zone, then its content. If a step cannot conti
 say why.
 """
 
+from collections.abc import Iterable
+
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
+from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.actions import ChangeTags, CreateProviderZone, Notice, Plan, ZoneOutcome
 from libdnsapi.engine._zone.model.dnssec import Chain
@@ -87,7 +90,7 @@ def _with_zone(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acc
     match zone_step(snapshot, observation.zone):
         case Managed(zone=zone):
             first = plan_role(snapshot, observation, acceptance, work)
-            return first or _in_zone(snapshot, observation, acceptance, work, zone)
+            return first or _plan_in_zone(snapshot, observation, acceptance, work, zone)
         case Refused() as refused:
             return _refused(snapshot, observation, accepted, work, refused)
         case GetZone() | ListZones():
@@ -177,29 +180,30 @@ def _known_or_unknown(snapshot: ZoneSnapshot) -> ConditionValue:
     return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, message, snapshot.zone_generation)
 
 
-def _in_zone(
+def _plan_in_zone(
     snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, zone: ProviderZone
 ) -> Plan:
     """Plan the changes of tags, record sets and networks in the unit's own zone."""
-    serving = acceptance.service is Extent.FULL
     if not work.state.account:
         work.state = work.state.model_copy(update={"account": own_account(snapshot)})
     if work.state.private != zone.private:  # an earlier release drops the field
         work.state = work.state.model_copy(update={"private": zone.private})
-    tends_zone = serving and not snapshot.is_passive
+
+    serving = acceptance.service is Extent.FULL
+    tends_zone = serving and not snapshot.is_passive  # tags and networks belong to the active cluster
     untagged = work_on_tags(snapshot, observation, work) if tends_zone else None
-    exempt = snapshot.zone_deleting and deletes_zones(snapshot, observation.zone)
+
     children = () if zone.private else child_reports(snapshot, observation)
-    reports = {child.domain_name: child.dnssec for child in children or () if child.dnssec is not None}
-    work.chains = {domain: Chain(report, snapshot.children.get(domain, ())) for domain, report in reports.items()}
-    work_on_records(snapshot, observation, work, serving=serving, exempt=exempt)
-    work.wake_at = earliest(work.wake_at, *(time for report in reports.values() for time in deadlines(report)))
+    _plan_records(snapshot, observation, work, children or (), serving=serving)
     if not serving:
         override_live(snapshot, work, unmanaged.without_service(snapshot, acceptance))
+
     networks = work_on_networks(snapshot, observation, work, zone) if tends_zone else None
     work_on_apex(snapshot, observation, work, zone, serving=serving, ends=False)
+
     obstacle = report_role_problem(snapshot, observation) or untagged
-    programmed = _zone_programmed(snapshot, observation, work, zone, obstacle, networks)
+    programmed = _decide_programmed(snapshot, observation, work, zone, obstacle, networks)
+    has_new_token = snapshot.state.deletion_guard.token != work.state.deletion_guard.token
     outcome = ZoneOutcome(
         accepted=zone_fact(snapshot, acceptance.accepted),
         programmed=None if programmed is None else with_held(programmed, work.held, protected=is_protected(snapshot)),
@@ -209,13 +213,25 @@ def _in_zone(
         children=children,
         answers=report_answers(snapshot, observation, work, zone),
         unmanaged=work.unowned.report if work.unowned and not snapshot.foreign else None,
-        has_news=snapshot.state.deletion_guard.token != work.state.deletion_guard.token
-        or is_unread_news(snapshot, programmed),
+        has_news=has_new_token or is_unread_news(snapshot, programmed),
     )
     return assemble(snapshot, observation, outcome, work)
 
 
-def _zone_programmed(
+def _plan_records(
+    snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, children: Iterable[ChildReport], *, serving: bool
+) -> None:
+    """Plan the record sets. The guard of DNSSEC needs the reports about the delegations to `children`."""
+    reports = {child.domain_name: child.dnssec for child in children if child.dnssec is not None}
+    work.chains = {domain: Chain(report, snapshot.children.get(domain, ())) for domain, report in reports.items()}
+    # If the whole zone goes with its Zone, the loss of all records is no accident.
+    exempt = snapshot.zone_deleting and deletes_zones(snapshot, observation.zone)
+    work_on_records(snapshot, observation, work, serving=serving, exempt=exempt)
+    for report in reports.values():  # only now, because planning the records replaces `wake_at`
+        work.wake_at = earliest(work.wake_at, *deadlines(report))
+
+
+def _decide_programmed(
     snapshot: ZoneSnapshot,
     observation: Observation,
     work: ZoneWork,
@@ -223,30 +239,57 @@ def _zone_programmed(
     obstacle: ConditionValue | None,
     networks: ConditionValue | None,
 ) -> ConditionValue | None:
+    """Return the zone's Programmed condition. The first problem in this list wins. None keeps the stored one."""
     if snapshot.unit.metadata.deleting:
         message = "Deletion waits until the RecordSets of this zone are deleted."
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
-    words, change = snapshot.dialect.words, work.state.pending_zone_change
-    if change is not None and (ZONE_CHANGE in observation.settled or _is_there(change, snapshot, observation, work)):
-        work.state = work.state.model_copy(update={"pending_zone_change": None})
-        which = f"{named(change.id)} ({change.operation})" if change.id else "The creation"
-        note = f"{which} of {words.zone} {zone.id} is in sync."
-        work.notices.append(zone_notice(snapshot, words.zone_event("ChangeInSync"), note, "AwaitChange"))
-    elif change is not None:
-        message = f"{words.subject} is propagating {words.zone} {zone.id}."
-        return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
+    if propagating := _follow_zone_change(snapshot, observation, work, zone):
+        return propagating
     if obstacle is not None:
         return obstacle
-    tries_tags = any(isinstance(action, ChangeTags) for action in work.actions)
-    tagging = observation.last_tagging if tries_tags else observation.tagging
-    if tagging is not None and not observation.zone.is_shared:
-        message = f"The tags of {words.zone} {zone.id} could not be set: {failure_message(tagging.error)}"
-        return zone_unprogrammed(snapshot, consequence(tagging.error).reason, message)
+    if failed_tags := _report_failed_tags(snapshot, observation, work, zone):
+        return failed_tags
+
     if observation.reading is not None:
-        failed = zone_failed(snapshot, observation.reading)
-        return failed if failed and failed.status != ConditionStatus.TRUE else networks or failed
+        failed_read = zone_failed(snapshot, observation.reading)
+        if failed_read and failed_read.status != ConditionStatus.TRUE:
+            return failed_read
+        return networks or failed_read
+
     served = report_full_zone(zone_programmed(snapshot, zone), snapshot, work.items)
     return networks or _cannot_store(snapshot, observation) or served
+
+
+def _follow_zone_change(
+    snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, zone: ProviderZone
+) -> ConditionValue | None:
+    """Return Programmed=False while a change of the zone itself propagates. Once it is in sync, forget it."""
+    change = work.state.pending_zone_change
+    if change is None:
+        return None
+    words = snapshot.dialect.words
+    is_in_sync = ZONE_CHANGE in observation.settled or _is_there(change, snapshot, observation, work)
+    if not is_in_sync:
+        message = f"{words.subject} is propagating {words.zone} {zone.id}."
+        return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
+
+    work.state = work.state.model_copy(update={"pending_zone_change": None})
+    which = f"{named(change.id)} ({change.operation})" if change.id else "The creation"
+    note = f"{which} of {words.zone} {zone.id} is in sync."
+    work.notices.append(zone_notice(snapshot, words.zone_event("ChangeInSync"), note, "AwaitChange"))
+    return None
+
+
+def _report_failed_tags(
+    snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, zone: ProviderZone
+) -> ConditionValue | None:
+    """Return Programmed=False if the tags could not be set. The condition stays during the next try."""
+    tries_tags = any(isinstance(action, ChangeTags) for action in work.actions)
+    failure = observation.last_tagging if tries_tags else observation.tagging
+    if failure is None or observation.zone.is_shared:
+        return None
+    message = f"The tags of {snapshot.dialect.words.zone} {zone.id} could not be set: {failure_message(failure.error)}"
+    return zone_unprogrammed(snapshot, consequence(failure.error).reason, message)
 
 
 def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:

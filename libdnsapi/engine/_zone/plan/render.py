@@ -16,7 +16,7 @@ from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.engine._zone.model.actions import StatusPlan
+from libdnsapi.engine._zone.model.actions import StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.ledger import fact, mark_state
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
@@ -34,7 +34,7 @@ def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime
     if state:
         status["provider"] = {"state": state}
     status["zone"] = {
-        **_zone_status(old.zone or ZoneTargetStatus(), plan, now),
+        **_render_zone(old.zone or ZoneTargetStatus(), plan, now),
         **_markers(unit, plan),
         **_shared(unit, plan),
         **_about_others(unit, plan),
@@ -111,7 +111,9 @@ def _item_status(
         output["state"] = state
     if output:
         entry["provider"] = output
-    if warnings := (before and before.warnings) if result.warnings is None else result.warnings:
+    stored_warnings = before.warnings if before is not None else None
+    warnings = stored_warnings if result.warnings is None else result.warnings
+    if warnings:
         entry["warnings"] = [warning.to_json() for warning in warnings]
     if result.adoptable is not None:
         entry["adoptable"] = result.adoptable.to_json()
@@ -137,26 +139,27 @@ def _item_state(result: RecordOutcome) -> JsonObject:
     return {**state, REJECTED_KEY: result.rejected} if result.rejected else state
 
 
-def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> JsonObject:
+def _render_zone(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> JsonObject:
+    """Return the main fields of `status.zone`. Most keep their `old` value if the plan says nothing about them."""
     result = plan.zone
     conditions = _with_fact(old.conditions, ConditionType.ACCEPTED, result.accepted, now)
     conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now, always=result.has_news)
-    children = old.child_zones if result.children is None else result.children
+    status: JsonObject = {"conditions": _documents(conditions), **_waits_for(old, conditions, result.programmed)}
+
     expires = old.expires if result.expires is None else result.expires
-    status: JsonObject = {
-        "conditions": _documents(conditions),
-        **_waits_for(old, conditions, result.programmed),
-        **({"expires": expires} if expires else {}),
-        **({"childZones": [child.to_json() for child in children]} if children else {}),
-        **({"dnssec": result.signing.to_json()} if result.signing else {}),
-        **({"activePassive": result.role.to_json()} if result.role else {}),
-        **({"adoptable": result.adoptable.to_json()} if result.adoptable else {}),
-    }
-    is_private = old.visibility is not None if result.private is None else result.private
-    if is_private:
-        status["visibility"] = "Private"
-    elif name_servers := result.name_servers or old.name_servers:
-        status["nameServers"] = list[JsonValue](sorted(name_servers))
+    if expires:
+        status["expires"] = expires
+    children = old.child_zones if result.children is None else result.children
+    if children:
+        status["childZones"] = [child.to_json() for child in children]
+    if result.signing:
+        status["dnssec"] = result.signing.to_json()
+    if result.role:
+        status["activePassive"] = result.role.to_json()
+    if result.adoptable:
+        status["adoptable"] = result.adoptable.to_json()
+    status.update(_render_name_servers(old, result))
+
     deletions = plan.held or old.held_deletions
     if deletions is not None and plan.state.deletion_guard.held_since is not None:
         status["heldDeletions"] = deletions.to_json()
@@ -168,6 +171,16 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
     elif old.provider is not None:
         status["provider"] = old.provider.to_json()
     return status
+
+
+def _render_name_servers(old: ZoneTargetStatus, result: ZoneOutcome) -> JsonObject:
+    """Return the name servers of a public zone. A private zone shows its visibility instead."""
+    was_private = old.visibility is not None
+    is_private = was_private if result.private is None else result.private
+    if is_private:
+        return {"visibility": "Private"}
+    name_servers = result.name_servers or old.name_servers
+    return {"nameServers": list[JsonValue](sorted(name_servers))} if name_servers else {}
 
 
 def _shared(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:

@@ -63,43 +63,52 @@ def work_on_records(
         work.items.update(unread(snapshot, observation.reading))
         work.open_removals = any(item.leaving or key in leaving for key, item in snapshot.items.items())
         return
+
     work.state = without_saved_consent(snapshot, work.state)
     work.state = with_restore(snapshot, work)
+
+    # Only names that may have changed get a decision, so that the work does not grow with the zone.
     work.in_bulk, due = unreported(snapshot, observation)
-    names = _open_names(snapshot, observation, leaving, due | wake_names(snapshot, observation, work, serving=serving))
+    due |= wake_names(snapshot, observation, work, serving=serving)
+    names = _open_names(snapshot, observation, leaving, due)
     by_name = at_names(names, snapshot.objects, snapshot.items)
     found, previews = without_previews(by_name)
     items = [item for at_name in found.values() for item in at_name]
+
     changes = confirm_by_reads(snapshot, observation, items)
     snapshot = replace(snapshot, state=snapshot.state.with_changes(changes))
     work.state = work.state.with_changes(changes)
     context = replace(zone_context(snapshot, observation, work, items, serving=serving, leaving=leaving), items=by_name)
     with_writes = [context.state_of(snapshot.items[key]) for key in context.evidence]
+
     plan = decide_records(found, context)
     if markers := unread_markers(_adopting(items, plan, context), observation, snapshot.dialect):
+        # No takeover may rest on an old read of ExternalDNS's markers, because their owner may have changed.
         plan = decide_records(found, replace(context, stale_names=context.stale_names | markers))
     plan.outcomes.update(_compare_only(previews, snapshot, context))
     plan.open_names.update(item.name for item in previews if not is_decided(item, plan.outcomes[item.key]))
     active = {item.name for item in (*items, *previews) if not _only_awaits_read(item, plan, context)}
     plan.open_names -= (plan.open_names & observation.stale_names) - active
+
     drop_settled(snapshot, observation, work, _needs_changes(with_writes, plan))
     drop_replaced(snapshot, context, work)
     work.items.update(plan.outcomes)
     work.wake_at = earliest(plan.retry_at, work.rest_at)
     note_adoptions(snapshot, context, work)
     note_deletions(snapshot, context, work)
-    work.open_removals = _leaves_anything(snapshot, plan, leaving)
+    work.open_removals = _has_open_removals(snapshot, plan, leaving)
     occupied = tuple(_occupied(items, plan, snapshot.now))
     work.read_again = replace(_read_again(with_writes, plan, markers, snapshot.now), occupied=occupied)
+
     work_on_markers(snapshot, observation, context, plan, work)
     send(snapshot, observation, plan, work, exempt=exempt)
+
     offer_other_types(items, work.items, context)
     store_proofs(with_writes, work)
     note_own_markers(snapshot, items, _find_writers(with_writes, plan), observation.records, work)
     note_neighbours(snapshot, observation, (*items, *previews), work.items)
-    work.open_names = _keep_open(
-        plan, with_writes, set(find_resting_names(found, work)) - {item.name for item in previews}
-    )
+    resting = set(find_resting_names(found, work)) - {item.name for item in previews}
+    work.open_names = _keep_open(plan, with_writes, resting)
     work.unowned = find_unowned(snapshot, observation, work, names, items)
 
 
@@ -137,14 +146,12 @@ def _keep_open(plan: RecordPlan, with_writes: Collection[RecordState], resting: 
 
 def _only_awaits_read(item: Item, plan: RecordPlan, context: ZoneContext) -> bool:
     """Return True if an item's status says that it waits for a read, and only that read or an edit can change this."""
-    programmed, result = item.facts.programmed, plan.outcomes.get(item.key)
-    if (
-        programmed is None
-        or programmed.cause != WaitCause.READ
-        or item.key in context.evidence
-        or context.denied is not None
-    ):
+    programmed = item.facts.programmed
+    if programmed is None or programmed.cause != WaitCause.READ:
         return False
+    if item.key in context.evidence or context.denied is not None:
+        return False
+    result = plan.outcomes.get(item.key)
     return result is None or says_nothing_new(item, result)
 
 
@@ -249,13 +256,17 @@ def _denied(reading: RetryAfter | None) -> ServiceError | None:
     return reading.error
 
 
-def _leaves_anything(snapshot: ZoneSnapshot, plan: RecordPlan, leaving: frozenset[ObjectKey]) -> bool:
-    for key, item in snapshot.select_unsettled(
-        (*plan.outcomes, *(leaving & snapshot.items.keys())), is_leaving
-    ).items():
-        result = plan.outcomes.get(key)
-        if item.leaving and not (result.deletion_completed if result is not None else item.facts.deletion_completed):
+def _has_open_removals(snapshot: ZoneSnapshot, plan: RecordPlan, leaving: frozenset[ObjectKey]) -> bool:
+    """Return True while a record that must go may still exist. `leaving` are the items that go with the zone."""
+    keys = (*plan.outcomes, *(leaving & snapshot.items.keys()))
+    for key, item in snapshot.select_unsettled(keys, is_leaving).items():
+        latest = plan.outcomes.get(key, item.facts)
+        if item.leaving:
+            if not latest.deletion_completed:
+                return True
+        elif key in leaving and latest.mark is not None:
+            return True  # core has asked for no deletion, so only the mark shows that the record is still there
+    for group in plan.groups:
+        if any(affected.key in leaving for affected in group.affected):
             return True
-        if key in leaving and not item.leaving and (result.mark if result is not None else item.facts.mark) is not None:
-            return True
-    return any(affected.key in leaving for group in plan.groups for affected in group.affected)
+    return False
