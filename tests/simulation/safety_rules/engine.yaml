@@ -210,7 +210,7 @@
   provider: rfc2136
 - rule: A name is read right before a write without a guard
   seed: 9
-  function: engine.apply.submission:Submission._as_read
+  function: engine.apply.last_read:select_unchanged
   old: not is_guarded or
   new: ''
   provider: no-promises
@@ -494,7 +494,7 @@
   provider: route53-groups
 - rule: A name is read before a group begins
   story: test_no_member_joins_a_group_that_a_stranger_began_since_the_last_comparison
-  function: engine.apply.submission:_begins_group
+  function: engine.apply.last_read:_begins_group
   old: return any(
   new: return False and any(
   provider: route53

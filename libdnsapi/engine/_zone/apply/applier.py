@@ -30,9 +30,9 @@ from libdnsapi.engine._zone.model.actions import (
     StatusPlan,
     SubmitChanges,
 )
-from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import PendingChange, UnitState
+from libdnsapi.engine._zone.plan.sending.holds import items_of
 from libdnsapi.engine._zone.plan.sending.pacing import answer_can_wait, status_can_wait
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -205,10 +205,8 @@ class Applier:
                 places.update(snapshot.items[key].places)
         for action in plan.actions:
             if isinstance(action, SubmitChanges):
-                keys = (
-                    affected.key for group in action.batch for affected in group.affected if not is_marker(affected.key)
-                )
-                places.update(place for key in keys for place in snapshot.items[key].places)
+                for item in items_of(action.batch, snapshot):
+                    places.update(item.places)
         await self._writer.hold(snapshot, places)
 
     async def _release_empty(self, snapshot: ZoneSnapshot) -> None:

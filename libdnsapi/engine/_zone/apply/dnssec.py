@@ -48,27 +48,38 @@ class SigningCalls:
         if key in self._next:
             call, service, basis = self._next.pop(key)
             if basis is self.sights.get(key):
-                self.sights[key] = await self._made(call, service, basis)
+                self.sights[key] = await self._make_call(call, service, basis)
             self.done(key)
         return Result()
 
-    async def _made(self, call: SigningCall, service: Service, before: ObservedSigning | None) -> ObservedSigning:
-        observed = ObservedSigning(call, None, ds_found_at=before.ds_found_at if before else None)
-        if before is not None and (before.call.circumstances, before.call.wanted) == (call.circumstances, call.wanted):
-            observed = replace(before, call=call, signing=None, read_error=None, again_at=None, has_propagated=False)
+    async def _make_call(self, call: SigningCall, service: Service, before: ObservedSigning | None) -> ObservedSigning:
+        """Switch signing if the call asks for that, read its state, and decide when to ask again."""
+        observed = _carry_over(before, call)
         if call.switches:
             observed = await _switched(observed, service, self.clock.now())
         observed = await _read(observed, service)
-        if observed.read_error is None and not observed.change_id and _is_reached(observed):
+
+        is_current = observed.read_error is None and not observed.change_id
+        if is_current and _is_reached(observed):
             return replace(observed, attempts=0, switch_error=None)
-        if observed.read_error is None and not observed.change_id and not call.switches:
-            return observed
-        error, settings = observed.read_error or observed.switch_error, self.settings
+        if is_current and not call.switches:
+            return observed  # only the planner decides whether it is safe to switch
+
+        error = observed.read_error or observed.switch_error
         is_brief = error is None or consequence(error).mends is Recovery.SOON
-        pause = doubled(
-            settings.retry_first if is_brief else settings.later_first, observed.attempts + 1, settings.drift_interval
-        )
-        return replace(observed, attempts=observed.attempts + 1, again_at=self.clock.now() + pause)
+        first_pause = self.settings.retry_first if is_brief else self.settings.later_first
+        attempts = observed.attempts + 1
+        pause = doubled(first_pause, attempts, self.settings.drift_interval)
+        return replace(observed, attempts=attempts, again_at=self.clock.now() + pause)
+
+
+def _carry_over(before: ObservedSigning | None, call: SigningCall) -> ObservedSigning:
+    """Return what is still known before a call. Earlier attempts count only for the same goal and circumstances."""
+    if before is None:
+        return ObservedSigning(call, None, ds_found_at=None)
+    if before.call.circumstances != call.circumstances or before.call.wanted != call.wanted:
+        return ObservedSigning(call, None, ds_found_at=before.ds_found_at)
+    return replace(before, call=call, signing=None, read_error=None, again_at=None, has_propagated=False)
 
 
 def _is_reached(observed: ObservedSigning) -> bool:
@@ -100,12 +111,11 @@ async def _send(call: SigningCall, service: Service) -> str:
 async def _read(observed: ObservedSigning, service: Service) -> ObservedSigning:
     if not hasattr(service, "signing"):  # an older provider that does not inherit from Service
         return observed
+    zone_id = observed.call.zone_id
     try:
-        if observed.change_id and await service.is_over(
-            observed.call.zone_id, observed.change_id, priority=Priority.VERIFY
-        ):
+        if observed.change_id and await service.is_over(zone_id, observed.change_id, priority=Priority.VERIFY):
             observed = replace(observed, change_id="", has_propagated=True)
-        return replace(observed, signing=await service.signing(observed.call.zone_id))
+        return replace(observed, signing=await service.signing(zone_id))
     except ServiceError as error:
         change_id = "" if error.failure is Failure.NO_SUCH_CHANGE else observed.change_id
         return replace(observed, read_error=error, change_id=change_id)

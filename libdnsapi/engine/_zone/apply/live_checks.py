@@ -10,6 +10,7 @@ and costs less than the writes that follow.
 import asyncio
 from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping
+from itertools import chain
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
@@ -21,6 +22,7 @@ from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.cleanup import waits_for_claims
+from libdnsapi.engine._zone.plan.sending.holds import items_of
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.ledger.ledgers import ItemState, Ledgers
 from libdnsapi.runtime._barrier import fetch_missing
@@ -76,22 +78,19 @@ class LiveChecks:
 
     async def _finds_successors(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
         """Return True if a record is about to be deleted only because the caches do not show its successor yet."""
-        batches = (action.batch for action in plan.actions if isinstance(action, SubmitChanges))
-        keys = (affected.key for batch in batches for group in batch for affected in group.affected)
-        named = (snapshot.items[key].successor for key in keys if not is_marker(key))
-        missing = {key for key in named if key and (key not in snapshot.items or snapshot.items[key].leaving)}
+        missing = _find_missing_successors(snapshot, plan)
         if not missing:
             return False
-        await self._ledgers.having(snapshot.unit.key, missing)
-        unit, slices = snapshot.unit.key, self._stores.slices
-        ledger_objects = (self._stores.units.get(unit), *map(slices.get, slices.by_index(BY_UNIT, str(unit))))
-        items = (
-            item
-            for ledger_object in ledger_objects
-            if ledger_object is not None
-            for item in ledger_object.spec.record_sets
-        )
-        return any(item.key in missing and not item.is_leaving for item in items)
+
+        unit = snapshot.unit.key
+        await self._ledgers.having(unit, missing)  # this updates the caches
+        slices = self._stores.slices
+        for ledger_object in (self._stores.units.get(unit), *map(slices.get, slices.by_index(BY_UNIT, str(unit)))):
+            if ledger_object is None:
+                continue
+            if any(item.key in missing and not item.is_leaving for item in ledger_object.spec.record_sets):
+                return True
+        return False
 
     async def _stands(self, snapshot: ZoneSnapshot, place: ObjectKey, keys: set[ObjectKey]) -> bool:
         """Return True if a live ledger object has these items in the planned versions."""
@@ -107,6 +106,21 @@ class LiveChecks:
         return known == {key: state for key, state in live.items() if key in keys}
 
 
+def _find_missing_successors(snapshot: ZoneSnapshot, plan: Plan) -> set[ObjectKey]:
+    """Return the successors that the items of a plan's batch name, and that the caches lack or show as deleted."""
+    missing = set()
+    for action in plan.actions:
+        if not isinstance(action, SubmitChanges):
+            continue
+        for item in items_of(action.batch, snapshot):
+            if not item.successor:
+                continue
+            successor = snapshot.items.get(item.successor)
+            if successor is None or successor.leaving:
+                missing.add(item.successor)
+    return missing
+
+
 def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey]) -> Mapping[ObjectKey, set[ObjectKey]]:
     """Return the items to check against the live ledger before the plan runs, by ledger object.
 
@@ -116,18 +130,16 @@ def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey])
     for action in plan.actions:
         match action:
             case SubmitChanges(batch=batch):
-                for affected in (
-                    affected_item
-                    for group in batch
-                    for affected_item in group.affected
-                    if not is_marker(affected_item.key)
-                ):
+                for affected in chain.from_iterable(group.affected for group in batch):
+                    if is_marker(affected.key):
+                        continue
                     item = snapshot.items[affected.key]
+                    is_deletion = not affected.digest
                     for place in item.places:
-                        if not affected.digest or place not in checked or _may_be_retained(item):
+                        if is_deletion or place not in checked or _may_be_retained(item):
                             places[place].add(affected.key)
             case DeleteProviderZone() | ChangeApex():
-                places[snapshot.unit.key].update()
+                places.setdefault(snapshot.unit.key, set())  # the ZoneUnit itself is read, even without an item
             case _:
                 pass
     return places

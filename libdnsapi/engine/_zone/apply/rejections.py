@@ -28,11 +28,9 @@ def note_refused_change(
     if refused_change.cause in _DOUBTFUL:
         memory.content.names_in_doubt([refused_change.group.name])
     at_fault = list(_at_fault(refused_change))
-    suspects = (
-        tuple((affected_item.key, affected_item.digest) for affected_item in at_fault if affected_item.digest)
-        if len(at_fault) > 1
-        else ()
-    )
+    suspects: tuple[tuple[ObjectKey, str], ...] = ()
+    if len(at_fault) > 1:
+        suspects = tuple((suspect.key, suspect.digest) for suspect in at_fault if suspect.digest)
     stale = tuple(old.key for old in refused_change.group.before if refused_change.cause is Cause.STALE)
     for affected in at_fault:
         if refused_change.cause is Cause.STALE and memory.attempts.item_stale(affected.key) < STALE_LIMIT:

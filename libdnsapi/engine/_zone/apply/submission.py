@@ -9,9 +9,11 @@ from collections import deque
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from itertools import chain
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.apply.active_passive import confirm_role
+from libdnsapi.engine._zone.apply.last_read import select_unchanged
 from libdnsapi.engine._zone.apply.rejections import after_put_backs, note_refused_change
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import Notice, SubmitChanges
@@ -19,9 +21,8 @@ from libdnsapi.engine._zone.model.capacity import count_growth, needs_room
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
-from libdnsapi.engine._zone.model.state import Answer, PendingChange, Stage, UnitState
+from libdnsapi.engine._zone.model.state import Answer, DeletionGuard, PendingChange, Stage, UnitState
 from libdnsapi.engine._zone.plan.evidence.fingerprints import with_ids
-from libdnsapi.engine._zone.plan.evidence.markers import marker_at
 from libdnsapi.engine._zone.plan.evidence.stored_changes import without_replaced
 from libdnsapi.engine._zone.plan.names.dnssec_delegations import without_orphans
 from libdnsapi.engine._zone.plan.sending.choice import intent
@@ -37,7 +38,7 @@ from libdnsapi.engine._zone.plan.sending.refused_batches import (
 )
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import after_call
 from libdnsapi.engine._zone.plan.sending.written import Call, event_sentences, set_changes
-from libdnsapi.engine.adapter import Completed, Dialect, Guard, Priority, Service
+from libdnsapi.engine.adapter import Completed, Dialect, Service
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
@@ -90,35 +91,60 @@ class Submission:
 
     async def run(self, service: Service, state: UnitState) -> UnitState:
         """Send everything that can be sent. Return the state with the changes that are pending now."""
+        self.memory.batch_sent((group.name for group in self.action.batch), self.now)
+        await self._send_all(service, state)
+        self._follow_targets()
+        guard = self._count_deletions(state.deletion_guard)
+
+        if self.partly:
+            self.sent.append(self._change(self.partly, Answer.REFUSED_AFTER_A_PART.value))
+        if self.answered:
+            self.sent.append(self._change(self.answered, Answer.COMPLETE.value))
+        # What was really sent takes the place of the stored intent.
         ref = intent(self.action.batch, self.now).ref
         others = [change for change in state.pending_record_set_changes if change.ref != ref]
-        atomic = self.dialect.traits.atomic
-        is_one_call = atomic or self.dialect.traits.bulk
-        queue = deque[Batch]([self.action.batch] if is_one_call else [(group,) for group in self.action.batch])
-        self.memory.batch_sent((group.name for group in self.action.batch), self.now)
-        while queue and self._is_young() and await self._send(queue.popleft(), queue, service, state):
-            if queue and not await self._may_go_on(queue[0], service):
-                for batch in queue if atomic else ():
-                    self._note_all(all_wait(batch, (), self.dialect))
-                break
-        self._follow_targets()
-        removals = unconfirmed(self.accepted, state.deletion_guard)
-        guard = counted(state.deletion_guard, self.now, removals, self.action.managed)
-        unanswered = [group for call in self.calls if not call.confirmed for group in call.batch]
-        guard = after_call(guard, self.accepted, unanswered, self.now)
-        for answer, groups in ((Answer.REFUSED_AFTER_A_PART, self.partly), (Answer.COMPLETE, self.answered)):
-            if groups:
-                self.sent.append(self._change(groups, answer.value))
         if self.dialect.traits.reads_pending:
             others = without_replaced(others, self.sent)
         return state.with_changes((*others, *self.sent)).model_copy(update={"deletion_guard": guard})
 
+    async def _send_all(self, service: Service, state: UnitState) -> None:
+        """Make calls until nothing is left, a failure ends the submission, or the intent is too old."""
+        traits = self.dialect.traits
+        if traits.atomic or traits.bulk:
+            queue = deque[Batch]([self.action.batch])
+        else:
+            queue = deque[Batch]((group,) for group in self.action.batch)
+
+        while queue and self._is_young():
+            if not await self._send(queue.popleft(), queue, service, state):
+                return
+            if queue and not await self._may_go_on(queue[0], service):
+                if traits.atomic:  # the queue then has only parts of a refused batch
+                    for batch in queue:
+                        self._note_all(all_wait(batch, (), self.dialect))
+                return
+
+    def _count_deletions(self, guard: DeletionGuard) -> DeletionGuard:
+        """Return the deletion guard with the deletions that the provider has accepted, or may have applied."""
+        guard = counted(guard, self.now, unconfirmed(self.accepted, guard), self.action.managed)
+        unanswered: list[ChangeGroup] = []
+        for call in self.calls:
+            if not call.confirmed:
+                unanswered.extend(call.batch)
+        return after_call(guard, self.accepted, unanswered, self.now)
+
     def _follow_targets(self) -> None:
         """Schedule a read of aliases whose targets we deleted, and a retry of refused ones whose targets we created."""
-        changes = [(change, call) for call in self.calls for group in call.batch for change in set_changes(group)]
-        deleted = {change.key.name for change, _ in changes if change.new is None}
+        deleted = set()
+        created = set()
+        for call in self.calls:
+            for change in chain.from_iterable(map(set_changes, call.batch)):
+                if change.new is None:
+                    deleted.add(change.key.name)
+                if change.old is None and call.confirmed:
+                    created.add(change.key.name)
         self.memory.content.names_in_doubt(item.name for item in self._aliases_to(deleted, self.items.values()))
-        created = {change.key.name for change, call in changes if change.old is None and call.confirmed}
+
         rejections = self.memory.attempts.rejections()
         waiting = [self.items[key] for key, rejection in rejections.items() if rejection.retry_at and key in self.items]
         for item in self._aliases_to(created, waiting):
@@ -133,34 +159,6 @@ class Submission:
 
     def _change(self, groups: Sequence[ChangeGroup], change_id: str) -> PendingChange:
         return intent(groups, self.now).model_copy(update={"id": change_id, "status": Stage.PENDING})
-
-    async def _as_read(self, batch: Batch, service: Service) -> Batch:
-        """Return the part of the batch that can be sent.
-
-        Markers, and names that the provider's guard does not protect, are read right before the change. If they have
-        changed since the plan, the change is left out and gets a new decision.
-        """
-        is_guarded = self.dialect.traits.guard is Guard.CONTENT
-        unguarded = {group.name for group in batch if not is_guarded or _begins_group(group)}
-        markers = {marker for group in batch for marker in group.markers}
-        names = unguarded.union(marker.key.name for marker in markers)
-        if not names:
-            return batch
-        size = len(self.memory.content.records or ()) if is_guarded else len(names)
-        if self.memory.content.lists is None:
-            found = await service.look_up(self.action.zone_id, names, size, lambda: True, Priority.USER)
-        else:
-            found = await self.memory.content.lists.before_write(service, self.action.zone_id, names)
-        changed = {marker for marker in markers if marker_at(marker.key, found) != marker}
-        fresh = tuple(
-            group
-            for group in batch
-            if changed.isdisjoint(group.markers)
-            and (group.name not in unguarded or set(found.get(group.name, ())) == {*group.before, *group.beside})
-        )
-        self.memory.content.names_in_doubt(unguarded - {group.name for group in fresh})
-        self.memory.content.names_in_doubt(marker.key.name for marker in changed)
-        return fresh
 
     async def _may_go_on(self, batch: Batch, service: Service) -> bool:
         """Wait until the budgets allow the next part of a refused batch. Return False if its intent becomes too old."""
@@ -178,7 +176,8 @@ class Submission:
     async def _send(self, batch: Batch, queue: deque[Batch], service: Service, state: UnitState) -> bool:
         """Send one batch. Return True if the submission can continue."""
         try:
-            batch = await self._as_read(without_orphans(batch), service)
+            batch = without_orphans(batch)
+            batch = await select_unchanged(batch, self.action.zone_id, self.memory.content, service, self.dialect)
             if batch and not await confirm_role(self.memory, service, self.clock, self.settings):
                 return False
         except ServiceError as error:
@@ -229,18 +228,16 @@ class Submission:
             self.memory.content.batch_listed(batch)
         self.accepted.extend(batch)
         words = self.dialect.words
-        note = (
-            f"{f'Change {change_id}' if change_id else 'A change'} was submitted to {words.zone} {self.action.zone_id}."
-        )
+        subject = f"Change {change_id}" if change_id else "A change"
+        note = f"{subject} was submitted to {words.zone} {self.action.zone_id}."
+        reason = f"{words.event}RecordSetChangeSubmitted"
         for group in batch:
             contents = event_sentences(group, self.items, self.dialect)
-            for key in (affected.key for affected in group.affected if not is_marker(affected.key)):
-                text = note + contents.get(key, "")
-                self.notices.append(
-                    Notice(
-                        "RecordSet", key, f"{words.event}RecordSetChangeSubmitted", text, words.change, progress=True
-                    )
-                )
+            for affected in group.affected:
+                key = affected.key
+                if not is_marker(key):
+                    text = note + contents.get(key, "")
+                    self.notices.append(Notice("RecordSet", key, reason, text, words.change, progress=True))
 
     def _failed(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
         if batch and self.dialect.traits.bulk and not self.dialect.traits.atomic:
@@ -315,12 +312,3 @@ class Submission:
         if not self.accepted and not found.batches:
             queue.rotate()
         return found
-
-
-def _begins_group(group: ChangeGroup) -> bool:
-    """Return True if a change creates the first record sets with set identifiers at a name and type.
-
-    The provider's conditional writes do not notice if somebody else has created such a group since our last read.
-    """
-    known = {record_set.key.type for record_set in (*group.before, *group.beside)}
-    return any(record_set.key.set_identifier and record_set.key.type not in known for record_set in group.after)

@@ -33,20 +33,8 @@ class LedgerWriter:
         A slice with only minor changes is not written yet, and neither is a slice of a bulk. A slice that is
         written gets all its changes.
         """
-        touched = {place for key, news in plan.items.items() if not news.minor for place in snapshot.items[key].places}
-        waits = {place for key, news in plan.items.items() if news.minor for place in snapshot.items[key].places}
-        waits.update(
-            key for key, ledger_object in snapshot.objects.items() if generation_can_wait(ledger_object, plan.in_bulk)
-        )
-        differing = [
-            ledger_object
-            for ledger_object in snapshot.objects.values()
-            if ledger_object.stale
-            or ledger_object.key in touched
-            or (ledger_object.key not in waits and ledger_object.generation != ledger_object.observed_generation)
-        ]
-        slices = (ledger_object for ledger_object in differing if ledger_object.key != snapshot.unit.key)
-        return await _write_all(partial(self._write_slice, ledger_object, plan, snapshot) for ledger_object in slices)
+        slices = _select_due_slices(snapshot, plan)
+        return await _write_all(partial(self._write_slice, ledger_slice, plan, snapshot) for ledger_slice in slices)
 
     async def write_unit(self, snapshot: ZoneSnapshot, plan: StatusPlan) -> bool:
         """Write the ZoneUnit's status if it differs."""
@@ -98,6 +86,30 @@ class LedgerWriter:
 
     def _without_finalizer(self, finalizers: tuple[str, ...]) -> tuple[str, ...]:
         return tuple(finalizer for finalizer in finalizers if finalizer != self._finalizer)
+
+
+def _select_due_slices(snapshot: ZoneSnapshot, plan: StatusPlan) -> list[LedgerObject]:
+    """Return the slices whose status must be written in this round."""
+    with_news: set[ObjectKey] = set()
+    with_minor_news: set[ObjectKey] = set()
+    for key, result in plan.items.items():
+        if result.minor:
+            with_minor_news.update(snapshot.items[key].places)
+        else:
+            with_news.update(snapshot.items[key].places)
+
+    due = []
+    for ledger_object in snapshot.objects.values():
+        if ledger_object.key == snapshot.unit.key:
+            continue
+        if ledger_object.stale or ledger_object.key in with_news:
+            due.append(ledger_object)
+        elif ledger_object.generation != ledger_object.observed_generation:
+            # If results follow soon, their write reports the generation too.
+            can_wait = ledger_object.key in with_minor_news or generation_can_wait(ledger_object, plan.in_bulk)
+            if not can_wait:
+                due.append(ledger_object)
+    return due
 
 
 async def _write_all(writes: Iterable[Callable[[], Awaitable[bool | None]]]) -> bool:
