@@ -9,6 +9,7 @@ since the last comparison. So it gets some time, and is then read once more.
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.meta import ObjectKey
@@ -57,6 +58,16 @@ class _Unit:
     """The owner names whose targets have changed."""
 
 
+class _Pointer(NamedTuple):
+    """An item whose record is published or on its way, and points to other names."""
+
+    item: Item
+    trails: dict[str, Trail]
+    """Where each target leads."""
+    dangled: tuple[str, ...] | None
+    """The targets without an answer at the last check. None stands for the warning of an earlier process."""
+
+
 class DanglingRecords:
     """Finds records that point to a name without an answer, and adds those targets to each zone's observation."""
 
@@ -85,11 +96,13 @@ class DanglingRecords:
         fresh, edited = observation.fresh, snapshot.open_names
         names = None if fresh is None or edited is None else edited | unit.due
         items = at_names(names, snapshot.objects, snapshot.items)
-        for item in (item for there in items.values() for item in there if item.leaving and item.facts.mark):
-            memory.content.losses.add(item.name, [item.type])  # an earlier process may have deleted it
+        for at_name in items.values():
+            for item in at_name:
+                if item.leaving and item.facts.mark:
+                    memory.content.losses.add(item.name, [item.type])  # an earlier process may have deleted it
 
         checked = {*items, *self._referrers.names(zone.key)} if names is None else names
-        news = [name for name in checked if self._check(zone, name, items.get(name, ()), snapshot.now)]
+        news = [name for name in checked if self._check_name(zone, name, items.get(name, ()), snapshot.now)]
         unit.due.clear()
         memory.content.attention.note_read(news)
         return replace(observation, deleted_targets=unit.dangling, fresh=None if fresh is None else fresh.union(news))
@@ -150,31 +163,36 @@ class DanglingRecords:
         for key in sorted({key for key, _ in referrers} - {origin}):
             self._enqueue(key)
 
-    def _check(self, zone: TargetZone, name: str, items: Sequence[Item], now: datetime) -> bool:
+    def _check_name(self, zone: TargetZone, name: str, items: Sequence[Item], now: datetime) -> bool:
         """Check the targets of one owner name. Return True if the result has changed."""
         unit = self._units[zone.key]
-        pointing = [item for item in items if item.targets and (item.facts.mark or is_on_its_way(item))]
-        trails = {item.key: self._follow_targets(item, zone) for item in pointing}
-        passed = [trail.names for of_item in trails.values() for trail in of_item.values()]
-        self._referrers.put(zone.key, name, set[str]().union(*passed))
-
         old = unit.dangling.pop(name, {})
-        before = {item.key: old.get(item.key, None if stored_warnings(item) else ()) for item in pointing}
-        suspects = []
-        for item in pointing:
-            for target, trail in trails[item.key].items():
-                if not _was_dangling(target, before[item.key]) and self._needs_proof(item, trail):
-                    suspects.append(trail)
-        is_proven = self._is_proven(unit, name, suspects, now)
+        pointers = []
+        for item in items:
+            if item.targets and (item.facts.mark or is_on_its_way(item)):
+                dangled = old.get(item.key, None if stored_warnings(item) else ())
+                pointers.append(_Pointer(item, self._follow_targets(item, zone), dangled))
+        self._referrers.put(zone.key, name, _collect_passed_names(pointers))
 
+        suspects = self._find_suspects(pointers)
+        unproven = () if self._is_proven(unit, name, suspects, now) else suspects
         new = {}
-        for item in pointing:
-            found = _list_dangling(trails[item.key], before[item.key], () if is_proven else suspects)
-            if found or stored_warnings(item):
+        for item, trails, dangled in pointers:
+            found = _list_dangling(trails, dangled, unproven)
+            if found or stored_warnings(item):  # an empty result ends a stored warning
                 new[item.key] = found
         if new:
             unit.dangling[name] = new
         return old != new
+
+    def _find_suspects(self, pointers: Iterable[_Pointer]) -> list[Trail]:
+        """Return the trails to missing targets that get a warning only after some time and another read."""
+        suspects = []
+        for item, trails, dangled in pointers:
+            for target, trail in trails.items():
+                if not _was_dangling(target, dangled) and self._needs_proof(item, trail):
+                    suspects.append(trail)
+        return suspects
 
     def _follow_targets(self, item: Item, own: TargetZone) -> dict[str, Trail]:
         namespace = item.key.namespace
@@ -216,6 +234,14 @@ class DanglingRecords:
         if is_busy and now < suspicion.since + LONGEST_GRACE:
             return True
         return any(map(self._zones.is_coming, dead_ends))
+
+
+def _collect_passed_names(pointers: Iterable[_Pointer]) -> set[str]:
+    names: set[str] = set()
+    for pointer in pointers:
+        for trail in pointer.trails.values():
+            names.update(trail.names)
+    return names
 
 
 def _was_dangling(target: str, before: tuple[str, ...] | None) -> bool:

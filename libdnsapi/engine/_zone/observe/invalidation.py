@@ -19,6 +19,16 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     """Schedule the reads and retries that this snapshot calls for. It makes no call."""
     memory.turn_to(snapshot.state.zone_id)
     circumstances = circumstances_of(snapshot)
+    _follow_circumstances(snapshot, memory, circumstances)
+    _reread_before_takeovers(snapshot, memory)
+    _reread_delegations(snapshot, memory)
+    _request_comparison(snapshot, memory)
+    _follow_role(snapshot, memory, circumstances)
+    _reread_before_decisions(snapshot, memory)
+
+
+def _follow_circumstances(snapshot: ZoneSnapshot, memory: ZoneMemory, circumstances: tuple[object, ...]) -> None:
+    """Try again after an edit of the identity, the class or the zone's adoption, and after a reconcile request."""
     if circumstances != memory.backoffs.circumstances and not snapshot.state.account:
         memory.lookup.zone_in_doubt()  # it may have been found in another account
     if snapshot.dialect.traits.grants_zones and snapshot.identity is not None:
@@ -26,34 +36,61 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     memory.note_adoption(snapshot.unit.spec.zone.adoption)
     memory.give_new_chance(circumstances)
     memory.note_request(snapshot)
-    is_newly_allowed = snapshot.allows_adoption and not memory.ledger_cache.allows_adoption
-    needs_permission = memory.content.is_shared or snapshot.unit.spec.zone.protection is not None
-    if is_newly_allowed and memory.content.records is not None and needs_permission:
-        memory.content.names_in_doubt(waiting_adoptions(snapshot, memory.content.records))
-    memory.note_permission(allows_adoption=snapshot.allows_adoption)
+
+
+def _reread_before_takeovers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
+    """Let no new permission or confirmation take over a record that has changed since the last comparison."""
     content = memory.content
-    if content.note_confirmations(confirmations(snapshot)) and snapshot.confirmed_adoptions and content.records:
+    is_newly_allowed = snapshot.allows_adoption and not memory.ledger_cache.allows_adoption
+    needs_permission = content.is_shared or snapshot.unit.spec.zone.protection is not None
+    if is_newly_allowed and needs_permission and content.records is not None:
+        content.names_in_doubt(waiting_adoptions(snapshot, content.records))
+    memory.note_permission(allows_adoption=snapshot.allows_adoption)
+
+    has_changed = content.note_confirmations(confirmations(snapshot))
+    if has_changed and snapshot.confirmed_adoptions and content.records:
         content.names_in_doubt(unowned_names(snapshot, content.records, content.marker_index))
+
+
+def _reread_delegations(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
+    content = memory.content
     # A name may have left this zone because of a delegation that is gone by now. So they are read together.
     cuts = {child.delegated_at for child in snapshot.zone_status.child_zones or ()}
-    content.names_changed([cut for name in content.changed if cuts for cut in ancestors(name) if cut in cuts])
-    reports = ((child.domain, child.signing) for zones in snapshot.children.values() for child in zones)
-    content.note_questions(
-        frozenset((domain, signing.asked_at) for domain, signing in reports if signing and signing.asked_at)
-    )
-    if (snapshot.unit.spec.zone.dnssec or snapshot.parents) and memory.comparison.compared_at is None:
+    if cuts:
+        above_changes: list[str] = []
+        for name in content.changed:
+            above_changes.extend(above for above in ancestors(name) if above in cuts)
+        content.names_changed(above_changes)
+
+    # A child Zone asks for a fresh read of its DS before a risky step of DNSSEC.
+    questions = []
+    for zones in snapshot.children.values():
+        for child in zones:
+            if child.signing and child.signing.asked_at:
+                questions.append((child.domain, child.signing.asked_at))
+    content.note_questions(frozenset(questions))
+
+
+def _request_comparison(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
+    """List the whole zone now if DNSSEC or a follower needs that."""
+    zone = snapshot.unit.spec.zone
+    if (zone.dnssec or snapshot.parents) and memory.comparison.compared_at is None:
         memory.comparison.make_due()  # a zone that was just created has TTLs that no list has shown
-    content.note_followed(is_followed=bool(snapshot.unit.spec.zone.followed))
-    if snapshot.unit.spec.zone.followed and content.unowned is None and not snapshot.unit.metadata.deleting:
+    memory.content.note_followed(is_followed=bool(zone.followed))
+    if zone.followed and memory.content.unowned is None and not snapshot.unit.metadata.deleting:
         memory.comparison.make_due()  # an old list could let a follower serve although it lacks a record
-    _follow_role(snapshot, memory, circumstances)
+
+
+def _reread_before_decisions(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
+    """Read the names of new items and of ended delays, where a stranger may have written since the last comparison."""
     ended = memory.ledger_cache.newly_ended(ended_delays(snapshot))
     memory.attempts.retry((key for key in ended if snapshot.items[key].returned), snapshot.items)
+    content = memory.content
     # Also while the provider cannot be read: old data must not refuse a new item.
-    if memory.content.records is not None:
+    if content.records is not None:
         content.note_names_above_tokens(list_names_above_tokens(snapshot))
-        memory.content.names_in_doubt(doubtful_claims(snapshot, memory.content.records))
-        memory.content.names_in_doubt({snapshot.items[key].name for key in ended})
+        content.names_in_doubt(doubtful_claims(snapshot, content.records))
+        content.names_in_doubt({snapshot.items[key].name for key in ended})
 
 
 def _follow_role(snapshot: ZoneSnapshot, memory: ZoneMemory, circumstances: object) -> None:

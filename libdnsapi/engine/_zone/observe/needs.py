@@ -23,13 +23,10 @@ def change_waits(snapshot: ZoneSnapshot) -> bool:
 
 
 def _has_no_obstacle(item: Item) -> bool:
-    programmed, in_progress = item.facts.programmed, WAITS[WaitCause.PROPAGATION].reason
-    return (
-        programmed is None
-        or programmed.generation != item.generation
-        or programmed.reason == in_progress
-        or claims_programmed(item)
-    )
+    programmed = item.facts.programmed
+    if programmed is None or programmed.generation != item.generation:
+        return True
+    return programmed.reason == WAITS[WaitCause.PROPAGATION].reason or claims_programmed(item)
 
 
 def touches_records(snapshot: ZoneSnapshot, records: Records) -> bool:
@@ -69,11 +66,10 @@ def _unsent(snapshot: ZoneSnapshot, test: ItemTest | None = None) -> Iterator[It
             sent.update(change.contents)
     for item in snapshot.unsettled_items.values() if test is None else matching(snapshot.unsettled_items, test):
         if item.leaving:
-            is_done, wanted = item.facts.deletion_completed, NOTHING
+            is_done = item.facts.deletion_completed
+            wanted = NOTHING
         else:
-            is_done, wanted = (
-                claims_programmed(item) and not may_follow_child(item, snapshot),
-                bytes.fromhex(item.digest),
-            )
+            is_done = claims_programmed(item) and not may_follow_child(item, snapshot)
+            wanted = bytes.fromhex(item.digest)
         if not is_done and sent.get(item.hash) != wanted:
             yield item

@@ -20,9 +20,10 @@ from libdnsapi.engine._zone.model.ledger import at_names, share
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import may_have_delays
+from libdnsapi.engine._zone.observe.follower_apex import see_apex
 from libdnsapi.engine._zone.observe.needs import change_waits, is_settled, priority_of
 from libdnsapi.engine._zone.observe.polling import is_behind, see_changes
-from libdnsapi.engine._zone.observe.zone import see_apex, see_networks, see_sharing
+from libdnsapi.engine._zone.observe.zone import see_networks, see_sharing
 from libdnsapi.engine._zone.plan.evidence.markers import outdated_markers
 from libdnsapi.engine._zone.plan.zone.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
 from libdnsapi.engine.adapter import Priority, Service
@@ -90,30 +91,29 @@ class Observer:
 
     async def _recheck(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         """Read the names that wait for somebody else, if nothing else needs a call. Only comparisons report errors."""
-        content, rechecks, now, caller = memory.content, memory.content.rechecks, snapshot.now, current_caller()
-        if memory.comparison.watches_version or content.deferred or (rechecks.read_at or now) > now:
+        content = memory.content
+        rechecks = content.rechecks
+        now = snapshot.now
+        if memory.comparison.watches_version or content.deferred:
             return
-        names, known = rechecks.choose_names(snapshot, memory.attempts.repeats(now)), content.records or {}
-        if not names or rechecks.read_at is None:
-            rechecks.schedule(now + RECHECK_INTERVAL if names else None)
+        if rechecks.read_at is not None and rechecks.read_at > now:
             return
-        look, found = Look(lambda: self._is_outdated(snapshot, memory), calls=0), Records()
-        if caller.urgent or caller.has_failed or content.stale_names or not look.goes_on():
+
+        names = rechecks.choose_names(snapshot, memory.attempts.repeats(now))
+        if not names:
+            rechecks.schedule(None)
+            return
+        if rechecks.read_at is None:
+            rechecks.schedule(now + RECHECK_INTERVAL)
+            return
+
+        caller = current_caller()
+        look = Look(lambda: self._is_outdated(snapshot, memory), calls=0)
+        is_busy = caller.urgent or caller.has_failed or bool(content.stale_names)
+        if is_busy or not look.goes_on():
             rechecks.schedule(now + RECHECK_PAUSE, rechecks.unread)
             return
-        with _unless_deferred(memory), suppress(ServiceError), caller.step(Priority.DRIFT):
-            if content.lists is None:
-                found.update(await service.look_up(memory.zone_id, names, len(known), look.goes_on, Priority.DRIFT))
-            else:
-                listed = await content.lists.whole(service, memory.zone_id, Priority.DRIFT, known)
-                found.update((name, listed.get(name, ())) for name in names)
-        if not content.deferred:
-            unread = names.difference(found or names)
-            rechecks.schedule(now + (RECHECK_PAUSE if unread else RECHECK_INTERVAL), unread)
-        if changed := {name: sets for name, sets in found.items() if sets != known.get(name, ())}:
-            _store_read(snapshot, memory, changed)
-            content.active_record.doubt()
-            await _see_active_record(snapshot, memory, service)
+        await _read_waiting_names(names, snapshot, memory, service, look)
 
     async def _read_content(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         look = Look(lambda: self._is_outdated(snapshot, memory))
@@ -149,7 +149,12 @@ class Observer:
         """Read the whole zone. The first read has the priority of users, regular ones have the lowest."""
         first = memory.content.records is None
         is_requested = memory.comparison.request != snapshot.reconcile_request
-        priority = Priority.USER if first else Priority.VERIFY if is_requested else Priority.DRIFT
+        if first:
+            priority = Priority.USER
+        elif is_requested:
+            priority = Priority.VERIFY
+        else:
+            priority = Priority.DRIFT
         try:
             while (look.goes_on() or first) and not (memory.comparison.listing and memory.comparison.listing.complete):
                 with current_caller().step(priority):
@@ -197,6 +202,33 @@ def _unless_deferred(memory: ZoneMemory) -> Iterator[None]:
         if caller.has_failed or (memory.content.records is None and caller.line == FIRST_READ):
             raise
         memory.content.note_budget(deferred=True)
+
+
+async def _read_waiting_names(
+    names: frozenset[str], snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look
+) -> None:
+    """Read names with the lowest priority, schedule their next read, and store those that have changed."""
+    content = memory.content
+    known = content.records or {}
+    found = Records()
+    with _unless_deferred(memory), suppress(ServiceError), current_caller().step(Priority.DRIFT):
+        if content.lists is None:
+            found.update(await service.look_up(memory.zone_id, names, len(known), look.goes_on, Priority.DRIFT))
+        else:
+            listed = await content.lists.whole(service, memory.zone_id, Priority.DRIFT, known)
+            found.update((name, listed.get(name, ())) for name in names)
+
+    if not content.deferred:
+        # An interrupted read goes on soon. One that has failed waits for the whole interval.
+        unread = names.difference(found) if found else frozenset[str]()
+        pause = RECHECK_PAUSE if unread else RECHECK_INTERVAL
+        content.rechecks.schedule(snapshot.now + pause, unread)
+
+    changed = {name: record_sets for name, record_sets in found.items() if record_sets != known.get(name, ())}
+    if changed:
+        _store_read(snapshot, memory, changed)
+        content.active_record.doubt()  # or the records of a newly active cluster would be reported as drift
+        await _see_active_record(snapshot, memory, service)
 
 
 async def _see_active_record(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:

@@ -48,9 +48,15 @@ def unowned_names(snapshot: ZoneSnapshot, records: Records, index: MarkerIndex) 
     """Return the names to read again before a confirmation counts: those of items that may use it, and markers."""
     names: set[str] = set()
     for item in snapshot.unsettled_items.values():
-        observed = None if item.passive else same_set(item, records.get(item.name, ()))
-        if observed is not None and (item.facts.mark is None or item.restored or item.facts.adoptable):
+        if item.passive:
+            continue  # a passive cluster takes nothing over
+        observed = same_set(item, records.get(item.name, ()))
+        # A mark may not cover the record if it comes from a backup, or if the status offers a takeover.
+        may_take_over = item.facts.mark is None or item.restored or item.facts.adoptable
+        if observed is not None and may_take_over:
             names.update([item.name], possible_markers(item, observed, index, snapshot.dialect))
+
+    # A programmed item can also use a confirmation: to remove records of other types at its name.
     for item in snapshot.items.values():
         if item.facts.adoptable and item.facts.adoptable.other_types and not item.passive:
             for other in records.get(item.name, ()):
@@ -77,9 +83,8 @@ def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) ->
 
     They are not valid for an item that arrived in the meantime, even if its name was read for another item.
     """
-    late, read = (
-        {(item.key, item.generation) for item in _doubtful_items(snapshot, records)} for snapshot in (newest, observed)
-    )
+    late = {(item.key, item.generation) for item in _doubtful_items(newest, records)}
+    read = {(item.key, item.generation) for item in _doubtful_items(observed, records)}
     has_wildcards = list_names_above_tokens(newest) <= list_names_above_tokens(observed)
     return late <= read and has_wildcards and ended_delays(newest).items() <= ended_delays(observed).items()
 
@@ -89,15 +94,16 @@ def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
     if not new:
         return []
     owned = set[tuple[str, RecordSetKey]]().union(*summaries(snapshot.unsettled_items, _owned))
-    stored = {
-        key: content for change in snapshot.state.pending_record_set_changes for key, content in change.contents.items()
-    }
-    undecided = (
-        item
-        for item in new
-        if item.hash not in stored or _may_adopt(item, stored[item.hash], records, snapshot.dialect)
-    )
-    return [item for item in undecided if _meets_records(item, records, owned, snapshot.dialect)]
+    stored: dict[bytes, bytes] = {}
+    for change in snapshot.state.pending_record_set_changes:
+        stored.update(change.contents)
+
+    doubtful = []
+    for item in new:
+        is_undecided = item.hash not in stored or _may_adopt(item, stored[item.hash], records, snapshot.dialect)
+        if is_undecided and _meets_records(item, records, owned, snapshot.dialect):
+            doubtful.append(item)
+    return doubtful
 
 
 def _owned(items: Iterable[Item]) -> set[tuple[str, RecordSetKey]]:
@@ -118,12 +124,10 @@ def _is_new(item: Item) -> bool:
 
     False for an item that is being deleted. Another instance's refusal of the item's zone does not count as a result.
     """
+    if item.leaving or item.facts.mark is not None:
+        return False
     programmed = item.facts.programmed
-    return (
-        not item.leaving
-        and item.facts.mark is None
-        and (programmed is None or programmed.generation != item.generation)
-    )
+    return programmed is None or programmed.generation != item.generation
 
 
 def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect) -> bool:
@@ -138,9 +142,12 @@ def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect)
     if item.copies_wildcard:
         return True
     if (item.name, item.set_key) in owned:
-        return item.adopts
+        return item.adopts  # the cache may still show a former owner that has retained the record
     seen = records.get(item.name, ())
     others = [found for found in seen if (item.name, found.key.set_key) not in owned]
-    if blocked_by(item.desired, others, dialect) is not None or any(found.key.type == item.type for found in others):
+    if blocked_by(item.desired, others, dialect) is not None:
         return True
+    if any(found.key.type == item.type for found in others):
+        return True
+    # Nothing is in the way. But these items look for a record, which may be younger than the last comparison.
     return item.preview or item.marker is not None or (item.adopts and not item.creates_missing)
