@@ -23,9 +23,9 @@ from libdnsapi.engine._zone.model.work import may_have_delays
 from libdnsapi.engine._zone.observe.follower_apex import see_apex
 from libdnsapi.engine._zone.observe.needs import change_waits, is_settled, priority_of
 from libdnsapi.engine._zone.observe.polling import is_behind, see_changes
-from libdnsapi.engine._zone.observe.zone import see_networks, see_sharing
+from libdnsapi.engine._zone.observe.zone import see_networks, see_sharing, see_zone
 from libdnsapi.engine._zone.plan.evidence.markers import outdated_markers
-from libdnsapi.engine._zone.plan.zone.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
+from libdnsapi.engine._zone.plan.zone.provider_zone import Managed
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.budget._callers import FIRST_READ, DeferredError, current_caller
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -76,7 +76,7 @@ class Observer:
             await self._read(snapshot, memory, service)
 
     async def _read(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
-        step = await _see_zone(snapshot, memory, service)
+        step = await see_zone(snapshot, memory, service)
         memory.lookup.zone_decided(managed=isinstance(step, Managed) and bool(snapshot.state.zone_id))
         if memory.lookup.is_managed:
             await see_sharing(snapshot, memory, service)
@@ -287,50 +287,6 @@ def _is_due(snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
     if memory.content.records is None or memory.comparison.refresh_at is None:
         return True
     return snapshot.now >= memory.comparison.refresh_at or memory.comparison.request != snapshot.reconcile_request
-
-
-async def _see_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Step:
-    memory.turn_to(snapshot.state.zone_id)
-    memory.lookup.drop_old_list(snapshot.now, snapshot.settings)
-    step = await _read_zone(snapshot, memory, service)
-    if not isinstance(step, Refused) or not step.again:
-        memory.lookup.zone_needs_no_look()
-        return step
-    is_due = memory.lookup.look_again_at is not None and snapshot.now >= memory.lookup.look_again_at
-    if is_due and memory.lookup.listed_at != snapshot.now:
-        memory.zones_in_doubt()
-        step = await _read_zone(snapshot, memory, service)
-    memory.lookup.zone_unusable(snapshot.now, snapshot.settings)
-    return step
-
-
-async def _read_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Step:
-    step = zone_step(snapshot, memory.sight())
-    while isinstance(step, GetZone | ListZones):
-        if isinstance(step, ListZones):
-            memory.lookup.zones_listed(await service.zones_of(snapshot.unit.spec.zone.domain_name), snapshot.now)
-        else:
-            await _get_zone(step.zone_id, snapshot, memory, service)
-        step = zone_step(snapshot, memory.sight())
-    return step
-
-
-async def _get_zone(zone_id: str, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
-    try:
-        memory.zone_read(await service.zone(zone_id))
-    except ServiceError as error:
-        if error.failure is not Failure.NO_SUCH_ZONE:
-            raise
-        await _check_account(snapshot, service)
-        memory.zone_not_found(zone_id)
-
-
-async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
-    """Make sure that the credentials still belong to the identity's account before a zone counts as missing."""
-    identity = snapshot.identity
-    if identity is not None and await service.account() != identity.account:
-        message = f"the credentials belong to a different account than the one in the {snapshot.identity_kind}"
-        raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message)
 
 
 async def _see_doubtful(

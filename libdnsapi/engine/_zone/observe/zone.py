@@ -1,12 +1,58 @@
-"""Reads whether a zone is shared, and the networks of a private one."""
+"""Reads the zone itself: whether it exists, whether it is shared, and the networks of a private one."""
 
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.engine._zone.memory.networks import NetworkMemory
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import zone_condition
+from libdnsapi.engine._zone.plan.zone.provider_zone import GetZone, ListZones, Refused, Step, zone_step
 from libdnsapi.engine.adapter import Network, Service, ZonePolicy
 from libdnsapi.engine.errors import Failure, ServiceError
+
+
+async def see_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Step:
+    """Look the zone up at the provider as far as needed, and return the planner's next step for it."""
+    memory.turn_to(snapshot.state.zone_id)
+    memory.lookup.drop_old_list(snapshot.now, snapshot.settings)
+    step = await _read_zone(snapshot, memory, service)
+    if not isinstance(step, Refused) or not step.again:
+        memory.lookup.zone_needs_no_look()
+        return step
+    is_due = memory.lookup.look_again_at is not None and snapshot.now >= memory.lookup.look_again_at
+    if is_due and memory.lookup.listed_at != snapshot.now:
+        memory.zones_in_doubt()
+        step = await _read_zone(snapshot, memory, service)
+    memory.lookup.zone_unusable(snapshot.now, snapshot.settings)
+    return step
+
+
+async def _read_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Step:
+    step = zone_step(snapshot, memory.sight())
+    while isinstance(step, GetZone | ListZones):
+        if isinstance(step, ListZones):
+            memory.lookup.zones_listed(await service.zones_of(snapshot.unit.spec.zone.domain_name), snapshot.now)
+        else:
+            await _get_zone(step.zone_id, snapshot, memory, service)
+        step = zone_step(snapshot, memory.sight())
+    return step
+
+
+async def _get_zone(zone_id: str, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+    try:
+        memory.zone_read(await service.zone(zone_id))
+    except ServiceError as error:
+        if error.failure is not Failure.NO_SUCH_ZONE:
+            raise
+        await _check_account(snapshot, service)
+        memory.zone_not_found(zone_id)
+
+
+async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
+    """Make sure that the credentials still belong to the identity's account before a zone counts as missing."""
+    identity = snapshot.identity
+    if identity is not None and await service.account() != identity.account:
+        message = f"the credentials belong to a different account than the one in the {snapshot.identity_kind}"
+        raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message)
 
 
 async def see_sharing(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
