@@ -772,7 +772,7 @@
   provider: rfc2136-unseen
 - rule: A missing zone keeps a ledger with deletions
   story: test_the_deletion_of_a_ledger_waits_for_records_in_a_hidden_zone
-  function: engine.plan.cleanup:_towards_end
+  function: engine.plan.cleanup:_may_leave_records
   old: _awaits_deletions(snapshot)
   new: 'False'
   provider: cloudflare
