@@ -299,9 +299,9 @@
   provider: rfc2136
 - rule: A preview is no successor
   story: test_no_deletion_waits_for_a_refused_preview
-  function: core.plan.ownership.successors:_candidates
-  old: ' and not is_preview(new.claim.spec.adoption)'
-  new: ''
+  function: core.plan.ownership.successors:_find_candidates
+  old: is_preview(new.claim.spec.adoption)
+  new: 'False'
   provider: rfc2136
 
 # Routing groups
@@ -410,7 +410,7 @@
   provider: protected
   story: test_a_record_that_is_labelled_and_edited_into_a_token_stays_protected
 - rule: A delayed deletion does not wait for a wildcard's copy
-  function: core.plan.ownership.successors:_candidates
+  function: core.plan.ownership.successors:_find_candidates
   old: 'may_replace(new.claim, old)'
   new: 'True'
   provider: challenges-wildcard
@@ -457,8 +457,8 @@
   provider: contests
 - rule: A lone standby does not replace a waiting main record
   function: core.plan.ownership.successors:are_standbys
-  old: if not successors or
-  new: if True or
+  old: 'if not successors:'
+  new: 'if True:'
   provider: groups
   seed: 1
 - rule: A uid keeps a record whose RecordSet has just gone

@@ -26,6 +26,7 @@ from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._providers import is_standby
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.externaldns.names import POLICY_ANNOTATION, TAKES_KEPT_ANNOTATION, YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
@@ -35,14 +36,27 @@ from libdnsapi.dns.exclusions import dns_excludes
 
 
 def own_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
-    """Return the successors in an item's own namespace, the oldest first."""
-    waits = old.is_delayed or old.reserved
-    near = _candidates(name, old, _in(name, old.key.namespace if waits else old.successor_namespace))
-    if not waits or name.snapshot.waits_only_for_successor(old):
-        return [new for new in near if _excludes(name, new, old) or _is_new_member(new, old)]
-    found = [new for new in near if _excludes(name, new, old)]
-    found = found or [new for new in near if _replaces_waiting_member(name, new, old)]
-    return [] if are_standbys(name, found, old) and all(map(live_place, found)) else found
+    """Return the successors in an item's own namespace, the oldest first.
+
+    An item without a delay that is being handed over counts for its new namespace.
+    """
+    outlives_claim = old.is_delayed or old.reserved
+    namespace = old.key.namespace if outlives_claim else old.successor_namespace
+    candidates = _find_candidates(name, old, _list_claims_in(name, namespace))
+
+    if not outlives_claim or name.snapshot.waits_only_for_successor(old):
+        # Without a successor this record goes at once. So it also waits for each new member of its group.
+        return [new for new in candidates if _excludes(name, new, old) or _is_new_member(new, old)]
+
+    # Here a successor ends the record's protection early. So few members count, and only if nothing else replaces it.
+    successors = [new for new in candidates if _excludes(name, new, old)]
+    if not successors:
+        successors = [new for new in candidates if _replaces_waiting_member(name, new, old)]
+
+    # Standbys must not get all clients early. Once they are in the ledger, they wait there until the record is due.
+    if are_standbys(name, successors, old) and all(live_place(new) for new in successors):
+        return []
+    return successors
 
 
 def foreign_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
@@ -51,22 +65,29 @@ def foreign_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
 
 
 def find_kept_out(name: NameState, old: RecordSetItem) -> dict[ObjectKey, ClaimFacts]:
-    """Return those successors, and in a protected Zone the RecordSets that want another type of address."""
-    guarded = ADDRESS_TYPES if name.snapshot.protection is not None and old.type in ADDRESS_TYPES else ()
-    return {
-        new.claim.key: new
-        for new in _find_foreign(name, old)
-        if (new.claim.spec.type in guarded and not live_place(new)) or _excludes(name, new, old)
-    }
+    """Return the successors in other namespaces, and the RecordSets there that want another type of address."""
+    # In a protected Zone, the addresses of a name belong to one namespace. So a waiting A also keeps an AAAA out.
+    blocks_addresses = name.snapshot.protection is not None and old.type in ADDRESS_TYPES
+    kept_out = {}
+    for new in _find_foreign(name, old):
+        is_blocked_address = blocks_addresses and new.claim.spec.type in ADDRESS_TYPES and not live_place(new)
+        if is_blocked_address or _excludes(name, new, old):
+            kept_out[new.claim.key] = new
+    return kept_out
 
 
-def _find_foreign(name: NameState, old: RecordSetItem) -> Iterable[ClaimFacts]:
-    """Invalid RecordSets keep no record alive. Nor do those that the provider refuses, if the record must go now."""
-    far = _candidates(name, old, (new for new in name.group.claims if new.claim.key.namespace != old.key.namespace))
+def _find_foreign(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
+    """Return the candidates in other namespaces that may keep an item's record alive."""
+    foreign = (new for new in name.group.claims if new.claim.key.namespace != old.key.namespace)
+    candidates = _find_candidates(name, old, foreign)
+
+    # Another team's invalid RecordSet keeps no record alive. One in the ledger has a valid version there.
     zone = ZoneVerdicts(name.zone.core, name.zone.core)  # a Zone that cannot reach its provider refuses nobody
-    valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, zone, new) is None)
+    valid = [new for new in candidates if live_place(new) or record_verdict(name.snapshot, zone, new) is None]
+
+    # Nor does one that the provider refuses, if the record must go now and is not itself the cause of the refusal.
     if name.snapshot.has_no_delay(old) and _has_made_way(name, old):
-        valid = (new for new in valid if not provider_refuses(new))
+        return [new for new in valid if not provider_refuses(new)]
     return valid
 
 
@@ -75,75 +96,134 @@ def pipeline_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]
 
     One that has an item comes first, then the oldest.
     """
-    if old.is_delayed or old.reserved:
-        return []
-    own = next((facts for facts in name.group.claims if facts.claim.key == old.key), None)
-    if own is None:
-        asking = [facts for facts in name.group.claims if _may_take(facts, old)] if old.kept else []
+    if old.is_delayed:
+        return []  # these successors take over at once, which would end the delay
+    if old.reserved:
+        return []  # the Zone's owner has kept the record for its own namespace only
+
+    old_claim = next((facts for facts in name.group.claims if facts.claim.key == old.key), None)
+    if old_claim is not None:
+        namespace = _read_named_namespace(name, old_claim)
+        asking = _list_claims_in(name, namespace) if namespace else []
+    elif old.kept:
+        asking = [facts for facts in name.group.claims if _may_take(facts, old)]
     else:
-        asking = _in(name, namespace) if (namespace := _named_namespace(name, own)) else []
-    found = (new for new in _candidates(name, old, asking) if _excludes(name, new, old))
-    return sorted(found, key=lambda new: not has_item(new))
+        return []  # a missing RecordSet alone never gives its record away
+
+    successors = [new for new in _find_candidates(name, old, asking) if _excludes(name, new, old)]
+    return sorted(successors, key=lambda new: not has_item(new))
 
 
 def are_standbys(name: NameState, successors: Sequence[ClaimFacts], old: RecordSetItem) -> bool:
     """Return True if only standbys would get the clients of a waiting main record. They wait until it is due.
 
-    A RecordSet with the record's own set identifier is an edit. A reserved record never becomes due.
+    A standby is a Secondary or a member with weight 0. After an accident, its manifest may be the first to come back.
     """
-    if not successors or old.reserved or name.snapshot.has_no_delay(old):
+    if not successors:
         return False
-    provider, items = successors[0].claim.spec.provider.name, map(desired_item, successors)
-    return not is_standby(provider, old.options) and all(
-        is_standby(provider, new.options) and new.set_identifier != old.set_identifier for new in items
-    )
+    if old.reserved:
+        return False  # a reserved record never becomes due, so they would wait for ever
+    if name.snapshot.has_no_delay(old):
+        return False  # somebody has asked that the record goes now
+
+    provider = successors[0].claim.spec.provider.name
+    if is_standby(provider, old.options):
+        return False  # one standby may replace another
+    for new in successors:
+        wanted = desired_item(new)
+        if not is_standby(provider, wanted.options):
+            return False  # a new main record gets the clients
+        if wanted.set_identifier == old.set_identifier:
+            return False  # a RecordSet with the record's own set identifier is an edit
+    return True
 
 
 def provider_refuses(new: ClaimFacts) -> bool:
     """Return True if a RecordSet is in the ledger, and the provider cannot publish it without a person's help."""
     place = live_place(new)
-    return place is not None and (not place.may_have_record or place.cause in {WaitCause.DELEGATION, WaitCause.MEMBER})
+    if place is None:
+        return False
+    if not place.may_have_record:
+        return True
+    # A DS without a delegation, or a member beside a refused one, only waits. But that wait does not end by itself.
+    return place.cause in {WaitCause.DELEGATION, WaitCause.MEMBER}
 
 
 def holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
     """Return True if a deleted record stays published only while this RecordSet's ledger item waits to replace it."""
-    spec, namespace = facts.claim.spec, facts.claim.key.namespace
-    kept = (each.item for each in group.items if each.item is not None and each.is_marked and not each.is_clean)
-    leaving = (item for item in kept if item.is_leaving and item.successor_namespace == namespace)
-    return any(item.type is spec.type or dns_excludes(item.type, spec.type) for item in leaving)
+    new_type = facts.claim.spec.type
+    for place in group.items:
+        old = place.item
+        if old is None or not place.is_marked or place.is_clean:
+            continue  # it has no record
+        if not old.is_leaving or old.successor_namespace != facts.claim.key.namespace:
+            continue
+        if old.type is new_type or dns_excludes(old.type, new_type):
+            return True
+    return False
 
 
 def _has_made_way(name: NameState, old: RecordSetItem) -> bool:
     """Return True if the provider has weighed a request to delete. Until then, the record itself blocks successors."""
     cause = newest_places(name.group.items)[old.key].cause
-    return old.is_leaving and not (old.yields_to and cause in {WaitCause.DELETION_DELAY, WaitCause.DELETION})
+    if not old.is_leaving:
+        return False
+    # A hand-over begins while the entry has one of these causes. So they do not show that the provider has seen it.
+    may_be_unseen = bool(old.yields_to) and cause in {WaitCause.DELETION_DELAY, WaitCause.DELETION}
+    return not may_be_unseen
 
 
-def _in(name: NameState, namespace: str) -> list[ClaimFacts]:
+def _list_claims_in(name: NameState, namespace: str) -> list[ClaimFacts]:
     return [new for new in name.group.claims if new.claim.key.namespace == namespace]
 
 
-def _candidates(name: NameState, old: RecordSetItem, claims: Iterable[ClaimFacts]) -> list[ClaimFacts]:
-    if name.snapshot.zone_deleting and name.snapshot.waits_only_for_successor(old):
-        return []
-    live = (new for new in claims if not new.claim.metadata.deleting and not is_preview(new.claim.spec.adoption))
-    admitted = (new for new in live if may_replace(new.claim, old) and zone_admits(name.snapshot, name.zone, new))
-    if name.snapshot.is_followers_copy(old):
-        admitted = (new for new in admitted if removal_verdict(name, new) is None)
-    return sorted(admitted, key=age)
+def _find_candidates(name: NameState, old: RecordSetItem, claims: Iterable[ClaimFacts]) -> list[ClaimFacts]:
+    """Return those of `claims` for which an item's record may wait at all, the oldest first."""
+    snapshot = name.snapshot
+    if snapshot.zone_deleting and snapshot.waits_only_for_successor(old):
+        return []  # a refused successor would hold up the Zone's deletion
+
+    candidates = []
+    for new in claims:
+        if new.claim.metadata.deleting:
+            continue
+        if is_preview(new.claim.spec.adoption):
+            continue  # it publishes nothing, so the record would wait in vain
+        if not may_replace(new.claim, old):
+            continue  # the copy of a wildcard is temporary, and must not end a record's delay
+        if not zone_admits(snapshot, name.zone, new):
+            continue  # whoever may not have the name must not keep its record alive
+        if snapshot.is_followers_copy(old) and removal_verdict(name, new) is not None:
+            continue  # a refused override must not keep a copy that the leader has deleted
+        candidates.append(new)
+    return sorted(candidates, key=age)
 
 
 def _excludes(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
     """Return True if a RecordSet cannot be published beside an item."""
-    if name.snapshot.zone is None and not new.placed and not (old.is_delayed or old.kept):
-        return True  # only the Zone's Provider knows all types that exclude each other
-    if _is_published(new) and new.claim.spec.type is not old.type and new.claim.key.name != old.replaced_by:
-        return False  # the provider has both, whatever core knows of its rules
-    return name_conflict(name.snapshot, desired_item(new), [ItemOwner(transitions.as_staying(old))]) is not None
+    # Only the Zone's Provider knows all types that exclude each other. So while the Zone is missing, each new
+    # RecordSet counts, or a record could be deleted before its successor. A delayed or kept one is not deleted now.
+    if name.snapshot.zone is None and not new.placed:
+        if not old.is_delayed and not old.kept:
+            return True
+
+    # The provider has both types, whatever core knows of its rules. But a successor that the item names stays one.
+    if new.claim.spec.type is not old.type and _is_published(new):
+        if new.claim.key.name != old.replaced_by:
+            return False
+
+    # A leaving item blocks no successor, so the rules are asked as if it stayed.
+    staying = ItemOwner(transitions.as_staying(old))
+    return name_conflict(name.snapshot, desired_item(new), [staying]) is not None
 
 
 def _is_published(new: ClaimFacts) -> bool:
-    return any(each.is_marked and not (each.item and each.item.is_delayed) for each in new.own_places)
+    """Return True if a RecordSet has a record. A delayed item with its key has that of a deleted namesake."""
+    for place in new.own_places:
+        is_delayed = place.item is not None and place.item.is_delayed
+        if place.is_marked and not is_delayed:
+            return True
+    return False
 
 
 def _is_new_member(new: ClaimFacts, old: RecordSetItem) -> bool:
@@ -161,44 +241,80 @@ def _replaces_waiting_member(name: NameState, new: ClaimFacts, old: RecordSetIte
     It does if it is the old item with a new set identifier, or if it is refused and may need the old item gone.
     Any other member is published beside the item. It may be a standby, and the rest of its group may follow.
     """
-    spec = new.claim.spec
     if not _is_member(new, old):
         return False
-    items = (each.item for each in name.group.items if each.item is not None and not is_preview(each.item.adoption))
-    members = [item for item in items if item.type is spec.type]
-    place, wanted, is_named = live_place(new), desired_item(new), new.claim.key.name == old.replaced_by
+    is_named = new.claim.key.name == old.replaced_by
     if is_named and old.is_leaving:
-        return True
+        return True  # the hand-over to this member is under way
+
+    members = _list_members(name.group, old.type)
+    wanted = desired_item(new)
+    place = live_place(new)
     if place is not None and _may_clash(place):
-        # A member with the same settings stood beside the others, so those are not in the way.
-        alike = [each.key for each in members if each.is_delayed and _settings(each) == _settings(wanted)]
-        return old.key in alike or not alike
-    is_new = is_named or all(each.set_identifier != spec.set_identifier for each in members)
-    return is_new and (has_same_content(old, wanted) or new.claim in name.refused_members)
+        return _is_in_the_way(old, wanted, members)
+
+    # A member that only comes back, or is in the ledger already, replaces no other unless the item has named it.
+    has_item_in_group = any(member.set_identifier == new.claim.spec.set_identifier for member in members)
+    if has_item_in_group and not is_named:
+        return False
+
+    if has_same_content(old, wanted):
+        return True  # it is the old member under a new set identifier
+    # While core refuses the new member, the old one stays for it. Otherwise the rest of the group gets its traffic.
+    return new.claim in name.refused_members
+
+
+def _list_members(group: NameGroup, record_type: RecordType) -> list[RecordSetItem]:
+    """Return a name's items of one type, without previews."""
+    members = []
+    for place in group.items:
+        item = place.item
+        if item is not None and item.type is record_type and not is_preview(item.adoption):
+            members.append(item)
+    return members
+
+
+def _is_in_the_way(old: RecordSetItem, wanted: RecordSetItem, members: Iterable[RecordSetItem]) -> bool:
+    """Return True if a waiting member must go for a new one that the provider refuses beside the group.
+
+    A waiting member with the same TTL and options stood beside the others, so those are not in the way: a new Secondary
+    replaces the old Secondary and leaves the Primary. If there is none, as after a change of policy, all must go.
+    """
+    alike = [member.key for member in members if member.is_delayed and _has_same_settings(member, wanted)]
+    return not alike or old.key in alike
 
 
 def _may_clash(place: PlacedItem) -> bool:
+    """Return True if the provider reports a conflict or rejects a creation. Other members can cause both."""
     is_rejected = place.reason == Reason.PROVIDER_INVALID_REQUEST and not place.is_marked
     return is_rejected or place.reason == Reason.PROVIDER_CONFLICT
 
 
-def _settings(item: RecordSetItem) -> tuple[object, ...]:
-    return item.ttl, item.options
+def _has_same_settings(member: RecordSetItem, other: RecordSetItem) -> bool:
+    return member.ttl == other.ttl and member.options == other.options
 
 
-def _named_namespace(name: NameState, facts: ClaimFacts) -> str | None:
-    meta = facts.claim.metadata
-    goes = (
-        meta.deleting
-        and not facts.namespace_deleting
-        and deletion_outcome(name.snapshot, facts.claim) is Outcome.DELETED
-    )
-    return meta.annotations.get(YIELDS_TO_ANNOTATION) if goes else None
+def _read_named_namespace(name: NameState, facts: ClaimFacts) -> str | None:
+    """Return the namespace to which a deleted RecordSet gives its record (annotation `yields-to`), or None."""
+    metadata = facts.claim.metadata
+    if not metadata.deleting:
+        return None  # the annotation is written first, and alone it gives nothing away
+    if facts.namespace_deleting:
+        return None  # the record may have to outlive its namespace, as a Kept item
+    if deletion_outcome(name.snapshot, facts.claim) is not Outcome.DELETED:
+        return None  # a hand-over would delete a record that may have to be retained
+    return metadata.annotations.get(YIELDS_TO_ANNOTATION)
 
 
 def _may_take(facts: ClaimFacts, kept: RecordSetItem) -> bool:
     """Return True if a claim may replace a kept record. Only the policy of the claim's own pipeline forbids that."""
     annotations = facts.claim.metadata.annotations
-    may_follow = facts.claim.key.namespace == kept.key.namespace or TAKES_KEPT_ANNOTATION in annotations
     policy = annotations.get(POLICY_ANNOTATION)
-    return policy is None or (policy == "upsert-only" and may_follow) or has_item(facts)
+    if policy is None:
+        return True  # it is hand-written, or its pipeline may delete
+    if policy == "upsert-only":
+        # Such a pipeline takes another namespace's record only with `spec.namespaceHandover`.
+        if facts.claim.key.namespace == kept.key.namespace or TAKES_KEPT_ANNOTATION in annotations:
+            return True
+    # Otherwise, as with create-only, it counts only if it has been admitted already.
+    return has_item(facts)
