@@ -11,7 +11,7 @@
   provider: route53
   story: test_a_label_that_comes_back_unguards_nothing
 - rule: The successor of an ordinary record is not disposable
-  function: core.plan.ownership.new_claims:_admit
+  function: core.plan.ownership.new_claims:_inherit_protection
   old: transitions.guard(item)
   new: item
   provider: route53

@@ -1,5 +1,6 @@
 """Admits or refuses the live claims that have no item. The oldest that conflicts with no owner gets the name."""
 
+from collections.abc import Callable
 from dataclasses import replace
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
@@ -36,6 +37,7 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.dns._dnssec import DNSSECStatus
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided, unprogrammed
@@ -44,23 +46,68 @@ from libdnsapi.ledger.edits import LedgerRef
 
 def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
     """Decide about a claim without an item. If it is admitted, it becomes an owner of the name."""
-    snapshot = name.snapshot
-    verdict = record_verdict(snapshot, name.zone, facts) or rules_verdict(snapshot, facts) or copy_verdict(name, facts)
-    verdict = verdict or removal_verdict(name, facts)
-    if verdict is None and facts.claim.spec.adoption is not None:
-        verdict = adoption_verdict(snapshot, facts, _wanted(snapshot, facts))
-    if verdict is None and any(placed.status is not None for placed in facts.placed) and not returns_to(facts):
-        verdict = earlier_claim_leaves(facts)
-    owner = None
-    if verdict is None:
-        item = with_permission(name, _wanted(snapshot, facts))
-        lost = entry_conflict(snapshot, item, owners_for(name, item.key))
-        if lost is None:
-            return _admit(name, facts, item)
-        verdict, owner = (waits, None) if (waits := displace_copies(name, item)) else (lost.verdict, lost.owner)
-    if had_item(snapshot, facts):
+    for check in NEWCOMER_CHECKS:
+        if (verdict := check(name, facts)) is not None:
+            return _keep_out(name, facts, verdict)
+
+    item = with_permission(name, _wanted(name.snapshot, facts))
+    lost = entry_conflict(name.snapshot, item, owners_for(name, item.key))
+    if lost is None:
+        return _admit(name, facts, item)
+
+    # In a follower, the copies of the leader's records make way for an override. It only has to wait for that.
+    if (verdict := displace_copies(name, item)) is not None:
+        return _keep_out(name, facts, verdict)
+    return _keep_out(name, facts, lost.verdict, lost.owner)
+
+
+def _check_acceptance(name: NameState, facts: ClaimFacts) -> Verdict | None:
+    return record_verdict(name.snapshot, name.zone, facts)
+
+
+def _check_provider_rules(name: NameState, facts: ClaimFacts) -> Verdict | None:
+    return rules_verdict(name.snapshot, facts)
+
+
+def _check_adoption(name: NameState, facts: ClaimFacts) -> Verdict | None:
+    if facts.claim.spec.adoption is None:
+        return None
+    return adoption_verdict(name.snapshot, facts, _wanted(name.snapshot, facts))
+
+
+def _check_earlier_entry(_name: NameState, facts: ClaimFacts) -> Verdict | None:
+    has_entry = any(place.status is not None for place in facts.placed)
+    if has_entry and returns_to(facts) is None:
+        return earlier_claim_leaves(facts)
+    return None
+
+
+NEWCOMER_CHECKS: tuple[Callable[[NameState, ClaimFacts], Verdict | None], ...] = (
+    # The Zone allows the RecordSet, and it is valid. This is first, so that a refused team learns of no owner.
+    _check_acceptance,
+    # It keeps the Provider's rules, even if it was stored while no webhook ran.
+    _check_provider_rules,
+    # The copy of a wildcard takes the place of no other record.
+    copy_verdict,
+    # A follower's override removes no record that it cannot replace.
+    removal_verdict,
+    # A team overwrites somebody else's record only if the Zone's owner permits that.
+    _check_adoption,
+    # The entry of an earlier RecordSet with this key is gone, or its result would count for the new item.
+    _check_earlier_entry,
+)
+"""What a claim must pass before it competes for the name in `entry_conflict`. The first verdict decides."""
+
+
+def _keep_out(name: NameState, facts: ClaimFacts, verdict: Verdict, owner: ObjectKey | None = None) -> ClaimDecision:
+    """Return the decision for a claim that gets no item."""
+    if had_item(name.snapshot, facts):
+        # Its ledger object is missing, but its record may exist. So it keeps its finalizer.
         return ClaimDecision(facts, verdict, owner=owner, unseen=True)
-    if (signing := needs_no_ds(facts)) and verdict == child_verdict(facts):
+
+    signing = needs_no_ds(facts)
+    if signing is not None and verdict == child_verdict(facts):
+        # Nothing is wrong with this DS. Its child Zone only offers no value now.
         programmed = _without_ds(name, facts, signing)
         return ClaimDecision(facts, accepted_claim(facts), finalizers=without_finalizer(facts), programmed=programmed)
     return ClaimDecision(facts, verdict, finalizers=without_finalizer(facts), owner=owner)
@@ -86,44 +133,74 @@ def _wanted(snapshot: UnitSnapshot, facts: ClaimFacts) -> RecordSetItem:
 
 
 def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDecision:
-    """Admit a RecordSet: add its finalizer now and its ledger item in the next pass, so it cannot vanish unnoticed.
-
-    A claim whose finalizer cannot be written does not block the name for others.
-    """
+    """Admit a RecordSet: add its finalizer now and its ledger item in the next pass, so it cannot vanish unnoticed."""
     snapshot = name.snapshot
-    is_ending = snapshot.unit is not None and snapshot.unit.metadata.deleting
-    ref = waits_in(name.group, facts) if is_ending else None  # its namespace may accept no new slice
-    if is_ending and ref is None and returns_to(facts) is None:
-        waits = undecided(Reason.RECONCILING, f"ZoneUnit {snapshot.key} is being deleted. New record sets wait.")
-        ends = refused(Reason.ZONE_NOT_ACCEPTED, f"Zone {snapshot.key} is being deleted.")
-        return ClaimDecision(facts, ends if snapshot.zone_deleting else waits)
+
+    # A ledger that is being deleted takes no new record set. A deleted one can still come back to its waiting record.
+    ref = None
+    if snapshot.unit is not None and snapshot.unit.metadata.deleting:
+        ref = waits_in(name.group, facts)  # its namespace may accept no new slice
+        if ref is None and returns_to(facts) is None:
+            return ClaimDecision(facts, _describe_ending_ledger(snapshot))
+
     if not name.placement.can_hold(item):
         return ClaimDecision(facts, too_large(), finalizers=without_finalizer(facts))
-    if (full := _over_the_limit(name, item)) is not None and not had_item(snapshot, facts):
-        return ClaimDecision(facts, full, finalizers=without_finalizer(facts))
+
+    # The limit is for new names. A claim that has lost its item may have a record already.
+    over_limit = _over_the_limit(name, item)
+    if over_limit is not None and not had_item(snapshot, facts):
+        return ClaimDecision(facts, over_limit, finalizers=without_finalizer(facts))
+
+    # A claim whose finalizer cannot be written becomes no owner, so it does not block the name for others.
     finalizers = with_finalizer(facts)
     if finalizers is not None and item.key in snapshot.unwritable:
         return ClaimDecision(facts, finalizer_refused(snapshot.unwritable[item.key]), finalizers=finalizers)
-    if item.acme_tokens and any(one.leaving and not one.item.acme_tokens for one in name.owners):
-        item = transitions.protect(item)  # a successor inherits the protection of the name
-    if item.disposable and any(not one.item.disposable for one in name.owners if one.leaving or one.type is item.type):
-        item = transitions.guard(item)
-    return _enter(name, facts, item, ref)
+
+    return _enter(name, facts, _inherit_protection(name, item), ref)
+
+
+def _describe_ending_ledger(snapshot: UnitSnapshot) -> Verdict:
+    if snapshot.zone_deleting:
+        return refused(Reason.ZONE_NOT_ACCEPTED, f"Zone {snapshot.key} is being deleted.")
+    return undecided(Reason.RECONCILING, f"ZoneUnit {snapshot.key} is being deleted. New record sets wait.")
+
+
+def _inherit_protection(name: NameState, item: RecordSetItem) -> RecordSetItem:
+    """Return a new item without the exemptions that its predecessors lack.
+
+    Otherwise a record could be replaced by an exempt one, and then be deleted without the delay or the guard.
+    """
+    if item.acme_tokens:
+        predecessors = [owner.item for owner in name.owners if owner.leaving]
+        if not all(old.acme_tokens for old in predecessors):
+            item = transitions.protect(item)
+
+    if item.disposable:
+        # The routing group that it joins counts too.
+        relatives = [owner.item for owner in name.owners if owner.leaving or owner.type is item.type]
+        if not all(relative.disposable for relative in relatives):
+            item = transitions.guard(item)
+    return item
 
 
 def _enter(name: NameState, facts: ClaimFacts, item: RecordSetItem, ref: LedgerRef | None) -> ClaimDecision:
     """Make a claim an owner of the name, if the quotas have room for it."""
+    # A quota never stops a recovery, so a claim that has lost its item needs no room.
     refusal = None if had_item(name.snapshot, facts) else take_room(name, facts, item)
     entering = item if refusal is None else build_preview(name, facts, item)
     if entering is None:
         return ClaimDecision(facts, refusal, finalizers=without_finalizer(facts))
 
+    # It owns the name from now on, so that no younger claim of this pass gets it while the finalizer is written.
     name.owners.append(ItemOwner(entering))
-    if (finalizers := with_finalizer(facts)) is not None or name.snapshot.unit is None:
+    finalizers = with_finalizer(facts)
+    if finalizers is not None or name.snapshot.unit is None:
         return ClaimDecision(facts, None, finalizers=finalizers)
+
     decision = _place(name, facts, with_totals(name, entering), ref)
     if refusal is None or decision.place is None:
         return decision
+    # Only its preview has entered.
     return replace(decision, verdict=choose_waiting_verdict(name, facts, item, refusal))
 
 
@@ -153,11 +230,12 @@ def _over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:
 
     The limit exists because no ResourceQuota counts the records of deleted RecordSets.
     """
-    snapshot, namespace = name.snapshot, item.key.namespace
-    if not gets_delay(snapshot, item) or any(
-        one.leaving and one.successor_namespace == namespace for one in name.owners
-    ):
+    snapshot = name.snapshot
+    namespace = item.key.namespace
+    if not gets_delay(snapshot, item):
         return None
+    if any(owner.leaving and owner.successor_namespace == namespace for owner in name.owners):
+        return None  # the name is not new, and its deleted record must be able to come back
     if snapshot.waiting_in(namespace) < MAX_WAITING:
         return None
     return undecided(
