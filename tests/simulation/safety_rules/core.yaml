@@ -287,8 +287,8 @@
   provider: rfc2136
 - rule: A withdrawn permission stops an overwrite that waits
   story: test_a_tenant_overwrites_nothing_while_the_permission_is_withdrawn
-  function: core.plan.ownership.live_claims:decide_live
-  old: ' or lacks_permission(snapshot, facts, stays)'
+  function: core.plan.ownership.live_claims:_restrict_item
+  old: ' or lacks_permission(snapshot, facts, item)'
   new: ''
   provider: rfc2136
 - rule: A preview blocks no RecordSet

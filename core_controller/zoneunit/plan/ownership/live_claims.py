@@ -27,7 +27,7 @@ from core_controller.zoneunit.plan.ownership.quota_previews import (
 from core_controller.zoneunit.plan.ownership.quotas import take_room
 from core_controller.zoneunit.plan.ownership.restores import after_restore
 from core_controller.zoneunit.plan.ownership.returns import until_proven
-from core_controller.zoneunit.snapshot import ClaimFacts
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
@@ -50,34 +50,63 @@ def decide_evicted(name: NameState, facts: ClaimFacts) -> ClaimDecision:
 
 def decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: RecordSetItem) -> ClaimDecision:
     """Update the item if the edited claim is accepted; mark it as not allowed if the Zone's policy refuses it now."""
-    snapshot, owner = name.snapshot, None
-    wanted, stays = as_permitted(snapshot, facts, desired_item(facts)), as_permitted(snapshot, facts, item)
+    snapshot = name.snapshot
+    stays = as_permitted(snapshot, facts, item)
+
+    # The wanted item is built anew from the claim, so it must get the stored flags that still apply.
+    wanted = as_permitted(snapshot, facts, desired_item(facts))
     wanted = until_proven(place, wanted)
     wanted = after_restore(facts.claim, place, wanted)
     wanted = still_permitted(place, wanted)
+
+    owner = None
     verdict = record_verdict(snapshot, name.zone, facts, unchanged=wanted == stays)
-    verdict = verdict or adoption_verdict(snapshot, facts, wanted)
-    if verdict is None and (lost := _lost_by_preview(name, item, wanted)):
-        verdict, owner = lost.verdict, lost.owner
-    elif verdict is None and wanted.options != item.options and (sibling := name.refused_sibling(facts.claim)):
-        verdict = undecided(Reason.OWNER_STATE_NOT_RESOLVED, waits_for_member(sibling))
-    elif verdict is None and wanted != item:
-        verdict, owner = _update(name, facts, place, wanted)
-    if (
-        verdict is not None
-        and item.is_allowed
-        and (zone_refuses(snapshot, facts) or lacks_permission(snapshot, facts, stays))
-    ):
-        stays = transitions.suspend(stays)
-    if stays.over_quota and not is_quota_verdict(verdict):
-        stays = stays.model_copy(update={"over_quota": None})  # no confirmation would let it in now
-    if verdict is not None and stays != item:
-        name.placement.update(place, stays)
-        place = replace(place, item=stays)
-    if verdict is None and facts.child is not None and values_in(wanted) != values_in(item):
-        place = replace(place, item=wanted, unobserved=True)  # the generation does not tell that the result is old
+    if verdict is None:
+        verdict = adoption_verdict(snapshot, facts, wanted)
+    if verdict is None:
+        verdict, owner = _follow_claim(name, facts, place, item, wanted)
+
     finalizers = None if item.is_unconfirmed else with_finalizer(facts)  # with it, the claim would look restored
-    return ClaimDecision(facts, verdict or accepted_claim(facts), place, finalizers, owner)
+    if verdict is not None:
+        stays = _restrict_item(snapshot, facts, stays, verdict)
+        if stays != item:
+            name.placement.update(place, stays)
+            place = replace(place, item=stays)
+        return ClaimDecision(facts, verdict, place, finalizers, owner)
+
+    # New values of a child Zone give the claim no new generation, so nothing else tells that the result is old.
+    if facts.child is not None and values_in(wanted) != values_in(item):
+        place = replace(place, item=wanted, unobserved=True)
+    return ClaimDecision(facts, accepted_claim(facts), place, finalizers)
+
+
+def _follow_claim(
+    name: NameState, facts: ClaimFacts, place: PlacedItem, item: RecordSetItem, wanted: RecordSetItem
+) -> tuple[Verdict | None, ObjectKey | None]:
+    """Let the item of an acceptable claim become `wanted`, or return why not and, in a conflict, who owns the name."""
+    if (lost := _lost_by_preview(name, item, wanted)) is not None:
+        return lost.verdict, lost.owner
+
+    # New options can shift traffic. While core refuses another member, the provider would get only half of the shift.
+    if wanted.options != item.options:
+        if (sibling := name.refused_sibling(facts.claim)) is not None:
+            return undecided(Reason.OWNER_STATE_NOT_RESOLVED, waits_for_member(sibling)), None
+
+    if wanted == item:
+        return None, None
+    return _update(name, facts, place, wanted)
+
+
+def _restrict_item(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetItem, verdict: Verdict) -> RecordSetItem:
+    """Return the stored item of a refused claim. It keeps its content, so a bad edit costs no record."""
+    # Once the Zone's owner has withdrawn a right, not even a change that was accepted earlier may be sent.
+    if item.is_allowed:
+        if zone_refuses(snapshot, facts) or lacks_permission(snapshot, facts, item):
+            item = transitions.suspend(item)
+
+    if item.over_quota and not is_quota_verdict(verdict):
+        item = item.model_copy(update={"over_quota": None})  # no confirmation would let it in now
+    return item
 
 
 def _lost_by_preview(name: NameState, item: RecordSetItem, wanted: RecordSetItem) -> LostName | None:
@@ -97,15 +126,20 @@ def _update(
     verdict = rules_verdict(name.snapshot, facts)
     if verdict is not None:
         return verdict, None
-    others = [one for one in name.owners_but(wanted.key) if not one.leaving and not _is_duplicate(one.item, wanted)]
+
+    staying = [owner for owner in name.owners_but(wanted.key) if not owner.leaving]
+    others = [owner for owner in staying if not _is_duplicate(owner.item, wanted)]
     lost = name_conflict(name.snapshot, wanted, others)
     if lost is not None:
         return lost.verdict, lost.owner
+
     if wanted.key in name.snapshot.refusals.claims:
         return unwritable_item(name.snapshot, facts), None
     if (full := take_room(name, facts, wanted)) is not None:
         return _wait_for_room(name, facts, place, wanted, full), None
-    return (None if name.placement.update(place, wanted) is not None else too_large()), None
+    if name.placement.update(place, wanted) is None:
+        return too_large(), None
+    return None, None
 
 
 def _wait_for_room(
@@ -122,10 +156,12 @@ def _wait_for_room(
     return refusal if has_result else choose_waiting_verdict(name, facts, wanted, refusal)
 
 
-def _is_duplicate(one: RecordSetItem, other: RecordSetItem) -> bool:
+def _is_duplicate(item: RecordSetItem, other: RecordSetItem) -> bool:
     """Return whether two items have one type and are not members of one group. Eviction decides between them."""
-    keys = (RecordSetKey(item.type, item.set_identifier or "") for item in (one, other))
-    return one.type is other.type and RecordSetKey.conflicts_with(*keys)
+    if item.type is not other.type:
+        return False
+    key = RecordSetKey(item.type, item.set_identifier or "")
+    return key.conflicts_with(RecordSetKey(other.type, other.set_identifier or ""))
 
 
 def kept_verdict(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> Verdict | None:
@@ -134,5 +170,7 @@ def kept_verdict(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> Ver
     if not (item.kept and is_create_only) or is_preview(item.adoption):
         return None
     wanted = desired_item(facts)
-    lost = None if has_same_content(wanted, item) else name_conflict(name.snapshot, wanted, [ItemOwner(item)])
+    if has_same_content(wanted, item):
+        return None
+    lost = name_conflict(name.snapshot, wanted, [ItemOwner(item)])
     return None if lost is None else lost.verdict
