@@ -1,6 +1,7 @@
 """The ledger item that a RecordSet asks for, and the one that it has."""
 
 from collections.abc import Iterable
+from typing import Any
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values
@@ -15,22 +16,15 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.conversion import Converted
 
+_PAYLOAD_FIELDS = frozenset({"options", "adoption"})
+"""The Provider defines these, so an item has them only as converted to its storage version."""
+
 
 def desired_item(facts: ClaimFacts) -> RecordSetItem:
     """Return the ledger item that an accepted claim asks for, its payload in the storage version."""
     spec = facts.claim.spec
-    payload = facts.conversion.payload if isinstance(facts.conversion, Converted) else {}
-    content = {
-        field: getattr(spec, field)
-        for field in CONTENT_FIELDS
-        if field not in {"options", "adoption"} and getattr(spec, field) is not None
-    }
-    content |= {field: value for field, value in payload.items() if isinstance(value, dict)}
-    if spec.ns is not None:
-        servers = spec.ns.name_servers or child_values(facts)
-        content["ns"] = NSBody(name_servers=servers) if servers else None
-    if spec.rdata is not None and not spec.rdata.values:
-        content["rdata"] = RdataBody(values=values) if (values := child_values(facts)) else None
+    place = newest_place(facts)
+    stored = place.item if place is not None else None
     item = RecordSetItem(
         record_set_namespace=facts.claim.metadata.namespace,
         record_set_name=facts.claim.metadata.name,
@@ -39,13 +33,37 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
         type=spec.type,
         set_identifier=spec.set_identifier,
         disposable=_was_created_disposable(facts) or None,
-        quotas=place.item.quotas if (place := newest_place(facts)) and place.item else None,
-        **content,
+        quotas=stored.quotas if stored is not None else None,
+        **_build_content(facts),
     )
     return transitions.for_challenges(item) if _has_only_had_tokens(facts, item) else item
 
 
+def _build_content(facts: ClaimFacts) -> dict[str, Any]:
+    """Return the fields of a claim's item that say what is published."""
+    spec = facts.claim.spec
+    content: dict[str, Any] = {}
+    for field in CONTENT_FIELDS:
+        if field not in _PAYLOAD_FIELDS and (value := getattr(spec, field)) is not None:
+            content[field] = value
+
+    if isinstance(facts.conversion, Converted):
+        for field, value in facts.conversion.payload.items():
+            if isinstance(value, dict):
+                content[field] = value
+
+    # With `fromZone`, the values come from the child Zone. The item gets only the values, never the reference.
+    if spec.ns is not None:
+        servers = spec.ns.name_servers or child_values(facts)
+        content["ns"] = NSBody(name_servers=servers) if servers else None
+    if spec.rdata is not None and not spec.rdata.values:
+        values = child_values(facts)
+        content["rdata"] = RdataBody(values=values) if values else None
+    return content
+
+
 def _was_created_disposable(facts: ClaimFacts) -> bool:
+    """Return True if the guard ignores a claim's record. Only a new one qualifies, so a wrong label unguards none."""
     if places := facts.own_places:
         return all(place.item and place.item.disposable for place in places)
     return bool(facts.is_disposable) and not is_preview(facts.claim.spec.adoption)
