@@ -139,8 +139,8 @@
   story: test_a_deletion_waits_for_the_leaders_delay_and_skips_the_followers
 - rule: A follower's override removes no record of another type
   function: core.plan.ownership.follower_overrides:removal_verdict
-  old: if lost else
-  new: if False else
+  old: 'if not removed:'
+  new: 'if True:'
   provider: followers-aliases
   story: test_a_cname_override_removes_no_text_and_enters_when_that_is_gone
 - rule: A follower copies an alias only on request

@@ -26,27 +26,45 @@ from libdnsapi.contract._follower_overrides import can_replace, describe_removal
 
 def removal_verdict(name: NameState, facts: ClaimFacts) -> Verdict | None:
     """Refuse a new override that excludes records which it cannot replace, as a CNAME does with an MX."""
-    snapshot, claim = name.snapshot, facts.claim
-    if snapshot.zone is None or snapshot.zone.spec.follows is None or claim.has_copy_key:
+    zone = name.snapshot.zone
+    if zone is None or zone.spec.follows is None or facts.claim.has_copy_key:
+        return None  # it is no override
+    if any(place.item and not is_preview(place.item.adoption) for place in facts.own_places):
+        return None  # an override that was accepted earlier stays
+
+    override = desired_item(facts)
+    originals = {other.claim.key: other.claim.original_key for other in name.group.claims}
+    removed = []
+    for record in _find_leaders_records(name, override):
+        if record.acme_tokens or can_replace(override.type, record.type):
+            continue
+        if _excludes(name, override, record):
+            # The message names the leader's RecordSet, because that is the one to remove.
+            removed.append((record.type, originals.get(record.key) or record.key))
+    if not removed:
         return None
-    if any(one.item and not is_preview(one.item.adoption) for one in facts.own_places):
-        return None
-    item, originals = desired_item(facts), {one.claim.key: one.claim.original_key for one in name.group.claims}
-    others = (one for one in _find_wanted(name, item) if not (one.acme_tokens or can_replace(item.type, one.type)))
-    lost = [(one.type, originals.get(one.key) or one.key) for one in others if _excludes(name, item, one)]
-    return refused(Reason.RECORD_SET_CONFLICT, describe_removal(item.type, lost)) if lost else None
+    return refused(Reason.RECORD_SET_CONFLICT, describe_removal(override.type, removed))
 
 
-def _find_wanted(name: NameState, new: RecordSetItem) -> list[RecordSetItem]:
+def _find_leaders_records(name: NameState, override: RecordSetItem) -> list[RecordSetItem]:
     """Return the copies at a name, and the originals that nothing else keeps from getting one."""
-    snapshot, staying = name.snapshot, [one.item for one in name.owners if not one.leaving]
-    copies = [one for one in staying if snapshot.is_followers_copy(one)]
+    snapshot = name.snapshot
+    staying = [owner.item for owner in name.owners if not owner.leaving]
+    copies = [item for item in staying if snapshot.is_followers_copy(item)]
     if snapshot.leader is None or snapshot.zone is None:
         return copies
+
+    # The follower does not lose an original that is hidden already, by another override or by a record of this type.
+    rivals = [item for item in staying if item not in copies]
+    rivals += [owner.item for owner in name.owners if owner.type is override.type]
+
+    # An original counts before it is copied. Otherwise an override could overtake the copy, and keep it out.
     pair = ZonePair(snapshot.leader, snapshot.zone, snapshot.leader.spec.provider)
-    rivals = [one for one in staying if one not in copies] + [one.item for one in name.owners if one.type is new.type]
-    needed = (one for one in name.group.at_leader if pair.needs(one))
-    return copies + [one for one in needed if not any(_excludes(name, one, rival) for rival in rivals)]
+    originals = []
+    for original in name.group.at_leader:
+        if pair.needs(original) and not any(_excludes(name, original, rival) for rival in rivals):
+            originals.append(original)
+    return copies + originals
 
 
 def _excludes(name: NameState, one: RecordSetItem, other: RecordSetItem) -> bool:
@@ -56,26 +74,40 @@ def _excludes(name: NameState, one: RecordSetItem, other: RecordSetItem) -> bool
 def displace_copies(name: NameState, item: RecordSetItem) -> Verdict | None:
     """If only copies keep an acceptable item from its name, note them and return why it waits. Else return None."""
     snapshot = name.snapshot
-    copies = [one for one in name.owners if snapshot.is_followers_copy(one.item)]
-    if not copies or snapshot.is_followers_copy(item) or is_preview(item.adoption):
-        return None
-    if entry_conflict(snapshot, item, [one for one in name.owners if one not in copies]):
-        return None
-    in_the_way = [one.item for one in copies if name_conflict(snapshot, item, [one])]
+    copies = [owner for owner in name.owners if snapshot.is_followers_copy(owner.item)]
+    if not copies or snapshot.is_followers_copy(item):
+        return None  # only an override displaces a copy
+    if is_preview(item.adoption):
+        return None  # it would publish nothing in the copy's place
+
+    other_owners = [owner for owner in name.owners if owner not in copies]
+    if entry_conflict(snapshot, item, other_owners):
+        return None  # the copies would go, and the item could still not enter
+
+    in_the_way = [copy.item for copy in copies if name_conflict(snapshot, item, [copy])]
     if any(copy.is_delayed for copy in in_the_way):
         return None  # it was deleted before, so its delay and the guard count
-    unnamed = {one.claim.key for one in name.group.claims if one.claim.original_key is None}
-    if item.key.namespace != snapshot.key.namespace and any(copy.key in unnamed for copy in in_the_way):
-        return None  # a copy from before `follows` was removed no longer says whose it is
+
+    is_from_team = item.key.namespace != snapshot.key.namespace
+    if is_from_team and _has_unknown_original(name, in_the_way):
+        return None  # the record could be another team's
+
     if missing := _missing_member(name, item, in_the_way):
         message = f"The copied routing group is replaced as a whole. Also apply the member {missing} to this Zone."
         return undecided(Reason.OWNER_STATE_NOT_RESOLVED, message)
+
     for copy in in_the_way:
-        name.displaced.setdefault(copy.key, item.key.namespace)
+        name.displaced.setdefault(copy.key, item.key.namespace)  # the oldest override asks first
     return undecided(
         Reason.RECONCILING,
         "Waiting to replace the copy of the leader's record. If this lasts, the Zone's status.following says why.",
     )
+
+
+def _has_unknown_original(name: NameState, copies: list[RecordSetItem]) -> bool:
+    """Return True if a copy no longer says whose it is, because it is from before `follows` was removed."""
+    without_original = {facts.claim.key for facts in name.group.claims if facts.claim.original_key is None}
+    return any(copy.key in without_original for copy in copies)
 
 
 def annotate_displaced_copies(name: NameState) -> None:
@@ -94,9 +126,13 @@ def _missing_member(name: NameState, item: RecordSetItem, copies: list[RecordSet
     """Return a copied member that the item's group lacks. Without it, the others would get its traffic."""
     if item.set_identifier is None:
         return None
-    own = (one for one in name.group.claims if one.claim.key.namespace == item.key.namespace)
-    valid = (one.claim.spec for one in own if record_verdict(name.snapshot, name.zone, one) is None)
-    applied = {spec.set_identifier for spec in valid if spec.type is item.type}
-    return min(
-        {one.set_identifier for one in copies if one.type is item.type and one.set_identifier} - applied, default=None
-    )
+
+    applied = set()
+    for facts in name.group.claims:
+        spec = facts.claim.spec
+        is_in_group = facts.claim.key.namespace == item.key.namespace and spec.type is item.type
+        if is_in_group and record_verdict(name.snapshot, name.zone, facts) is None:
+            applied.add(spec.set_identifier)
+
+    copied = {copy.set_identifier for copy in copies if copy.type is item.type and copy.set_identifier}
+    return min(copied - applied, default=None)
