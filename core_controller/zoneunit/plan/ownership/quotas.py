@@ -65,7 +65,8 @@ def store_totals(name: NameState) -> None:
 
 def with_totals(name: NameState, item: RecordSetItem) -> RecordSetItem:
     """Return an item with the names of the totals that count it."""
-    names = tuple(sorted(one.name for one in name.snapshot.quotas.find_limits(item) if one.kind == "total")) or None
+    limits = name.snapshot.quotas.find_limits(item)
+    names = tuple(sorted(limit.name for limit in limits if limit.kind == "total")) or None
     return item if names == item.quotas else item.model_copy(update={"quotas": names})
 
 
@@ -79,20 +80,38 @@ def _find_needed(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> tup
     place = newest_place(facts)
     if place is not None and place.item is not None:
         if takes_over_record(name.snapshot, place, item):
+            return ()  # the record exists already, and a quota never stops a recovery
+        # An edit or a return keeps the places of its stored item.
+        needed = _subtract_limits(needed, quotas.find_limits(place.item))
+        if not needed:
             return ()
-        counted = quotas.find_limits(place.item)
-        needed = tuple(limit for limit in needed if limit not in counted)
-    if not needed or any(move.copy is facts for move in name.moves):
-        return ()
 
+    if any(move.copy is facts for move in name.moves):
+        return ()  # a move to another namespace adds no record
+    return _find_needed_as_successor(name, facts, needed)
+
+
+def _find_needed_as_successor(name: NameState, facts: ClaimFacts, needed: tuple[Limit, ...]) -> tuple[Limit, ...]:
+    """Return the limits of `needed` that remain if a RecordSet replaces other records."""
+    quotas = name.snapshot.quotas
     predecessors, used_up = _find_predecessors(name, facts)
+    if not predecessors:
+        return needed
+
+    # Each published predecessor passes its places on to one successor.
     if used_up < len(predecessors):
-        inherited = quotas.find_limits(predecessors[used_up])
-        needed = tuple(limit for limit in needed if limit not in inherited)
+        needed = _subtract_limits(needed, quotas.find_limits(predecessors[used_up]))
+
+    # Tokens pass a full quota, so replacing one must not lead past it.
     if all(old.acme_tokens for old in predecessors):
         return needed
+
     # A name must keep working if it gets more record sets or another namespace. But teams could repeat that for ever.
     return tuple(limit for limit in needed if quotas.used.get(limit, 0) >= limit.most + MAX_EXCESS)
+
+
+def _subtract_limits(limits: tuple[Limit, ...], counted: tuple[Limit, ...]) -> tuple[Limit, ...]:
+    return tuple(limit for limit in limits if limit not in counted)
 
 
 def _find_predecessors(name: NameState, facts: ClaimFacts) -> tuple[list[RecordSetItem], int]:
