@@ -27,15 +27,24 @@ def is_entering(name: NameState, namespace: str, place: PlacedItem) -> bool:
     That is so while it gets its finalizer, while it goes into another ledger object, or while an earlier item of its
     key is still being deleted.
     """
-    losers = {key for key, entry in name.entering.items() if entry.owner is not None}
-    recreated = {new.claim.key for new in name.group.claims if _is_recreated(new)}
-    if any(key.namespace == namespace for key in recreated - losers):
-        return True
-    return any(
-        entry.awaits_finalizer or (entry.place is not None and entry.place.ref != place.ref)
-        for key, entry in name.entering.items()
-        if key.namespace == namespace and key not in name.snapshot.unwritable
-    )
+    for new in name.group.claims:
+        if new.claim.key.namespace != namespace or not _is_recreated(new):
+            continue
+        decision = name.entering.get(new.claim.key)
+        has_lost_name = decision is not None and decision.owner is not None
+        if not has_lost_name:  # one that has will not enter, and must not hold up the other deletions
+            return True
+
+    for key, decision in name.entering.items():
+        if key.namespace != namespace:
+            continue
+        if key in name.snapshot.unwritable:
+            continue  # the API server refuses its finalizer or item, and may do so for ever
+        if decision.awaits_finalizer:
+            return True
+        if decision.place is not None and decision.place.ref != place.ref:
+            return True
+    return False
 
 
 def may_be_missed(successors: Iterable[PlacedItem], place: PlacedItem) -> bool:
@@ -46,23 +55,30 @@ def may_be_missed(successors: Iterable[PlacedItem], place: PlacedItem) -> bool:
 
 def distant_successor(successors: Iterable[ClaimFacts], place: PlacedItem) -> str | None:
     """Return the name of the first successor whose item is in another ledger object."""
-    far = (new for new in successors if any(each.item is not None and each.ref != place.ref for each in new.placed))
-    return next((new.claim.key.name for new in far), None)
+    for new in successors:
+        if any(other.item is not None and other.ref != place.ref for other in new.placed):
+            return new.claim.key.name
+    return None
 
 
 def ready_successor(name: NameState, place: PlacedItem, successors: Sequence[ClaimFacts]) -> ObjectKey | None:
     """Return the successor to name in the request, or None if the request must wait."""
     ready: dict[ObjectKey, PlacedItem] = {}
     for new in successors:
-        key, stored = new.claim.key, live_place(new)
+        key = new.claim.key
+        stored = live_place(new)
         if stored is not None and is_served(name.placement.planned(stored.ref, key) or stored.item):
-            ready[key] = stored
+            ready[key] = stored  # it is in the ledger, and this pass does not suspend it
         elif is_served(name.placement.planned(place.ref, key)):
-            ready[key] = place
+            ready[key] = place  # it enters with the same write as the request
         elif _is_needed_member(name.decisions[key]) or _is_on_its_way(name.decisions[key], place):
             return None
-    far = [key for key, each in ready.items() if each.ref != place.ref]
-    return None if may_be_missed(ready.values(), place) else min(far or ready, default=None)
+
+    # The request can name only one successor. So the provider must have seen the others, or get them with it.
+    if may_be_missed(ready.values(), place):
+        return None
+    distant = [key for key, new_place in ready.items() if new_place.ref != place.ref]
+    return min(distant or ready, default=None)
 
 
 def refused_successor(name: NameState, successors: Sequence[ClaimFacts]) -> ObjectKey | None:
@@ -89,8 +105,10 @@ def _is_needed_member(decision: ClaimDecision) -> bool:
 
 def _is_on_its_way(decision: ClaimDecision, old: PlacedItem) -> bool:
     """Return True if a successor lacks only its key or its finalizer, and the old record can still wait for that."""
+    if old.item is not None and old.item.is_leaving:
+        return False
     lacks_key = bool(decision.facts.placed) and not decision.facts.own_places
-    return (lacks_key or decision.awaits_finalizer) and not (old.item and old.item.is_leaving)
+    return lacks_key or decision.awaits_finalizer
 
 
 def _is_recreated(facts: ClaimFacts) -> bool:
