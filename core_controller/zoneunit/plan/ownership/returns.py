@@ -40,7 +40,9 @@ def returns_to(facts: ClaimFacts) -> PlacedItem | None:
 def waits_in(group: NameGroup, facts: ClaimFacts) -> LedgerRef | None:
     """Return the ledger object in which a claim's record set waits, under any key of its namespace, or None."""
     claim = facts.claim
-    for place in () if is_preview(claim.spec.adoption) else newest_places(group.items).values():
+    if is_preview(claim.spec.adoption):
+        return None  # it publishes nothing, so it takes no record back
+    for place in newest_places(group.items).values():
         item = place.item
         if item and item.is_waiting and item.key.namespace == claim.key.namespace and is_item_of(item, claim):
             return place.ref
@@ -50,8 +52,11 @@ def waits_in(group: NameGroup, facts: ClaimFacts) -> LedgerRef | None:
 def take_back(name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: RecordSetItem) -> ClaimDecision:
     """Give a recreated RecordSet its old ledger item back, once it is certain that no deletion was sent."""
     item = place.item
-    if item is None or not _is_reusable(place, item) or any(one.key == moved_key(item) for one in name.owners):
+    if item is None or not _is_reusable(place, item):
         return ClaimDecision(facts, AWAITS_PROVIDER)
+    if any(owner.key == moved_key(item) for owner in name.owners):
+        return ClaimDecision(facts, AWAITS_PROVIDER)  # the item has begun to move, and its copy may get the mark
+
     back = transitions.reactivate(item, wanted)
     name.placement.update(place, back)
     return ClaimDecision(facts, accepted_claim(facts), PlacedItem(place.ref, back, None))
@@ -74,14 +79,21 @@ def moved_key(item: RecordSetItem) -> ObjectKey:
 def free_key(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool:
     """Plan the next step of moving a deleted RecordSet's ledger item to a new key. Return False if it does not move."""
     key = moved_key(item)
-    copy = next((each for each in name.group.items if each.item is not None and each.item.key == key), None)
+    copy = next((other for other in name.group.items if other.item is not None and other.item.key == key), None)
+    # A withdrawn delegation has no delay, so its deletion is not taken back for a move.
     is_needed = _is_key_needed(name.group, item) and item.skips_delay != WITHDRAWAL
+
     if copy is not None:
-        if copy.is_marked or not is_needed:
-            name.placement.remove(place if copy.is_marked else copy)
-    elif not is_needed:
+        if copy.is_marked:
+            name.placement.remove(place)  # any earlier, the only proof that the record is ours would go with it
+        elif not is_needed:
+            name.placement.remove(copy)
+        return True
+    if not is_needed:
         return False
-    elif item.is_leaving:
+
+    if item.is_leaving:
+        # The item is copied only when it is certain that no deletion was sent.
         name.placement.update(place, transitions.revoke(item, name.snapshot.now))
     elif place.is_marked and _is_reusable(place, item):
         item = transitions.end_revocation(item)
@@ -96,11 +108,25 @@ def is_copy(group: NameGroup, item: RecordSetItem) -> bool:
 
 
 def _is_key_needed(group: NameGroup, item: RecordSetItem) -> bool:
-    own = (facts.claim for facts in group.claims if facts.claim.key == item.key and not facts.claim.metadata.deleting)
-    return group.owners[item.key] is OwnerState.DELETED or any(is_preview(claim.spec.adoption) for claim in own)
+    """Return True if a RecordSet has the key of a waiting item, and cannot take that item back."""
+    if group.owners[item.key] is OwnerState.DELETED:
+        return True  # it asks for another record set
+    for facts in group.claims:
+        claim = facts.claim
+        if claim.key == item.key and not claim.metadata.deleting and is_preview(claim.spec.adoption):
+            return True
+    return False
 
 
 def _is_reusable(place: PlacedItem, item: RecordSetItem) -> bool:
-    if item.is_leaving or place.is_clean or place.foreign or place.has_saved_result:
-        return False
-    return place.is_settled if item.is_revoked else not (place.unobserved and place.is_marked and not place.has_digest)
+    """Return True if a waiting item's entry is current, and no deletion of its record can be on its way."""
+    if item.is_leaving or place.is_clean:
+        return False  # the deletion may have been sent, or is complete
+    if place.foreign or place.has_saved_result:
+        return False  # the entry is from another ledger or from a backup
+    if item.is_revoked:
+        return place.is_settled  # only the provider knows whether the revocation came in time
+
+    # An item that comes back owns only the content in its digest. The provider must first see a mark that has none.
+    lacks_digest = place.is_marked and not place.has_digest
+    return not (lacks_digest and place.unobserved)
