@@ -18,7 +18,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.dns.advice import shared_set_advice
-from libdnsapi.dns.ownership import conflict, displaced, group_advice, seniority
+from libdnsapi.dns.ownership import NameConflict, conflict, displaced, group_advice, seniority
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,13 +83,16 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
     takes the record set over.
     """
     going = evicted | {facts.claim.key for facts in group.claims if _goes(snapshot, facts)}
-    found = []
+    owners = []
     for key, placed in newest_places(group.items).items():
+        item = placed.item
+        if item is None:
+            continue
         state = group.owners.get(key, OwnerState.MISSING)
-        if placed.item is not None:
-            goes = key in going or state is OwnerState.DELETED or placed.item.is_delayed
-            found.append(ItemOwner(transitions.request_deletion(placed.item) if goes else placed.item, state))
-    return found
+        if key in going or state is OwnerState.DELETED or item.is_delayed:
+            item = transitions.request_deletion(item)  # only to let successors enter; this is never stored
+        owners.append(ItemOwner(item, state))
+    return owners
 
 
 def _goes(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
@@ -107,20 +110,21 @@ def displaced_items(snapshot: UnitSnapshot, group: NameGroup) -> list[PlacedItem
     The published record set has priority, then the older claim. An item without its claim keeps its name.
     """
     claims = {facts.claim.key: facts for facts in group.claims if not facts.claim.metadata.deleting}
-    owners = [
-        ItemOwner(placed.item, place=placed)
-        for key, placed in newest_places(group.items).items()
-        if placed.item is not None
-        and not placed.item.is_leaving
-        and not placed.item.is_delayed
-        and not is_preview(placed.item.adoption)
-        and key in claims
-        and group.owners[key] is OwnerState.PRESENT
-    ]
+    owners = []
+    for key, placed in newest_places(group.items).items():
+        item = placed.item
+        if item is None or item.is_leaving or item.is_delayed:
+            continue  # a deleted record may be in the ledger beside its successor
+        if is_preview(item.adoption):
+            continue  # a preview owns nothing
+        if key in claims and group.owners[key] is OwnerState.PRESENT:
+            owners.append(ItemOwner(item, place=placed))
     if len(owners) < 2:  # noqa: PLR2004 — nobody to lose the name to
         return []
+
     owners.sort(key=lambda owner: (owner.place is None or not owner.place.is_marked, age(claims[owner.key])))
     rules = _rules(snapshot)
+    # Without the Provider's rules any pair may be allowed, so each item is then spared like a published one.
     lost = displaced(owners, rules, lambda owner: not rules.are_known or _is_published(owner.place))
     return [owner.place for owner in lost if owner.place is not None]
 
@@ -135,7 +139,13 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
     found = conflict(ItemOwner(item), conflicting, _rules(snapshot))
     if found is None:
         return None
-    owner, what = found.owner, subject(item)
+    return _explain_conflict(snapshot, item, found)
+
+
+def _explain_conflict(snapshot: UnitSnapshot, item: RecordSetItem, found: NameConflict[ItemOwner]) -> LostName:
+    """Return the verdict that tells the loser who has the name, and when it becomes free."""
+    owner = found.owner
+    what = subject(item)
     if found.problem:
         message = f"{what} conflicts with RecordSet {owner.key}: {found.problem}"
     elif owner.item.deletion_due_at is not None:
