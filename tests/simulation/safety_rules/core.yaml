@@ -260,7 +260,7 @@
   story: test_another_namespace_adds_no_address_until_the_waiting_record_is_gone
 - rule: Teams move only their own records
   function: core.plan.ownership.moves:_is_offered
-  old: 'one.is_marked and '
+  old: 'place.is_marked and '
   new: ''
   provider: route53
   story: test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it

@@ -21,9 +21,14 @@ from libdnsapi.api.names import MOVE_TO_ANNOTATION
 
 def find_moves(name: NameState) -> tuple[Move, ...]:
     """Return the pairs of deleted and new RecordSets that move a record of this DNS name to another namespace."""
-    olds = (one for one in name.group.claims if _is_offered(name.snapshot, one))
-    pairs = (Move(old, new) for old in olds for new in name.group.claims if _is_copy(new, old))
-    return tuple(move for move in pairs if zone_admits(name.snapshot, name.zone, move.copy))
+    moves = []
+    for old in name.group.claims:
+        if not _is_offered(name.snapshot, old):
+            continue
+        for new in name.group.claims:
+            if _is_copy(new, old) and zone_admits(name.snapshot, name.zone, new):
+                moves.append(Move(old, new))
+    return tuple(moves)
 
 
 def owners_for(name: NameState, claim: ObjectKey) -> list[ItemOwner]:
@@ -52,11 +57,16 @@ def still_permitted(place: PlacedItem, wanted: RecordSetItem) -> RecordSetItem:
 
 def _is_offered(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     """Return True if a deleted claim retains a record that it provably owns. Only such a record can be moved."""
-    claim, zone = facts.claim, snapshot.zone
-    if not (claim.metadata.deleting and is_released(claim)) or zone is None or zone.metadata.deleting:
+    claim = facts.claim
+    if not claim.metadata.deleting or not is_released(claim):
         return False
-    has_record = any(one.is_marked and one.item is not None and _is_proven(one.item) for one in facts.own_places)
-    return has_record and deletion_outcome(snapshot, claim) is Outcome.RETAINED
+    if snapshot.zone is None or snapshot.zone.metadata.deleting:
+        return False
+
+    # The copy may adopt the record. Without this proof, a team could get somebody else's record by moving it.
+    owns_record = any(place.is_marked and place.item and _is_proven(place.item) for place in facts.own_places)
+    # A team can write the annotation `released` itself, so the deletion policy is checked too.
+    return owns_record and deletion_outcome(snapshot, claim) is Outcome.RETAINED
 
 
 def _is_proven(item: RecordSetItem) -> bool:
@@ -68,8 +78,11 @@ def _is_proven(item: RecordSetItem) -> bool:
 
 
 def _is_copy(new: ClaimFacts, old: ClaimFacts) -> bool:
-    claim, meta = new.claim, old.claim.metadata
-    if claim.key != ObjectKey(meta.annotations.get(MOVE_TO_ANNOTATION, ""), meta.name):
+    """Return True if a RecordSet has a deleted one's object name and record set, in the namespace of `move-to`."""
+    claim = new.claim
+    namespace = old.claim.metadata.annotations.get(MOVE_TO_ANNOTATION, "")
+    if claim.key != ObjectKey(namespace, old.claim.metadata.name):
         return False
-    is_same = any(one.item is not None and is_item_of(one.item, claim) for one in old.own_places)
-    return is_same and not claim.metadata.deleting and not is_preview(claim.spec.adoption)
+    if claim.metadata.deleting or is_preview(claim.spec.adoption):
+        return False  # it would not own the record
+    return any(place.item is not None and is_item_of(place.item, claim) for place in old.own_places)
