@@ -426,8 +426,8 @@
 - rule: A restored item must prove its record again
   seed: 730012
   function: core.plan.ownership.restores:after_restore
-  old: ' and following == item and _is_proven(place)'
-  new: ''
+  old: following == item and _is_proven(place)
+  new: 'True'
   provider: short-restores
 - rule: An edit before the backup does not confirm a restored RecordSet
   seed: 730007

@@ -37,9 +37,13 @@ def marking_edits(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:
 
     Without the Zone there are none, unless the ZoneUnit is being deleted: the restore may still be running.
     """
-    unit, zone = snapshot.unit, snapshot.zone
-    if unit is None or not (unit.metadata.deleting or (zone is not None and keeps(unit, zone))):
+    unit = snapshot.unit
+    if unit is None:
         return ()
+    has_its_zone = snapshot.zone is not None and keeps(unit, snapshot.zone)
+    if not has_its_zone and not unit.metadata.deleting:
+        return ()
+
     restored = (
         usage for usage in snapshot.usages if usage.from_backup or usage.owner_uid not in ("", unit.metadata.uid)
     )
@@ -58,10 +62,17 @@ def after_restore(claim: RecordSet, place: PlacedItem, wanted: RecordSetItem) ->
     if item is None or item.restored is None:
         return wanted
     if place.has_saved_result:
-        return item
+        return item  # the provider must first replace the result from the backup
+
     confirmed = item.restored.confirmed or _is_of_today(claim, wanted, item.restored)
     following = transitions.follow_restored(wanted, item.restored, confirmed=confirmed)
-    return wanted if confirmed and following == item and _is_proven(place) else following
+    if not confirmed:
+        return following
+
+    # Somebody else may have replaced the record since the backup. Only a result for this very item rules that out.
+    if following == item and _is_proven(place):
+        return wanted
+    return following
 
 
 def _is_of_today(claim: RecordSet, wanted: RecordSetItem, restored: RestoredItem) -> bool:
