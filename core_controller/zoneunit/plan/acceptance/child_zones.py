@@ -22,15 +22,24 @@ from libdnsapi.dns._dnssec import fits
 def child_values(facts: ClaimFacts) -> tuple[str, ...]:
     """Return the name servers or DS values that a claim may have from its child Zone. Empty if there are none."""
     child = facts.child
-    if child is None or child.zone is None or child.ends or child_mismatch(child.zone, child.domain):
+    if child is None or child.zone is None:
         return ()
-    values = _offered_ds(facts, child.zone) if is_ds(facts.claim) else name_servers(child.zone)
-    if values and not is_ds(facts.claim):
-        values = tuple(
-            sorted(child.serving_partners.delegated(child.zone.key.name, placed_values(facts)).union(values))
-        )
+    if child.ends or child_mismatch(child.zone, child.domain):
+        return ()  # its servers do not answer for this domain, or soon will not
+
+    if is_ds(facts.claim):
+        values = _offered_ds(facts, child.zone)
+    else:
+        values = name_servers(child.zone)
+        if values:
+            partners_servers = child.serving_partners.delegated(child.zone.key.name, placed_values(facts))
+            values = tuple(sorted(partners_servers.union(values)))
+
+    # A deleted or failing child may not serve new values. It only keeps those that the item has already.
     is_doubtful = child.zone.metadata.deleting or is_failing(child.zone)
-    return () if is_doubtful and set(values) != set(placed_values(facts)) else values
+    if is_doubtful and set(values) != set(placed_values(facts)):
+        return ()
+    return values
 
 
 def is_ds(claim: RecordSet) -> bool:
@@ -39,14 +48,23 @@ def is_ds(claim: RecordSet) -> bool:
 
 
 def _offered_ds(facts: ClaimFacts, child: Zone) -> tuple[str, ...]:
-    """Return a child's DS. A child whose ledger was lost settles again, and keeps a published DS that still fits."""
-    signing, placed = child.status.dnssec, placed_values(facts)
+    """Return the DS that a child Zone offers its parent."""
+    signing = child.status.dnssec
     if signing is None:
         return ()
+    placed = placed_values(facts)
+
     if signing.state == SigningState.SETTLING:
+        # A new DS would come too early. But a child whose ledger was lost settles again, and keeps a DS that fits.
         is_published = any(place.is_programmed for place in facts.placed)
-        return placed if is_published and fits(child.spec.domain_name, placed, signing.keys) else ()
-    return (signing.ds or ()) if _has_ds(signing) or signing.ds == placed else ()
+        if is_published and fits(child.spec.domain_name, placed, signing.keys):
+            return placed
+        return ()
+
+    # In a state that does not ask for a DS, the child can only confirm the one that the item has.
+    if _has_ds(signing) or signing.ds == placed:
+        return signing.ds or ()
+    return ()
 
 
 def _has_ds(signing: DNSSECStatus | None) -> bool | None:
@@ -64,7 +82,11 @@ def needs_no_ds(facts: ClaimFacts) -> DNSSECStatus | None:
 
 def values_in(item: RecordSetItem) -> tuple[str, ...]:
     """Return the name servers or `rdata` values of an item."""
-    return item.ns.name_servers if item.ns is not None else item.rdata.values if item.rdata is not None else ()
+    if item.ns is not None:
+        return item.ns.name_servers
+    if item.rdata is not None:
+        return item.rdata.values
+    return ()
 
 
 def placed_values(facts: ClaimFacts) -> tuple[str, ...]:
