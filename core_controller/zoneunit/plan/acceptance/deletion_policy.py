@@ -118,9 +118,15 @@ def can_be_delayed(item: RecordSetItem) -> bool:
 
 def assumed_namespaces(groups: Iterable[NameGroup]) -> tuple[str, ...]:
     """Return the namespaces that lose a record in this pass only because the cache shows them as not terminating."""
-    deleted = (facts for group in groups for facts in group.claims if facts.claim.metadata.deleting)
-    by_hand = (
-        one for one in deleted if POLICY_ANNOTATION in one.claim.metadata.annotations and not one.namespace_deleting
-    )
-    items = (place.item for facts in by_hand for place in facts.placed)
-    return tuple(sorted({item.key.namespace for item in items if item is not None and not item.is_leaving}))
+    namespaces = set()
+    for group in groups:
+        for facts in group.claims:
+            metadata = facts.claim.metadata
+            if not metadata.deleting or facts.namespace_deleting:
+                continue
+            if POLICY_ANNOTATION not in metadata.annotations:
+                continue  # only the record of a pipeline that never deletes would outlive its namespace
+            for place in facts.placed:
+                if place.item is not None and not place.item.is_leaving:
+                    namespaces.add(place.item.key.namespace)
+    return tuple(sorted(namespaces))
