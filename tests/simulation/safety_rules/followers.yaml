@@ -79,8 +79,8 @@
   story: test_another_namespace_cannot_override_a_copy
 - rule: A follower is listed only when it is equal
   function: core.plan.acceptance.follower_serving:_may_join
-  old: 'snapshot.is_equal and '
-  new: ''
+  old: 'if not snapshot.is_equal:'
+  new: 'if False:'
   provider: followers
   story: test_a_follower_is_listed_only_once_it_has_the_records
 - rule: A follower that falls behind stays listed
@@ -97,20 +97,20 @@
   story: test_standby_removes_only_the_servers_that_were_added
 - rule: A follower is listed only without records of its own
   function: core.plan.acceptance.follower_serving:_may_join
-  old: not any(find_differences(snapshot, own.zone))
-  new: 'True'
+  old: any(find_differences(snapshot, own.zone))
+  new: 'False'
   provider: followers
   story: test_a_follower_with_records_of_its_own_does_not_begin_to_serve
 - rule: A follower does not list a leader that is seen to sign
   function: core.plan.acceptance.follower_serving:obstacles
-  old: 'elif one.is_signed:'
+  old: 'elif partner.is_signed:'
   new: 'elif False:'
   provider: followers
   story: test_a_follower_does_not_begin_to_serve_with_a_leader_that_signs_by_itself
 - rule: A follower has not left while an apex lists it
   function: core.plan.acceptance.follower_serving:removals
-  old: other is not own and
-  new: False and
+  old: other is None or other is own
+  new: 'True'
   provider: followers
   story: test_a_follower_has_not_left_while_an_apex_lists_it
 - rule: A follower has left only after the TTL

@@ -23,48 +23,80 @@ WAY_OUT = f'To stop waiting and risk failed queries, set the annotation {IGNORE_
 
 def with_servers(snapshot: UnitSnapshot, target: ZoneTarget) -> ZoneTarget:
     """Return a zone's desired state with the Zones that serve together, and their name servers."""
-    serving_partners, own = snapshot.serving_partners, snapshot.own_partner
+    serving_partners = snapshot.serving_partners
+    own = snapshot.own_partner
     if own is None:
         return target
-    is_joined = serving_partners.has_joined(own) or _may_join(snapshot, own)
-    is_member = is_joined or own.name == own.leader or (bool(own.members) and not _has_left(snapshot, own))
-    members = (serving_partners.members(own) if is_member else ()) or None
-    servers = serving_partners.additional(own) if is_joined or (members and own.name == own.leader) else None
-    return target.model_copy(update={"serving_zones": members, "additional_name_servers": servers})
+
+    members: tuple[str, ...] = ()
+    servers = None
+    # Only joining needs equal records. A follower that falls behind later loses no server.
+    if serving_partners.has_joined(own) or _may_join(snapshot, own):
+        members = serving_partners.members(own)
+        servers = serving_partners.additional(own)
+    elif own.name == own.leader:
+        members = serving_partners.members(own)
+        servers = serving_partners.additional(own) if members else None
+    elif own.members and not _has_left(snapshot, own):
+        # A leaving follower adds no server. It stays a member, so that its zone outlasts what resolvers have cached.
+        members = serving_partners.members(own)
+    return target.model_copy(update={"serving_zones": members or None, "additional_name_servers": servers})
 
 
 def allowed_signing(snapshot: UnitSnapshot, zone: Zone) -> DNSSEC | None:
     """Return `spec.dnssec`. While Zones serve together or ask to, a new request to sign only watches."""
-    serving_partners, own = snapshot.serving_partners, snapshot.own_partner
-    allowed = own.unit.spec.zone.dnssec if own is not None and own.unit is not None else None
-    if own is None or not asks_signing(zone) or (allowed is not None and allowed.state == SIGNED):
+    serving_partners = snapshot.serving_partners
+    own = snapshot.own_partner
+    if own is None or not asks_signing(zone):
         return zone.spec.dnssec
-    is_asked = any(serving_partners.wants(one) and one.leader == own.name for one in serving_partners.zones.values())
-    return DNSSEC() if is_asked or serving_partners.members(own) else zone.spec.dnssec
+
+    stored = own.unit.spec.zone.dnssec if own.unit is not None else None
+    if stored is not None and stored.state == SIGNED:
+        return zone.spec.dnssec  # the request is not new, so it is Together that has to wait
+
+    # The other provider lacks this zone's keys (RFC 8901), so validating resolvers would reject its answers.
+    is_asked = any(
+        serving_partners.wants(follower) and follower.leader == own.name for follower in serving_partners.zones.values()
+    )
+    if is_asked or serving_partners.members(own):
+        return DNSSEC()
+    return zone.spec.dnssec
 
 
 def obstacles(snapshot: UnitSnapshot, zone: Zone) -> Iterator[str]:
     """Yield why a follower cannot serve together with its leader, apart from its records."""
     for problem in together_problems(zone, snapshot.leader):
         yield f"{problem}."
+
+    serving_partners = snapshot.serving_partners
     own = snapshot.own_partner
-    if (
-        own is None
-        or not snapshot.serving_partners.wants(own)
-        or (leader := snapshot.serving_partners.zones.get(own.leader)) is None
-    ):
+    if own is None or not serving_partners.wants(own):
         return
-    for one, other in ((own, leader), (leader, own)):
-        is_unread = one.zone.spec.dnssec is not None and one.zone.status.dnssec is None
-        if not one.servers or is_failing(one.zone) or is_unread or one.leader != leader.name:
-            yield f"Together waits for Zone {one.zone.key}; see its status."
-        elif snapshot.serving_partners.has_joined(own) and not one.lists(other):
-            yield _apex_wait(one)
-        elif one.is_signed:
-            yield f"Together needs unsigned Zones, but Zone {one.zone.key} is signed at its provider."
-        elif not snapshot.serving_partners.has_joined(own) and _is_signing_unread(one):
+    leader = serving_partners.zones.get(own.leader)
+    if leader is None:
+        return
+
+    has_joined = serving_partners.has_joined(own)
+    for partner, other in ((own, leader), (leader, own)):
+        if not _is_ready(partner, leader):
+            yield f"Together waits for Zone {partner.zone.key}; see its status."
+        elif has_joined and not partner.lists(other):
+            yield _apex_wait(partner)
+        elif partner.is_signed:
+            # A provider can sign without `spec.dnssec`. Validating resolvers would then reject the other's answers.
+            yield f"Together needs unsigned Zones, but Zone {partner.zone.key} is signed at its provider."
+        elif not has_joined and _is_signing_unread(partner):
             remedy = "If this lasts, check its rights at the provider, then run `kubectl dns reconcile` for it."
-            yield f"Together waits until the signing of Zone {one.zone.key} is read. {remedy}"
+            yield f"Together waits until the signing of Zone {partner.zone.key} is read. {remedy}"
+
+
+def _is_ready(partner: ServingPartner, leader: ServingPartner) -> bool:
+    """Return True if a Zone works, and has reported what is needed to list its name servers."""
+    if not partner.servers or is_failing(partner.zone):
+        return False  # resolvers must not be sent to servers that may not have the zone
+    if partner.zone.spec.dnssec is not None and partner.zone.status.dnssec is None:
+        return False  # it may be signed
+    return partner.leader == leader.name  # otherwise it has joined another leader, or asks to
 
 
 def _is_signing_unread(one: ServingPartner) -> bool:
@@ -77,62 +109,113 @@ def _is_signing_unread(one: ServingPartner) -> bool:
 
 
 def _may_join(snapshot: UnitSnapshot, own: ServingPartner) -> bool:
-    is_wanted = snapshot.serving_partners.wants(own) and own.leader in snapshot.serving_partners.zones
-    is_equal = snapshot.is_equal and not any(find_differences(snapshot, own.zone))
-    return is_wanted and is_equal and not any(obstacles(snapshot, own.zone))
+    """Return True if a follower may be listed. Resolvers then ask either Zone, so both must give the same answers."""
+    if not snapshot.serving_partners.wants(own) or own.leader not in snapshot.serving_partners.zones:
+        return False
+    if not snapshot.is_equal:
+        return False
+    if any(find_differences(snapshot, own.zone)):
+        return False  # equal copies are not enough, for example if the follower has records of its own
+    return not any(obstacles(snapshot, own.zone))
 
 
 def _has_left(snapshot: UnitSnapshot, own: ServingPartner) -> bool:
-    if not snapshot.serving_partners.is_leaving(own) or own.additional is not None:
+    """Return True if a follower's membership is over. From then on, its zone may be deleted or signed."""
+    if not snapshot.serving_partners.is_leaving(own):
         return False
+    if own.additional is not None:
+        return False  # its own ledger still asks for the other servers
+    if snapshot.serving_partners.is_forced(own):
+        return True  # the owner accepts failed queries, as when the other provider is gone for good
+
+    # Resolvers ask the removed servers until their TTL has passed.
     until = leaving_until(snapshot, own)
-    return snapshot.serving_partners.is_forced(own) or (until is not None and until <= snapshot.now)
+    return until is not None and until <= snapshot.now
 
 
 def leaving_until(snapshot: UnitSnapshot, own: ServingPartner) -> datetime | None:
     """Return when no resolver has a leaving follower's servers with the others. None until they are removed."""
     if any(removals(snapshot, own)):
         return None
-    claims = (one.claim for one in _delegations(snapshot, own) if one.claim is not None)
-    ttl = max((claim.spec.ttl or AUTOMATIC_TTL for claim in claims), default=-1)
-    stored = own.zone.status.following.until if own.zone.status.following is not None else None
-    delegated = stored or snapshot.now.replace(microsecond=0) + timedelta(seconds=ttl + 1)
-    apexes = (one.apex.cached_until for one in snapshot.serving_partners.zones.values() if one.name in own.members)
-    return max((delegated, *filter(None, apexes)))
+
+    # The TTL of the delegations begins in the first pass that finds nothing left to remove. The status remembers it.
+    until = _read_stored_end(own)
+    if until is None:
+        claims = (parent.claim for parent in _delegations(snapshot, own) if parent.claim is not None)
+        ttl = max((claim.spec.ttl or AUTOMATIC_TTL for claim in claims), default=-1)
+        until = snapshot.now.replace(microsecond=0) + timedelta(seconds=ttl + 1)
+
+    # Each provider's controller reports how long its old apex NS may be cached.
+    for member in snapshot.serving_partners.zones.values():
+        if member.name in own.members and member.apex.cached_until is not None:
+            until = max(until, member.apex.cached_until)
+    return until
+
+
+def _read_stored_end(own: ServingPartner) -> datetime | None:
+    following = own.zone.status.following
+    return following.until if following is not None else None
 
 
 def removals(snapshot: UnitSnapshot, own: ServingPartner) -> Iterator[str]:
     """Yield the removals that a leaving follower waits for. Once its time runs, edits of other records do not count."""
-    serving_partners, others = snapshot.serving_partners, set[str]()
-    is_timed = own.zone.status.following is not None and own.zone.status.following.until is not None
+    serving_partners = snapshot.serving_partners
+    is_timed = _read_stored_end(own) is not None
+
+    # Each apex must lose the servers that its ledger has added.
+    other_servers: set[str] = set()
     for name in own.members:
-        if (one := serving_partners.zones.get(name)) is None or one.unit is None:
+        member = serving_partners.zones.get(name)
+        if member is None or member.unit is None:
             yield f"Zone {snapshot.key.namespace}/{name} or its ledger is missing, and may still list this Zone."
             continue
-        others |= one.servers - own.servers
-        extra = server_names((*one.apex.added, *(one.additional or ()))).difference(serving_partners.additional(one))
-        is_observed = is_timed or one.unit.status.observed_generation == one.unit.metadata.generation
-        if extra or not (one.servers and is_observed):
-            yield _apex_wait(one)
-    for other in filter(None, map(serving_partners.zones.get, own.members)):
-        if other is not own and (steps := describe_listed_servers(other, own)):
+        other_servers |= member.servers - own.servers
+        # A report that is missing or old does not show that the servers are gone.
+        is_observed = is_timed or member.unit.status.observed_generation == member.unit.metadata.generation
+        if _has_extra_servers(snapshot, member) or not member.servers or not is_observed:
+            yield _apex_wait(member)
+
+    # An apex can also have servers that a person or a lost ledger has added.
+    for name in own.members:
+        other = serving_partners.zones.get(name)
+        if other is None or other is own:
+            continue
+        if steps := describe_listed_servers(other, own):
             yield f"dnsapi removes only the name servers that this ledger has added. {steps}"
+
+    # No delegation may name both sides, and the parent's provider must have finished that change.
     for parent in _delegations(snapshot, own):
-        reports = (one for one in parent.zone.status.child_zones or () if one.domain_name == own.zone.spec.domain_name)
-        items = [values_in(place.item) for place in parent.placed if place.item is not None and not place.is_clean]
-        sets = (*items, *(one.name_servers or () for one in reports if items))
-        is_mixed = any(own.servers.intersection(one) and others.intersection(one) for one in sets)
-        if is_mixed or not (is_timed or all(place.is_settled for place in parent.placed)):
+        is_settled = is_timed or all(place.is_settled for place in parent.placed)
+        if _is_delegated_to_both(parent, own, other_servers) or not is_settled:
             yield f"Waiting for the delegation of RecordSet {parent.key} to change; see its status."
 
 
-def _delegations(snapshot: UnitSnapshot, own: ServingPartner) -> Iterator[ParentClaim]:
-    """Yield the delegations that follow one of the serving Zones, and their copies."""
-    keys = {(snapshot.key.namespace, name) for name in own.members}
-    claims = [one.claim for one in snapshot.parents if one.claim is not None and one.claim.spec.type is RecordType.NS]
-    originals = {claim.key for claim in claims if claim.child_key in keys}
-    copies = {claim.key for claim in claims if claim.original_key in originals}
-    return (one for one in snapshot.parents if one.key in originals | copies)
+def _has_extra_servers(snapshot: UnitSnapshot, member: ServingPartner) -> bool:
+    """Return True if a Zone's apex has, or its ledger asks for, added servers that it should no longer have."""
+    added = server_names(member.apex.added) | server_names(member.additional)
+    return not added.issubset(snapshot.serving_partners.additional(member))
+
+
+def _is_delegated_to_both(parent: ParentClaim, own: ServingPartner, other_servers: set[str]) -> bool:
+    """Return True if a delegation has a leaving follower's servers beside the others, in the ledger or as published."""
+    delegations = [values_in(place.item) for place in parent.placed if place.item is not None and not place.is_clean]
+    if not delegations:
+        return False
+
+    for report in parent.zone.status.child_zones or ():
+        if report.domain_name == own.zone.spec.domain_name:
+            delegations.append(report.name_servers or ())
+    return any(own.servers.intersection(servers) and other_servers.intersection(servers) for servers in delegations)
+
+
+def _delegations(snapshot: UnitSnapshot, own: ServingPartner) -> list[ParentClaim]:
+    """Return the delegations that follow one of the serving Zones, and their copies."""
+    member_keys = {(snapshot.key.namespace, name) for name in own.members}
+    claims = [parent.claim for parent in snapshot.parents if parent.claim is not None]
+    ns_claims = [claim for claim in claims if claim.spec.type is RecordType.NS]
+    originals = {claim.key for claim in ns_claims if claim.child_key in member_keys}
+    copies = {claim.key for claim in ns_claims if claim.original_key in originals}
+    return [parent for parent in snapshot.parents if parent.key in originals or parent.key in copies]
 
 
 def _apex_wait(one: ServingPartner) -> str:
