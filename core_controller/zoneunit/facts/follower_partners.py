@@ -36,8 +36,10 @@ class ServingPartner:
     @property
     def leader(self) -> str:
         """The name of the Zone that it has joined or asks to join, or else its own."""
+        if self.members:
+            return self.members[0]
         asked = self.zone.leader_key if asks_together(self.zone) else None
-        return self.members[0] if self.members else (asked or self.zone.key).name
+        return (asked or self.zone.key).name
 
     @property
     def additional(self) -> tuple[str, ...] | None:
@@ -92,17 +94,27 @@ class ServingPartners:
 
     zones: Mapping[str, ServingPartner] = field(default_factory=dict)
 
-    def wants(self, one: ServingPartner) -> bool:
+    def wants(self, partner: ServingPartner) -> bool:
         """Return True for a follower that asks for Together, unless it or its leader is being deleted."""
-        asked, leader = one.zone.leader_key, self.zones.get(one.leader, one)
-        is_asked = asks_together(one.zone) and asked is not None and asked.name == one.leader != one.name
-        return is_asked and not (one.zone.metadata.deleting or leader.zone.metadata.deleting)
+        asked = partner.zone.leader_key
+        if asked is None or not asks_together(partner.zone):
+            return False
+        if asked.name != partner.leader:
+            return False  # it is still a member under another leader, and must leave first
+        if asked.name == partner.name:
+            return False  # a Zone is not its own follower
+        leader = self.zones.get(partner.leader, partner)
+        return not partner.zone.metadata.deleting and not leader.zone.metadata.deleting
 
-    def has_joined(self, one: ServingPartner) -> bool:
-        """Return True for a follower that has joined and stays. If its ledger was lost, the leader's shows that."""
-        leader = self.zones.get(one.leader, one)
-        is_known = not one.members and one.name in leader.members and leader.lists(one)
-        return self.wants(one) and (one.additional is not None or is_known)
+    def has_joined(self, partner: ServingPartner) -> bool:
+        """Return True for a follower that has joined and stays."""
+        if not self.wants(partner):
+            return False
+        if partner.additional is not None:
+            return True
+        # If its own ledger was lost, the leader's shows that it has joined.
+        leader = self.zones.get(partner.leader, partner)
+        return not partner.members and partner.name in leader.members and leader.lists(partner)
 
     def is_leaving(self, one: ServingPartner) -> bool:
         """Return True for a follower that has joined, and does not stay."""
@@ -113,27 +125,52 @@ class ServingPartners:
         both = (one, self.zones.get(one.leader, one))
         return any(is_true(each.zone.metadata.annotations.get(IGNORE_DELEGATIONS_ANNOTATION)) for each in both)
 
-    def members(self, one: ServingPartner) -> tuple[str, ...]:
-        """Return the names that a Zone's ledger should have. A missing Zone stays a member."""
-        names = {each.name for each in self.zones.values() if each.name in each.members and each.leader == one.leader}
-        for name in one.members[1:]:
-            if self._stays(self.zones[name], one) if name in self.zones else not self.is_forced(one):
-                names.add(name)
-        followers = sorted((names | {one.name}) - {one.leader})
-        return (one.leader, *followers) if followers else ()
+    def members(self, partner: ServingPartner) -> tuple[str, ...]:
+        """Return the names that a Zone's ledger should have, the leader first."""
+        names = {partner.name}
 
-    def additional(self, one: ServingPartner) -> tuple[str, ...]:
-        """Return the servers that a Zone's apex should add. While some are unknown, the stored ones stay."""
-        if not self._stays(one, one):
+        # A follower is a member while its own ledger says so, which includes the time in which it leaves.
+        for other in self.zones.values():
+            if other.name in other.members and other.leader == partner.leader:
+                names.add(other.name)
+
+        # A missing Zone or a lost ledger says nothing. So a stored follower stays until it, or the owner, ends that.
+        for name in partner.members[1:]:
+            if name in self.zones:
+                stays = self._stays(self.zones[name], partner)
+            else:
+                stays = not self.is_forced(partner)
+            if stays:
+                names.add(name)
+
+        followers = sorted(names - {partner.leader})
+        return (partner.leader, *followers) if followers else ()
+
+    def additional(self, partner: ServingPartner) -> tuple[str, ...]:
+        """Return the servers that a Zone's apex should add."""
+        if not self._stays(partner, partner):
             return ()
-        others = [self.zones.get(name) for name in self.members(one) if name != one.name]
-        left = [each for each in self.zones.values() if not self._stays(each, one)]
-        staying = [each for each in others if each is None or self._stays(each, one)]
-        known = [
-            each for each in staying if each and each.servers and (each.name == one.leader or self.has_joined(each))
-        ]
-        kept = server_names(one.additional) - _servers(left) if len(known) < len(staying) else frozenset()
-        return tuple(sorted((_servers(known) | kept) - one.servers))[:MAX_SERVERS]
+
+        servers: set[str] = set()
+        has_unknown_servers = False
+        for name in self.members(partner):
+            if name == partner.name:
+                continue
+            other = self.zones.get(name)
+            if other is None:
+                has_unknown_servers = True
+            elif not self._stays(other, partner):
+                continue
+            elif other.servers and (other.name == partner.leader or self.has_joined(other)):
+                servers |= other.servers
+            else:
+                has_unknown_servers = True
+
+        # A missing Zone or a lost status must remove no server. So the stored ones stay, unless their Zone has left.
+        if has_unknown_servers:
+            left = [other for other in self.zones.values() if not self._stays(other, partner)]
+            servers |= server_names(partner.additional) - _servers(left)
+        return tuple(sorted(servers - partner.servers))[:MAX_SERVERS]
 
     def is_listed(self, one: ServingPartner) -> bool:
         """Return True if the apexes of a follower and its leader both have the other's servers."""
@@ -142,15 +179,22 @@ class ServingPartners:
 
     def delegated(self, name: str, published: Iterable[str]) -> frozenset[str]:
         """Return the other Zones' servers for a delegation to a Zone. `published` ones stay until their Zone leaves."""
-        one = self.zones.get(name)
-        if one is None or not self._stays(one, one):
+        partner = self.zones.get(name)
+        if partner is None or not self._stays(partner, partner):
             return frozenset()
-        staying = [each for each in self.zones.values() if each is not one and self._stays(each, one)]
-        is_serving = one.name == one.leader or self.is_listed(one)
-        serving = (each for each in staying if is_serving and (each.name == one.leader or self.is_listed(each)))
-        return _servers(serving) | _servers(staying).union(self.additional(one)).intersection(published)
+        staying = [other for other in self.zones.values() if other is not partner and self._stays(other, partner)]
+
+        # A lost status, or a Zone that is missing, must not shrink the delegation.
+        kept = _servers(staying).union(self.additional(partner)).intersection(published)
+
+        # New servers are delegated only when both apexes list them, because some resolvers believe the apex.
+        if partner.name != partner.leader and not self.is_listed(partner):
+            return kept
+        serving = [other for other in staying if other.name == partner.leader or self.is_listed(other)]
+        return _servers(serving) | kept
 
     def _stays(self, other: ServingPartner, one: ServingPartner) -> bool:
+        """Return True if `other` is a Zone's leader, or a follower of that leader that still asks for Together."""
         return other.name == one.leader or (other.leader == one.leader and self.wants(other))
 
 
