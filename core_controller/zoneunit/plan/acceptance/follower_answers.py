@@ -50,11 +50,12 @@ def find_differences(snapshot: UnitSnapshot, zone: Zone) -> Iterator[ZoneDiffere
 def describe_listed_servers(first: ServingPartner, second: ServingPartner) -> str:
     """Return which servers a person must remove so that neither apex lists the other Zone, or ""."""
     unclear = first.servers_beside(second) & second.servers_beside(first)
-    steps = [
-        f"Remove {', '.join(sorted(listed))} from the apex NS of Zone {one.zone.key} at its provider."
-        for one, other in ((first, second), (second, first))
-        if (listed := (other.servers_beside(one) - unclear).intersection(one.answers.name_servers or ()))
-    ]
+    steps = []
+    for partner, other in ((first, second), (second, first)):
+        foreign = other.servers_beside(partner) - unclear
+        if listed := foreign.intersection(partner.answers.name_servers or ()):
+            servers = ", ".join(sorted(listed))
+            steps.append(f"Remove {servers} from the apex NS of Zone {partner.zone.key} at its provider.")
     if unclear:
         steps.append(f"Both Zones list {', '.join(sorted(unclear))}. Keep each only at the provider that runs it.")
     return " ".join(steps)

@@ -90,7 +90,7 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
             continue
         state = group.owners.get(key, OwnerState.MISSING)
         if key in going or state is OwnerState.DELETED or item.is_delayed:
-            item = transitions.request_deletion(item)  # only to let successors enter; this is never stored
+            item = transitions.request_deletion(item)  # only in this list, so that its successors can enter
         owners.append(ItemOwner(item, state))
     return owners
 

@@ -66,9 +66,13 @@ class NameState:
 
     def refused_sibling(self, claim: RecordSet) -> ObjectKey | None:
         """Return a member of a claim's group and namespace whose content is refused. None if the claim's own is."""
+        if not claim.spec.set_identifier:
+            return None
         group = claim.key.namespace, claim.spec.type
-        keys = [each.key for each in self.refused_members if (each.key.namespace, each.spec.type) == group]
-        return min(keys) if keys and claim.spec.set_identifier and claim.key not in keys else None
+        keys = [member.key for member in self.refused_members if (member.key.namespace, member.spec.type) == group]
+        if claim.key in keys:
+            return None
+        return min(keys, default=None)
 
     def owners_but(self, claim: ObjectKey) -> list[ItemOwner]:
         """Return the owners of the name except one claim."""

@@ -31,9 +31,9 @@ def is_entering(name: NameState, namespace: str, place: PlacedItem) -> bool:
         if new.claim.key.namespace != namespace or not _is_recreated(new):
             continue
         decision = name.entering.get(new.claim.key)
-        has_lost_name = decision is not None and decision.owner is not None
-        if not has_lost_name:  # one that has will not enter, and must not hold up the other deletions
-            return True
+        if decision is not None and decision.owner is not None:
+            continue  # it has lost its name to another, and must not hold up the other deletions there
+        return True
 
     for key, decision in name.entering.items():
         if key.namespace != namespace:

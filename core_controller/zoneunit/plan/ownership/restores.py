@@ -82,8 +82,11 @@ def _is_of_today(claim: RecordSet, wanted: RecordSetItem, restored: RestoredItem
 
 
 def _is_proven(place: PlacedItem) -> bool:
-    said = find_condition(place.status.conditions if place.status is not None else (), ConditionType.PROGRAMMED)
-    return said is not None and said.is_true and said.observed_generation == place.generation and not place.unobserved
+    """Return True if the provider reports the stored version of an item as published."""
+    if place.status is None or place.unobserved:
+        return False
+    programmed = find_condition(place.status.conditions, ConditionType.PROGRAMMED)
+    return programmed is not None and programmed.is_true and programmed.observed_generation == place.generation
 
 
 def restore_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:

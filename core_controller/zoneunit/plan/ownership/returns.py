@@ -85,7 +85,7 @@ def free_key(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool:
 
     if copy is not None:
         if copy.is_marked:
-            name.placement.remove(place)  # any earlier, the only proof that the record is ours would go with it
+            name.placement.remove(place)  # not earlier, because the mark is the only proof that the record is ours
         elif not is_needed:
             name.placement.remove(copy)
         return True
@@ -104,7 +104,9 @@ def free_key(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool:
 
 def is_copy(group: NameGroup, item: RecordSetItem) -> bool:
     """Return True if a ledger item is a copy under a new key, and its original still exists."""
-    return bool(item.moved_from) and any(each.item and moved_key(each.item) == item.key for each in group.items)
+    if not item.moved_from:
+        return False
+    return any(place.item and moved_key(place.item) == item.key for place in group.items)
 
 
 def _is_key_needed(group: NameGroup, item: RecordSetItem) -> bool:

@@ -181,7 +181,7 @@ def _find_candidates(name: NameState, old: RecordSetItem, claims: Iterable[Claim
     """Return those of `claims` for which an item's record may wait at all, the oldest first."""
     snapshot = name.snapshot
     if snapshot.zone_deleting and snapshot.waits_only_for_successor(old):
-        return []  # a refused successor would hold up the Zone's deletion
+        return []  # the record has no delay, and a Zone that is being deleted keeps none for a successor
 
     candidates = []
     for new in claims:
@@ -202,7 +202,7 @@ def _find_candidates(name: NameState, old: RecordSetItem, claims: Iterable[Claim
 def _excludes(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
     """Return True if a RecordSet cannot be published beside an item."""
     # Only the Zone's Provider knows all types that exclude each other. So while the Zone is missing, each new
-    # RecordSet counts, or a record could be deleted before its successor. A delayed or kept one is not deleted now.
+    # RecordSet counts, or a record could be deleted before its successor. Delayed and kept items are left out.
     if name.snapshot.zone is None and not new.placed:
         if not old.is_delayed and not old.kept:
             return True
