@@ -79,8 +79,8 @@ class ServingPartner:
         """
         if other.servers < self.servers:
             return self.servers - other.servers
-        theirs = {other.answers.primary} - {self.answers.primary}
-        return self.servers if self.servers < other.servers else self.servers.difference(theirs)
+        other_primary = {other.answers.primary} - {self.answers.primary}
+        return self.servers if self.servers < other.servers else self.servers.difference(other_primary)
 
     def lists(self, other: "ServingPartner") -> bool:
         """Return True if its apex has the other Zone's name servers, and keeps them."""
@@ -116,14 +116,14 @@ class ServingPartners:
         leader = self.zones.get(partner.leader, partner)
         return not partner.members and partner.name in leader.members and leader.lists(partner)
 
-    def is_leaving(self, one: ServingPartner) -> bool:
+    def is_leaving(self, partner: ServingPartner) -> bool:
         """Return True for a follower that has joined, and does not stay."""
-        return one.name in one.members[1:] and not self.wants(one)
+        return partner.name in partner.members[1:] and not self.wants(partner)
 
-    def is_forced(self, one: ServingPartner) -> bool:
+    def is_forced(self, partner: ServingPartner) -> bool:
         """Return True if the owner has told a Zone or its leader not to wait for the others."""
-        both = (one, self.zones.get(one.leader, one))
-        return any(is_true(each.zone.metadata.annotations.get(IGNORE_DELEGATIONS_ANNOTATION)) for each in both)
+        both = (partner, self.zones.get(partner.leader, partner))
+        return any(is_true(member.zone.metadata.annotations.get(IGNORE_DELEGATIONS_ANNOTATION)) for member in both)
 
     def members(self, partner: ServingPartner) -> tuple[str, ...]:
         """Return the names that a Zone's ledger should have, the leader first."""
@@ -172,10 +172,10 @@ class ServingPartners:
             servers |= server_names(partner.additional) - _servers(left)
         return tuple(sorted(servers - partner.servers))[:MAX_SERVERS]
 
-    def is_listed(self, one: ServingPartner) -> bool:
+    def is_listed(self, partner: ServingPartner) -> bool:
         """Return True if the apexes of a follower and its leader both have the other's servers."""
-        leader = self.zones.get(one.leader)
-        return leader is not None and self.has_joined(one) and leader.lists(one) and one.lists(leader)
+        leader = self.zones.get(partner.leader)
+        return leader is not None and self.has_joined(partner) and leader.lists(partner) and partner.lists(leader)
 
     def delegated(self, name: str, published: Iterable[str]) -> frozenset[str]:
         """Return the other Zones' servers for a delegation to a Zone. `published` ones stay until their Zone leaves."""
@@ -193,10 +193,10 @@ class ServingPartners:
         serving = [other for other in staying if other.name == partner.leader or self.is_listed(other)]
         return _servers(serving) | kept
 
-    def _stays(self, other: ServingPartner, one: ServingPartner) -> bool:
+    def _stays(self, other: ServingPartner, partner: ServingPartner) -> bool:
         """Return True if `other` is a Zone's leader, or a follower of that leader that still asks for Together."""
-        return other.name == one.leader or (other.leader == one.leader and self.wants(other))
+        return other.name == partner.leader or (other.leader == partner.leader and self.wants(other))
 
 
 def _servers(serving_partners: Iterable[ServingPartner]) -> frozenset[str]:
-    return frozenset(server for one in serving_partners for server in one.servers)
+    return frozenset(server for partner in serving_partners for server in partner.servers)

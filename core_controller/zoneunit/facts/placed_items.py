@@ -59,14 +59,14 @@ class PlacedItem:
     @property
     def is_programmed(self) -> bool:
         """Whether the provider says that any generation of the item is published."""
-        said = find_condition(self.status.conditions if self.status is not None else (), ConditionType.PROGRAMMED)
-        return said is not None and said.is_true
+        programmed = find_condition(self.status.conditions if self.status is not None else (), ConditionType.PROGRAMMED)
+        return programmed is not None and programmed.is_true
 
     @property
     def reason(self) -> str:
         """The reason of the provider's Programmed condition, or ""."""
-        said = find_condition(self.status.conditions if self.status is not None else (), ConditionType.PROGRAMMED)
-        return said.reason if said is not None else ""
+        programmed = find_condition(self.status.conditions if self.status is not None else (), ConditionType.PROGRAMMED)
+        return programmed.reason if programmed is not None else ""
 
     @property
     def cause(self) -> str:

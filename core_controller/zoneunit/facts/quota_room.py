@@ -72,8 +72,8 @@ class QuotaRoom:
         self.asked.append(request)
         if request in self.granted:
             return []
-        full = [one for one in request.limits if self._used.get(one, 0) + self._taken.get(one, 0) >= one.most]
+        full = [limit for limit in request.limits if self._used.get(limit, 0) + self._taken.get(limit, 0) >= limit.most]
         if not full:
             self.granted.add(request)
-            self._taken.update({one: self._taken.get(one, 0) + 1 for one in request.limits})
+            self._taken.update({limit: self._taken.get(limit, 0) + 1 for limit in request.limits})
         return full

@@ -152,4 +152,5 @@ def own_report(snapshot: UnitSnapshot, facts: ClaimFacts) -> ChildReport | None:
     """Return what the provider shows at the name of a claim with `fromZone`."""
     status = snapshot.unit.status.zone if snapshot.unit is not None else None
     reports = (status.child_zones if status is not None else None) or ()
-    return next((one for one in reports if facts.child is not None and one.domain_name == facts.child.domain), None)
+    own = (report for report in reports if facts.child is not None and report.domain_name == facts.child.domain)
+    return next(own, None)

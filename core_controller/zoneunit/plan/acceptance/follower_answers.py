@@ -41,10 +41,10 @@ def find_differences(snapshot: UnitSnapshot, zone: Zone) -> Iterator[ZoneDiffere
         yield ZoneDifference(1, [record], "a name server without a RecordSet", f"{_ADDRESS.format(server)} {_ADOPT}")
     if asks_together(zone) and (found := own.report.unmanaged) and found.count:
         yield ZoneDifference(found.count, found.examples, "unmanaged at the follower", f"{_ONLY_HERE} {_ADOPT}")
-    for one, other in ((own, leader), (leader, own)):
-        if one.answers.uncovered and wildcards_cover_empty_names(other.zone.spec.provider.name):
+    for partner, other in ((own, leader), (leader, own)):
+        if partner.answers.uncovered and wildcards_cover_empty_names(other.zone.spec.provider.name):
             cause = f"only Zone {other.name} answers from the wildcard"
-            yield ZoneDifference(one.answers.uncovered, one.answers.uncovered_examples, cause, _WILDCARD)
+            yield ZoneDifference(partner.answers.uncovered, partner.answers.uncovered_examples, cause, _WILDCARD)
 
 
 def describe_listed_servers(first: ServingPartner, second: ServingPartner) -> str:

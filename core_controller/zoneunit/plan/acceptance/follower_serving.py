@@ -99,13 +99,13 @@ def _is_ready(partner: ServingPartner, leader: ServingPartner) -> bool:
     return partner.leader == leader.name  # otherwise it has joined another leader, or asks to
 
 
-def _is_signing_unread(one: ServingPartner) -> bool:
+def _is_signing_unread(partner: ServingPartner) -> bool:
     """Return True until it is reported. A controller of an earlier release reports none, and only guards itself."""
-    if one.unit is None or not one.unit.spec.zone.is_compared:
+    if partner.unit is None or not partner.unit.spec.zone.is_compared:
         return True
-    if one.report.answers is None:
-        return one.unit.status.observed_generation != one.unit.metadata.generation
-    return one.answers.signed is None
+    if partner.report.answers is None:
+        return partner.unit.status.observed_generation != partner.unit.metadata.generation
+    return partner.answers.signed is None
 
 
 def _may_join(snapshot: UnitSnapshot, own: ServingPartner) -> bool:
@@ -218,5 +218,5 @@ def _delegations(snapshot: UnitSnapshot, own: ServingPartner) -> list[ParentClai
     return [parent for parent in snapshot.parents if parent.key in originals or parent.key in copies]
 
 
-def _apex_wait(one: ServingPartner) -> str:
-    return f"Waiting for the apex NS of Zone {one.zone.key} to change. {one.apex.problem or ''}".rstrip()
+def _apex_wait(partner: ServingPartner) -> str:
+    return f"Waiting for the apex NS of Zone {partner.zone.key} to change. {partner.apex.problem or ''}".rstrip()

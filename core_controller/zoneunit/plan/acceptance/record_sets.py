@@ -154,10 +154,11 @@ def _zone_is_accepted(check: RecordCheck) -> Verdict | None:
 
 
 def _provider_matches(check: RecordCheck) -> Verdict | None:
-    zone_class, mine = check.snapshot.zone_class, check.claim.spec.provider.name
-    if zone_class is None or mine == zone_class.spec.provider.name:
+    zone_class = check.snapshot.zone_class
+    provider = check.claim.spec.provider.name
+    if zone_class is None or provider == zone_class.spec.provider.name:
         return None
-    message = f"spec.provider.name is {mine}, but the Zone uses Provider {zone_class.spec.provider.name}."
+    message = f"spec.provider.name is {provider}, but the Zone uses Provider {zone_class.spec.provider.name}."
     return refused(Reason.PROVIDER_MISMATCH, message)
 
 
@@ -217,7 +218,7 @@ def _child_is_resolved(check: RecordCheck) -> Verdict | None:
 def _may_override(check: RecordCheck) -> Verdict | None:
     """In a follower, keep each of the leader's names for the namespace that has it there."""
     facts, claim = check.facts, check.claim
-    if not facts.originals or any(one.item and not is_preview(one.item.adoption) for one in facts.own_places):
+    if not facts.originals or any(place.item and not is_preview(place.item.adoption) for place in facts.own_places):
         return None
     refusal = override_refusal(check.snapshot.key, claim.key.namespace, claim.spec.type, facts.originals)
     return refused(Reason.RECORD_SET_CONFLICT, refusal) if refusal else None

@@ -14,7 +14,7 @@ def is_shared(child: Zone, unit: ZoneUnit | None) -> bool | None:
     """Return whether other clusters still use a deleted child Zone's zone, or None until the provider reports it."""
     if unit is None or unit.status.zone is None:
         return False
-    is_served = any(each != ZONEUNIT_FINALIZER for each in unit.metadata.finalizers) and not unit.metadata.deleting
+    is_served = any(name != ZONEUNIT_FINALIZER for name in unit.metadata.finalizers) and not unit.metadata.deleting
     return None if is_served and _is_behind(child, unit) else bool(unit.status.zone.shared)
 
 

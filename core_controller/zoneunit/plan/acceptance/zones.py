@@ -122,10 +122,11 @@ def _class_stays(check: ZoneCheck) -> Verdict | None:
 
 
 def _provider_matches(check: ZoneCheck) -> Verdict | None:
-    mine, theirs = check.zone.spec.provider.name, check.zone_class.spec.provider.name
-    if mine == theirs:
+    provider = check.zone.spec.provider.name
+    class_provider = check.zone_class.spec.provider.name
+    if provider == class_provider:
         return None
-    message = f"spec.provider.name is {mine}, but ZoneClass {check.zone_class.key} uses Provider {theirs}."
+    message = f"spec.provider.name is {provider}, but ZoneClass {check.zone_class.key} uses Provider {class_provider}."
     return refused(Reason.PROVIDER_MISMATCH, message)
 
 
@@ -196,10 +197,10 @@ def _ledger_is_of_this_zone(check: ZoneCheck) -> Verdict | None:
     if unit is None or keeps(unit, zone):
         return None
     target = unit.spec.zone
-    theirs = f"the domain {target.domain_name} in ZoneClass {target.zone_class_ref.key}"
+    identity = f"the domain {target.domain_name} in ZoneClass {target.zone_class_ref.key}"
     return undecided(
         Reason.OWNER_STATE_NOT_RESOLVED,
-        f"ZoneUnit {unit.key} belongs to a Zone with {theirs}. Delete this Zone; DNS stays as it is. Then create the "
+        f"ZoneUnit {unit.key} belongs to a Zone with {identity}. Delete this Zone; DNS stays as it is. Then create the "
         "other Zone again, or delete the ZoneUnit.",
     )
 

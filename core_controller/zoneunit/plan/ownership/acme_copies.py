@@ -13,7 +13,7 @@ from libdnsapi.api.verdicts import refused
 
 def copy_verdict(name: NameState, facts: ClaimFacts) -> Verdict | None:
     """Refuse a copy at a name that has another record, such as one whose deletion is delayed."""
-    others = (one.item for one in name.owners if not is_preview(one.item.adoption))
+    others = (owner.item for owner in name.owners if not is_preview(owner.item.adoption))
     if all(may_replace(facts.claim, item) for item in others):
         return None
     return refused(Reason.RECORD_SET_CONFLICT, "This name has a record of its own, so it gets no copy of a wildcard.")

@@ -29,14 +29,14 @@ def find_address_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: S
 
 def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterator[Advice]:
     """Yield the warning `SharedName` if another namespace also has address records at a RecordSet's name."""
-    mine = next((place.item for place in facts.own_places), None)
-    if mine is None or len(group.items) == 1 or any(one.claim.original_key for one in group.claims):
+    own_item = next((place.item for place in facts.own_places), None)
+    if own_item is None or len(group.items) == 1 or any(neighbour.claim.original_key for neighbour in group.claims):
         return
-    deleted = {one.claim.key for one in group.claims if one.claim.metadata.deleting}
+    deleted = {neighbour.claim.key for neighbour in group.claims if neighbour.claim.metadata.deleting}
     items = (place.item for place in group.items if place.item is not None and place.item.key not in deleted)
     staying = (ItemOwner(item) for item in items if not item.is_leaving and not is_preview(item.adoption))
-    for other in address_rivals(ItemOwner(mine), staying)[:1]:
-        yield Advice(WarningReason.SHARED_NAME, shared_name(name, other))
+    for rival in address_rivals(ItemOwner(own_item), staying)[:1]:
+        yield Advice(WarningReason.SHARED_NAME, shared_name(name, rival))
 
 
 def _can_block(owner: RecordSetItem, new: RecordSetItem) -> bool:

@@ -67,8 +67,8 @@ def _find_leaders_records(name: NameState, override: RecordSetItem) -> list[Reco
     return copies + originals
 
 
-def _excludes(name: NameState, one: RecordSetItem, other: RecordSetItem) -> bool:
-    return name_conflict(name.snapshot, one, [ItemOwner(transitions.as_staying(other))]) is not None
+def _excludes(name: NameState, item: RecordSetItem, other: RecordSetItem) -> bool:
+    return name_conflict(name.snapshot, item, [ItemOwner(transitions.as_staying(other))]) is not None
 
 
 def displace_copies(name: NameState, item: RecordSetItem) -> Verdict | None:

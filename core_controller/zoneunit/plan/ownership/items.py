@@ -104,9 +104,9 @@ def newest_place(facts: ClaimFacts) -> PlacedItem | None:
     return newest_places(facts.placed).get(facts.claim.key)
 
 
-def has_same_content(one: RecordSetItem, other: RecordSetItem) -> bool:
+def has_same_content(item: RecordSetItem, other: RecordSetItem) -> bool:
     """Return True if two items would publish the same."""
-    return all(getattr(one, field) == getattr(other, field) for field in CONTENT_FIELDS if field != "adoption")
+    return all(getattr(item, field) == getattr(other, field) for field in CONTENT_FIELDS if field != "adoption")
 
 
 def live_place(facts: ClaimFacts) -> PlacedItem | None:

@@ -36,7 +36,7 @@ def owners_for(name: NameState, claim: ObjectKey) -> list[ItemOwner]:
     if all(move.copy.claim.key != claim for move in name.moves):
         return name.owners
     targets = {move.old.claim.key: move.copy.claim.key.namespace for move in name.moves}
-    return [one.yielding_to(targets[one.key]) if one.key in targets else one for one in name.owners]
+    return [owner.yielding_to(targets[owner.key]) if owner.key in targets else owner for owner in name.owners]
 
 
 def with_permission(name: NameState, item: RecordSetItem) -> RecordSetItem:

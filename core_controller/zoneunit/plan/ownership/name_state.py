@@ -80,4 +80,4 @@ class NameState:
 
     def offer(self, key: ObjectKey, namespace: str) -> None:
         """Let the claims of a namespace enter in spite of this owner. Its item does not change yet."""
-        self.owners = [one.yielding_to(namespace) if one.key == key else one for one in self.owners]
+        self.owners = [owner.yielding_to(namespace) if owner.key == key else owner for owner in self.owners]

@@ -49,8 +49,8 @@ def is_entering(name: NameState, namespace: str, place: PlacedItem) -> bool:
 
 def may_be_missed(successors: Iterable[PlacedItem], place: PlacedItem) -> bool:
     """Return True if successors are in several other ledger objects, and the provider has not reported on all."""
-    far = [each for each in successors if each.item is not None and each.ref != place.ref]
-    return len({each.ref for each in far}) > 1 and not all(each.is_reported for each in far)
+    distant = [successor for successor in successors if successor.item is not None and successor.ref != place.ref]
+    return len({successor.ref for successor in distant}) > 1 and not all(successor.is_reported for successor in distant)
 
 
 def distant_successor(successors: Iterable[ClaimFacts], place: PlacedItem) -> str | None:
