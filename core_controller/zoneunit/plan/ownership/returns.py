@@ -129,6 +129,7 @@ def _is_reusable(place: PlacedItem, item: RecordSetItem) -> bool:
     if item.is_revoked:
         return place.is_settled  # only the provider knows whether the revocation came in time
 
-    # An item that comes back owns only the content in its digest. The provider must first see a mark that has none.
+    # An item that comes back owns only the content in its digest. An old mark has none until the provider
+    # has seen the delay.
     lacks_digest = place.is_marked and not place.has_digest
     return not (lacks_digest and place.unobserved)
