@@ -22,30 +22,45 @@ class AliasCopy(NamedTuple):
 
 def find_alias_copy(pair: ZonePair, facts: NameFacts, published: Mapping[RecordSetKey, Entry]) -> AliasCopy | None:
     """Return the CNAME that a name has or gets. It stays when another type appears, because the host needs it."""
-    aliases = {key: one for key, one in published.items() if pair.fits_cname(one.item)}
+    aliases = {key: entry for key, entry in published.items() if pair.fits_cname(entry.item)}
     if not aliases or CNAME in published:
         return None
-    key = writes.copy_key(pair.follower.key, as_cname(aliases[min(aliases)].item))
-    copy, entry = next((one for one in facts.claims if one.key == key), None), facts.entries.get(key)
-    if not (pair.copies_aliases or (copy and ALIAS_TYPE_ANNOTATION in copy.metadata.annotations)):
+    copy_key = writes.copy_key(pair.follower.key, as_cname(aliases[min(aliases)].item))
+    copy = next((claim for claim in facts.claims if claim.key == copy_key), None)
+    copy_entry = facts.entries.get(copy_key)
+
+    # After `follows.aliases` is removed, an existing CNAME still follows its alias, but no new one is made.
+    has_alias_copy = copy is not None and ALIAS_TYPE_ANNOTATION in copy.metadata.annotations
+    if not (pair.copies_aliases or has_alias_copy):
         return None
-    if (entry is None or entry.ends) and _is_occupied(pair, facts, published.keys() - aliases.keys()):
+
+    # A CNAME excludes all other types, so it may not enter a name at which the follower has other records.
+    has_entered = copy_entry is not None and not copy_entry.ends
+    if not has_entered and _is_occupied(pair, facts, published.keys() - aliases.keys()):
         return None
+
     # An alias that comes later, perhaps from another namespace, must not redirect the CNAME.
     current = copy.original_key if copy else None
-    first, *others = sorted(aliases.values(), key=lambda one: (one.item.key != current, one.item.type))
-    possible = [one.item for one in facts.originals if one.place.may_have_record]
-    if not (copy or entry or pair.gets_cname(first.item, possible)):
+    first, *others = sorted(aliases.values(), key=lambda alias: (alias.item.key != current, alias.item.type))
+
+    # A new CNAME must hide none of the leader's other records, not even one that is about to be published.
+    is_new = copy is None and copy_entry is None
+    possible = [original.item for original in facts.originals if original.place.may_have_record]
+    if is_new and not pair.gets_cname(first.item, possible):
         return None
-    same = (one for one in others if alias_target(one.item) == alias_target(first.item))
-    return AliasCopy(Entry(as_cname(first.item), first.place), (first, *same))
+
+    with_same_target = [alias for alias in others if alias_target(alias.item) == alias_target(first.item)]
+    return AliasCopy(Entry(as_cname(first.item), first.place), (first, *with_same_target))
 
 
 def _is_occupied(pair: ZonePair, facts: NameFacts, other_originals: set[RecordSetKey]) -> bool:
     """Return True if the follower has a record at the name that the CNAME must not replace."""
-    for key, one in facts.entries.items():
-        is_override = key != writes.copy_key(pair.follower.key, one.item)
-        is_wanted = not one.ends and (is_override or set_key(one.item) in other_originals)
-        if is_wanted or one.item.type not in HOST_TYPES:
+    for key, entry in facts.entries.items():
+        if entry.item.type not in HOST_TYPES:
+            return True  # A CNAME can take the place of addresses, but not of an MX or a TXT.
+        if entry.ends:
+            continue
+        is_override = key != writes.copy_key(pair.follower.key, entry.item)
+        if is_override or set_key(entry.item) in other_originals:
             return True
     return False

@@ -18,22 +18,24 @@ from libdnsapi.dns.records import canonical_values
 _USUAL_WAITS = ("", Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING)
 
 
-def only_here(name: NamePair) -> Iterator[Difference]:
+def find_only_at_follower(name: NamePair) -> Iterator[Difference]:
     """Yield the records of deleted copies that still answer. Under Together, the follower's own records differ too."""
-    follows, own = name.zones.pair.follower.spec.follows, name.own_entries
-    overrides = [one for original in name.published.values() for one in name.overrides(original.item)] if own else []
-    for one in name.facts.entries.values():
-        if (
-            not one.place.is_marked
-            or set_key(one.item) in name.published | name.originals | name.copies
-            or one in overrides
-        ):
+    follows = name.zones.pair.follower.spec.follows
+    overrides: list[Entry] = []
+    if name.own_entries:
+        for original in name.published.values():
+            overrides += name.find_overrides(original.item)
+
+    for entry in name.facts.entries.values():
+        if not entry.place.is_marked or entry in overrides:
             continue
-        if one not in own:
-            cause = "its deletion waits" if one.ends else "its copy is missing"
-            yield differs(DifferenceKind.OTHER, one.item, cause)
+        if set_key(entry.item) in name.published | name.originals | name.copies:
+            continue
+        if entry not in name.own_entries:
+            cause = "its deletion waits" if entry.ends else "its copy is missing"
+            yield differs(DifferenceKind.OTHER, entry.item, cause)
         elif follows is not None and follows.serve == TOGETHER:
-            yield differs(DifferenceKind.OTHER, one.item, f"only here, from RecordSet {owner_of(one.item)}")
+            yield differs(DifferenceKind.OTHER, entry.item, f"only here, from RecordSet {owner_of(entry.item)}")
 
 
 def override_difference(
@@ -90,29 +92,35 @@ def of_alias(alias: Entry, of_cname: Difference | None) -> Difference | None:
     return of_cname._replace(record=_record(alias.item), original=alias.item.key)
 
 
-def copy_difference(name: NamePair, item: RecordSetItem, copy: RecordSet) -> Difference | None:
+def compare_copy(name: NamePair, item: RecordSetItem, copy: RecordSet) -> Difference | None:
     """Return why an up-to-date copy is not live. Its message may show a stranger's record, so teams get the reason."""
-    entry, generation = name.facts.entries.get(copy.key), copy.metadata.generation
-    accepted = find_condition(copy.status.conditions, ConditionType.ACCEPTED)
-    if entry is not None and entry.place.generation == generation and not entry.ends:
-        if entry.is_live:
-            return None
-        if not entry.place.is_refused:
-            if _lacks_delegation(name, item):
-                return differs(DifferenceKind.OTHER, item, "its NS is not copied")
-            reason = entry.place.reason if entry.place.is_reported else ""
-            return _if_stuck(name, item, under_way(item, reason), reason)
+    entry = name.facts.entries.get(copy.key)
+    if entry is None or entry.place.generation != copy.metadata.generation or entry.ends:
+        reason = _read_refusal(copy)
+    elif entry.is_live:
+        return None
+    elif entry.place.is_refused:
         reason = entry.place.reason
+    elif _lacks_delegation(name, item):
+        return differs(DifferenceKind.OTHER, item, "its NS is not copied")
     else:
-        reason = (
-            accepted.reason if accepted and accepted.is_false and accepted.observed_generation == generation else ""
-        )
+        waits_for = entry.place.reason if entry.place.is_reported else ""
+        return _if_stuck(name, item, under_way(item, waits_for), waits_for)
+
     if reason in ("", Reason.ZONE_NOT_ACCEPTED):
         return _if_stuck(name, item, under_way(item), reason)
     if reason == Reason.RECORD_SET_CONFLICT and name.copies.keys() - name.originals.keys():
         return differs(DifferenceKind.OTHER, item, "an earlier copy is in its way")
     failure = NotCopied(f"{reason} in RecordSet {copy.key}", "The Zone's owner can see the cause in its status.")
     return not_copied(name, item, copy, failure)
+
+
+def _read_refusal(copy: RecordSet) -> str:
+    """Return the reason for which a copy's present generation is not accepted, or ""."""
+    accepted = find_condition(copy.status.conditions, ConditionType.ACCEPTED)
+    if accepted is None or accepted.observed_generation != copy.metadata.generation:
+        return ""
+    return accepted.reason if accepted.is_false else ""
 
 
 def _lacks_delegation(name: NamePair, item: RecordSetItem) -> bool:

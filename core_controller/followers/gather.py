@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from core_controller.followers.endings import after_change
+from core_controller.followers.endings import update_endings
 from core_controller.followers.snapshot import Entry, NameFacts, PairFacts
 from core_controller.followers.watches import FollowerMemory
 from core_controller.payloads import Payloads
@@ -17,7 +17,7 @@ from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.contract._follower_copies import ZonePair
@@ -29,34 +29,62 @@ from libdnsapi.ledger.ledgers import require_whole_ledger
 from libdnsapi.runtime.errors import UndecodableError
 
 
-def pair_facts(caches: CoreCaches, payloads: Payloads, zone: Zone, key: ObjectKey) -> PairFacts | str:
+def gather_pair(caches: CoreCaches, payloads: Payloads, zone: Zone, key: ObjectKey) -> PairFacts | str:
     """Return a follower with its leader `key`, or a sentence that says why they cannot be compared."""
     try:
         require_whole_ledger(caches.slices, key)
         require_whole_ledger(caches.slices, zone.key)
-        leader, unit, own = caches.zones.get(key), caches.units.get(key), caches.units.get(zone.key)
+        leader = caches.zones.get(key)
+        leader_unit = caches.units.get(key)
+        own_unit = caches.units.get(zone.key)
     except UndecodableError as error:
         return f"{error}."
-    if leader is None or unit is None or not keeps(unit, leader):
-        return f"The leader {key} {'does not exist' if leader is None else 'has no ledger; see its status'}."
-    pair = ZonePair(leader, zone, unit.spec.provider)
+    if leader is None:
+        return f"The leader {key} does not exist."
+    if leader_unit is None or not keeps(leader_unit, leader):
+        return f"The leader {key} has no ledger; see its status."
+
+    pair = ZonePair(leader, zone, leader_unit.spec.provider)
     provider = caches.providers.fitting(ObjectKey("", pair.provider.name))
     contract = payloads.contract(provider) if provider is not None else None
-    if contract is None or (version := contract.version(pair.provider.version)) is None:
+    version = contract.version(pair.provider.version) if contract is not None else None
+    if contract is None or version is None:
         return f"Provider {pair.provider} does not exist."
-    is_restored = is_in_review(unit) or any(one.has_unconfirmed for one in caches.usages.of(key))
-    obstacles = (
-        (any(follows_problems(zone)) or any(leader_problems(zone, leader)), "This Zone is refused; see Accepted."),
-        (leader.metadata.deleting or unit.metadata.deleting, f"The leader {key} is being deleted."),
-        (zone.metadata.deleting, "This Zone is being deleted."),
-        (is_restored or caches.usages.foreign(key), f"The restore of the leader {key} is not finished."),
-        (visibility_of(leader) is ZoneVisibility.UNKNOWN, f"The provider has not reported the leader {key}."),
-        (own is None or visibility_of(zone) is ZoneVisibility.UNKNOWN, "The provider has not reported this Zone."),
-    )
+    if obstacle := _find_obstacle(caches, pair, leader_unit, own_unit):
+        return obstacle
+
+    # Once the follower is filled, a team could get at somebody else's record by adoption, so the owner must allow it.
     adopts = is_filling(zone) or is_true(zone.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
-    frozen = f"The leader {key} is paused." if is_true(leader.metadata.annotations.get(PAUSED_ANNOTATION)) else ""
-    facts = PairFacts(pair, version, ZonePairRules(contract.storage, zone), adopts, frozen)
-    return next((text for applies, text in obstacles if applies), facts)
+    # A pause holds changes back at the leader, so they must not be published through the follower.
+    is_paused = is_true(leader.metadata.annotations.get(PAUSED_ANNOTATION))
+    frozen = f"The leader {key} is paused." if is_paused else ""
+    return PairFacts(pair, version, ZonePairRules(contract.storage, zone), adopts, frozen)
+
+
+def _find_obstacle(caches: CoreCaches, pair: ZonePair, leader_unit: ZoneUnit, own_unit: ZoneUnit | None) -> str:
+    """Return why nothing may be copied, deleted or compared, or ""."""
+    leader = pair.leader
+    follower = pair.follower
+    if any(follows_problems(follower)) or any(leader_problems(follower, leader)):
+        return "This Zone is refused; see Accepted."
+
+    # The records that go with the leader's Zone must stay at the follower.
+    if leader.metadata.deleting or leader_unit.metadata.deleting:
+        return f"The leader {leader.key} is being deleted."
+    if follower.metadata.deleting:
+        return "This Zone is being deleted."
+
+    # A ledger from an old backup would revert copies, or delete them.
+    has_unconfirmed = any(usage.has_unconfirmed for usage in caches.usages.of(leader.key))
+    if is_in_review(leader_unit) or has_unconfirmed or caches.usages.foreign(leader.key):
+        return f"The restore of the leader {leader.key} is not finished."
+
+    # Until both providers have reported, a public follower might publish the records of a private leader.
+    if visibility_of(leader) is ZoneVisibility.UNKNOWN:
+        return f"The provider has not reported the leader {leader.key}."
+    if own_unit is None or visibility_of(follower) is ZoneVisibility.UNKNOWN:
+        return "The provider has not reported this Zone."
+    return ""
 
 
 def is_filling(zone: Zone) -> bool:
@@ -78,35 +106,40 @@ def claims_at(caches: CoreCaches, zone: ObjectKey, name: str) -> tuple[RecordSet
     return tuple(filter(None, map(caches.record_sets.fitting, keys)))
 
 
-def name_facts(caches: CoreCaches, pair: ZonePair, memory: FollowerMemory, names: Iterable[str]) -> Iterator[NameFacts]:
+def gather_names(
+    caches: CoreCaches, pair: ZonePair, memory: FollowerMemory, names: Iterable[str]
+) -> Iterator[NameFacts]:
     """Yield the input for each of these names."""
-    leader, follower = pair.leader, pair.follower
-    theirs, ours = LedgerEntries(caches, leader.key), LedgerEntries(caches, follower.key)
+    leader = pair.leader
+    leader_ledger = LedgerEntries(caches, leader.key)
+    follower_ledger = LedgerEntries(caches, pair.follower.key)
     for name in names:
         originals = claims_at(caches, leader.key, name)
-        completed = {one.item.key: one for one in theirs.of_name(name) if one.item and one.is_clean}
+        retaining = (claim.key for claim in originals if outcome_in(leader.key, leader, claim) is Outcome.RETAINED)
+        completed = {place.item.key: place for place in leader_ledger.of_name(name) if place.item and place.is_clean}
         endings = memory.endings.get(name, {})
         for place in completed.values():  # at a start, the ledger may arrive before the follower
-            endings = after_change(endings, None, place)
+            endings = update_endings(endings, None, place)
         yield NameFacts(
             name,
-            tuple(_entries(theirs, name).values()),
-            _entries(ours, name),
-            claims_at(caches, follower.key, name),
-            frozenset(one.key for one in originals if outcome_in(leader.key, leader, one) is Outcome.RETAINED),
-            endings,
-            frozenset(completed),
-            memory.released.get(name, frozenset()),
+            originals=tuple(_read_entries(leader_ledger, name).values()),
+            entries=_read_entries(follower_ledger, name),
+            claims=claims_at(caches, pair.follower.key, name),
+            retaining=frozenset(retaining),
+            endings=endings,
+            completed=frozenset(completed),
+            released=memory.released.get(name, frozenset()),
         )
 
 
-def _entries(ledger: LedgerEntries, name: str) -> dict[ObjectKey, Entry]:
-    places = newest_places(ledger.of_name(name)).items()
-    return {
-        key: Entry(one.item, one)
-        for key, one in places
-        if one.item and not (one.is_clean or is_preview(one.item.adoption) or _repeats_wildcard(one.item))
-    }
+def _read_entries(ledger: LedgerEntries, name: str) -> dict[ObjectKey, Entry]:
+    entries = {}
+    for key, place in newest_places(ledger.of_name(name)).items():
+        if place.item is None or place.is_clean:
+            continue
+        if not is_preview(place.item.adoption) and not _repeats_wildcard(place.item):
+            entries[key] = Entry(place.item, place)
+    return entries
 
 
 def _repeats_wildcard(item: RecordSetItem) -> bool:

@@ -30,12 +30,19 @@ class NamePair:
     @cached_property
     def published(self) -> dict[RecordSetKey, Entry]:
         """The leader's items that own a record. One that its successor has replaced keeps its mark for a moment."""
-        marked = [one for one in self.facts.originals if one.place.is_marked and self.zones.pair.needs(one.item)]
-        staying = [set_key(one.item) for one in marked if not one.ends]
-        replaced = [
-            one for one in marked if one.item.is_leaving and any(map(set_key(one.item).conflicts_with, staying))
-        ]
-        return {set_key(one.item): one for one in marked if one not in replaced}
+        # An item without a mark may ask for somebody else's record, whose name it must not get at the follower.
+        owners = [entry for entry in self.facts.originals if entry.place.is_marked and self._is_needed(entry)]
+        staying = [set_key(entry.item) for entry in owners if not entry.ends]
+        published = {}
+        for entry in owners:
+            key = set_key(entry.item)
+            is_replaced = entry.item.is_leaving and any(map(key.conflicts_with, staying))
+            if not is_replaced:
+                published[key] = entry
+        return published
+
+    def _is_needed(self, original: Entry) -> bool:
+        return self.zones.pair.needs(original.item)
 
     @cached_property
     def alias_copy(self) -> AliasCopy | None:
@@ -55,10 +62,11 @@ class NamePair:
         """Return True if the CNAME of an alias keeps a record set out. It does until an override has replaced it."""
         if self.alias_copy is not None:
             return key != CNAME
-        cnames = (one for one in self.facts.entries.values() if set_key(one.item) == CNAME)
-        is_yielding = bool(self.own_entries) and any(one not in self.own_entries for one in cnames)
-        aliases = (self.zones.pair.fits_cname(one.item) for one in self.published.values())
-        return is_yielding and key.type not in HOST_TYPES and any(aliases)
+        if not self.own_entries or key.type in HOST_TYPES:
+            return False
+        cnames = (entry for entry in self.facts.entries.values() if set_key(entry.item) == CNAME)
+        has_copied_cname = any(cname not in self.own_entries for cname in cnames)
+        return has_copied_cname and any(self.zones.pair.fits_cname(entry.item) for entry in self.published.values())
 
     def aliases_of(self, key: RecordSetKey) -> tuple[Entry, ...]:
         """Return the aliases that a record set of the follower is the copy of."""
@@ -74,27 +82,36 @@ class NamePair:
         """The follower's items that are no copies."""
         return [one for key, one in self.facts.entries.items() if key != writes.copy_key(self.follower, one.item)]
 
-    def related(self, key: RecordSetKey) -> list[Entry]:
+    def find_related(self, key: RecordSetKey) -> list[Entry]:
         """Return the leader's items that have, or may soon get, the clients of a record set."""
-        possible = (
-            one for one in self.facts.originals if one.place.may_have_record and self.zones.pair.needs(one.item)
-        )
-        return [
-            one
-            for one in map(self._as_copied, possible)
-            if one.item.type == key.type or key.cname_excludes(set_key(one.item))
-        ]
+        related = []
+        for original in self.facts.originals:
+            if not original.place.may_have_record or not self._is_needed(original):
+                continue
+            copied = self._as_copied(original)
+            if copied.item.type == key.type or key.cname_excludes(set_key(copied.item)):
+                related.append(copied)
+        return related
 
-    def overrides(self, original: RecordSetItem) -> list[Entry]:
+    def find_overrides(self, original: RecordSetItem) -> list[Entry]:
         """Return the follower's own items that rightly stand in the place of an original's copy."""
+        # Any other namespace could otherwise take a team's name at the follower.
         allowed = (original.key.namespace, self.follower.namespace)
-        own = (one for one in self.own_entries if one.item.key.namespace in allowed and not one.ends)
-        return [one for one in own if conflict(self._as_copy(original), [ItemOwner(one.item)], self.zones.rules)]
+        overrides = []
+        for entry in self.own_entries:
+            if entry.item.key.namespace not in allowed or entry.ends:
+                continue
+            if conflict(self._as_copy(original), [ItemOwner(entry.item)], self.zones.rules):
+                overrides.append(entry)
+        return overrides
 
     def replaces(self, new: RecordSetKey, copy: RecordSet) -> bool:
         """Return True if a record set has a copy that the follower's provider cannot have beside this one."""
-        if new not in self.copies or (old := self.facts.entries.get(copy.key)) is None:
-            return new in self.copies and set_key(copy.spec).conflicts_with(new)
+        if new not in self.copies:
+            return False
+        old = self.facts.entries.get(copy.key)
+        if old is None:
+            return set_key(copy.spec).conflicts_with(new)
         return conflict(self._as_copy(self.originals[new].item), [ItemOwner(old.item)], self.zones.rules) is not None
 
     def _as_copy(self, original: RecordSetItem) -> ItemOwner:

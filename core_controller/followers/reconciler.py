@@ -9,8 +9,8 @@ from itertools import chain, islice
 import structlog
 
 from core_controller.followers.apply import CopyApplier
-from core_controller.followers.endings import deleted_in_history
-from core_controller.followers.gather import all_names, claims_at, is_filling, name_facts, pair_facts
+from core_controller.followers.endings import find_deleted_in_history
+from core_controller.followers.gather import all_names, claims_at, gather_names, gather_pair, is_filling
 from core_controller.followers.plan import Decision, plan_name
 from core_controller.followers.snapshot import Ending, NameFacts, PairFacts, as_original
 from core_controller.followers.watches import FollowerMemory
@@ -22,6 +22,7 @@ from core_controller.zoneunit.indexes.entries import LedgerEntries
 from core_controller.zoneunit.indexes.follower_findings import Comparison, Difference, DifferenceKind
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
 from core_controller.zoneunit.snapshot import CopyProgress
+from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
@@ -58,7 +59,8 @@ class FollowerReconciler:
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Run one pass, and return when the next one is due."""
-        zone, memory = self.caches.zones.get(key), self.memories.setdefault(key, FollowerMemory())
+        zone = self.caches.zones.get(key)
+        memory = self.memories.setdefault(key, FollowerMemory())
         leader = zone.leader_key if zone is not None else None
         if memory.leader not in (None, leader):
             self._forget(key, memory)
@@ -66,7 +68,8 @@ class FollowerReconciler:
         if zone is None or leader is None:
             await self._make_ordinary(key, zone)
             return Result()
-        zones = pair_facts(self.caches, self.payloads, zone, leader)
+
+        zones = gather_pair(self.caches, self.payloads, zone, leader)
         if isinstance(zones, str):  # no name is compared, but the leader may have freed one for another namespace
             self.queue_names(key, memory.changed)
             memory.changed.clear()
@@ -77,6 +80,7 @@ class FollowerReconciler:
             await self._read_history(zones.pair, memory, comparison)
         if memory.report_at <= self.clock.now():
             self._report(zone, zones, memory, comparison)
+
         if isinstance(zones, PairFacts) and (memory.changed or memory.backlog):
             return Result(_AT_ONCE)
         due = min(filter(None, (memory.report_at, memory.retry_at, *memory.read_history_at)), default=None)
@@ -87,21 +91,29 @@ class FollowerReconciler:
         comparison = self.caches.comparisons.by_follower.setdefault(zone.key, Comparison())
         identity = zone.metadata.uid, zone.metadata.generation
         if (memory.basis, comparison.zone) != (_basis(zones), identity):
-            memory.basis, memory.retry_at, memory.read_history_at = _basis(zones), None, ()
+            memory.basis = _basis(zones)
+            memory.retry_at = None
+            memory.read_history_at = ()
             names = () if isinstance(zones, str) else chain(all_names(self.caches, zone), comparison.names())
             memory.backlog = list(dict.fromkeys(names))
             memory.changed.clear()
-            comparison.zone, comparison.progress, comparison.is_complete = identity, None, False
+            comparison.zone = identity
+            comparison.progress = None
+            comparison.is_complete = False
             comparison.is_serving = isinstance(zones, PairFacts) and zones.is_serving
         return comparison
 
     async def _copy(self, zones: PairFacts, memory: FollowerMemory, comparison: Comparison) -> None:
-        names, pair = _take(memory, self.clock.now()), zones.pair
+        names = _take(memory, self.clock.now())
+        pair = zones.pair
         try:
-            planned = [(facts, plan_name(zones, facts)) for facts in name_facts(self.caches, pair, memory, names)]
-            if any(isinstance(one.write, Delete) for _, decisions in planned for one in decisions):
+            planned = [(facts, plan_name(zones, facts)) for facts in gather_names(self.caches, pair, memory, names)]
+            # A stale cache must not delete the copies of a Zone that has stopped following.
+            if any(_has_write(decisions, Delete) for _, decisions in planned):
                 await self._confirm(zones)
-            await asyncio.gather(*(self._apply(pair, *each, memory, comparison) for each in planned))
+            await asyncio.gather(
+                *(self._apply(pair, facts, decisions, memory, comparison) for facts, decisions in planned)
+            )
         except BaseException:
             memory.changed.update(names)
             raise
@@ -114,48 +126,66 @@ class FollowerReconciler:
 
     async def _confirm(self, zones: PairFacts) -> None:
         """Raise ConflictError if the cache did not show a removed `follows`, a pause, or the end of the leader."""
-        key, leader = zones.pair.follower.key, zones.pair.leader.key
+        key = zones.pair.follower.key
+        leader = zones.pair.leader.key
         await self.applier.refresh((key, leader))
         zone = self.caches.zones.get(key)
-        live = pair_facts(self.caches, self.payloads, zone, leader) if zone and zone.leader_key == leader else ""
-        if _basis(live) != _basis(zones):
-            raise ConflictError(409, "Conflict", f"Zone {key} or its leader has a change that the cache did not show")
+        if zone is not None and zone.leader_key == leader:
+            live = gather_pair(self.caches, self.payloads, zone, leader)
+            if _basis(live) == _basis(zones):
+                return
+        raise ConflictError(409, "Conflict", f"Zone {key} or its leader has a change that the cache did not show")
 
     async def _apply(
         self, pair: ZonePair, facts: NameFacts, decisions: list[Decision], memory: FollowerMemory, results: Comparison
     ) -> None:
         """Carry out the decisions about a name, and note its result."""
-        name, differences = facts.name, list[Difference]()
+        name = facts.name
+        differences: list[Difference] = []
         for difference, write in decisions:
-            if error := await self.applier.apply(write):
+            error = await self.applier.apply(write)
+            if error is not None:
                 memory.failed[name] = None
-            differences += [_after(error, difference, pair)] if difference else []
+            if difference is not None:
+                differences.append(_after(error, difference, pair))
+
+        # The leader's ledger keeps a completed deletion until the copies have followed, or a crash would lose it as
+        # evidence. The copy that a new one replaces is deleted only in the next pass.
         results.completed.pop(name, None)
-        has_new_copy = name not in memory.failed and any(isinstance(one.write, Create) for one in decisions)
-        if facts.completed and not has_new_copy:  # the copy that a new one replaces is deleted in the next pass
+        has_new_copy = name not in memory.failed and _has_write(decisions, Create)
+        if facts.completed and not has_new_copy:
             results.completed[name] = facts.completed
             self.queue_names(pair.leader.key, [name])
+
         now = self.clock.now()
-        new = [one for one in differences if one not in results.at(name) or not results.is_complete]
-        if any(one.kind is DifferenceKind.NO_ORIGINAL for one in new):
+        if _has_newly_missed_original(name, differences, results):
             first, last = (now + delay for delay in HISTORY_READS)
             memory.read_history_at = (min((first, *memory.read_history_at)), last)
-        is_warned = any(one.status.warnings for one in claims_at(self.caches, pair.leader.key, name))
-        if is_warned or any(one.warning for one in (*differences, *results.at(name))):
+        if self._may_change_warnings(pair.leader.key, name, (*differences, *results.at(name))):
             memory.warned[name] = None
-        if any(one.key not in facts.entries and not one.has_copy_key for one in facts.claims):
+        if any(claim.key not in facts.entries and not claim.has_copy_key for claim in facts.claims):
             self.queue_names(pair.follower.key, [name])  # the leader may have freed the name for it
-        is_ending = facts.completed or any(one.ends for one in facts.originals)
-        if not (differences or is_ending) and name not in memory.changed:
+
+        if not differences and not _may_need_evidence(facts, memory):
             memory.endings.pop(name, None)
             memory.released.pop(name, None)
         results.put(name, len(decisions) - len(differences), tuple(differences), now)
 
+    def _may_change_warnings(self, leader: ObjectKey, name: str, differences: Iterable[Difference]) -> bool:
+        """Return True if one of the leader's RecordSets at a name has a warning, or these differences give it one."""
+        if any(claim.status.warnings for claim in claims_at(self.caches, leader, name)):
+            return True
+        return any(difference.warning for difference in differences)
+
     async def _read_history(self, pair: ZonePair, memory: FollowerMemory, comparison: Comparison) -> None:
         """Look for the deletions that this process has not seen."""
-        leader, unit = pair.leader, self.caches.units.fitting(pair.leader.key)
-        if unit is None or not memory.read_history_at or self.clock.now() < memory.read_history_at[0]:
+        if not memory.read_history_at or self.clock.now() < memory.read_history_at[0]:
             return
+        leader = pair.leader
+        unit = self.caches.units.fitting(leader.key)
+        if unit is None:
+            return
+
         names = dict.fromkeys(name for name, _ in comparison.of_kind(DifferenceKind.NO_ORIGINAL))
         try:
             pages = await self.applier.history(leader.key) if names else []
@@ -164,15 +194,20 @@ class FollowerReconciler:
             memory.read_history_at = (self.clock.now() + HISTORY_READS[-1],)
             return
         memory.read_history_at = memory.read_history_at[1:]
-        since = max(one.metadata.creation_timestamp or self.clock.now() for one in (leader, unit))
-        copies = [one for name in names for one in claims_at(self.caches, pair.follower.key, name)]
-        for copy in deleted_in_history(pages, leader.spec.domain_name, since, copies):
+
+        # The history outlasts a Zone. The records that went with an earlier leader must stay at the follower.
+        since = max(meta.creation_timestamp or self.clock.now() for meta in (leader.metadata, unit.metadata))
+        copies = list[RecordSet]()
+        for name in names:
+            copies += claims_at(self.caches, pair.follower.key, name)
+        for copy in find_deleted_in_history(pages, leader.spec.domain_name, since, copies):
             if (original := copy.original_key) is not None:
                 memory.note(as_original(copy), Ending(original, Outcome.DELETED))
 
     def _report(self, zone: Zone, zones: PairFacts | str, memory: FollowerMemory, comparison: Comparison) -> None:
         memory.report_at = None
-        if frozen := zones if isinstance(zones, str) else zones.frozen:
+        frozen = zones if isinstance(zones, str) else zones.frozen
+        if frozen:
             if comparison.progress is None:
                 self._queue_leader(memory)  # its completed deletions need not wait any longer
             comparison.progress = CopyProgress(frozen=frozen)
@@ -207,10 +242,33 @@ class FollowerReconciler:
             del self.memories[key]
 
 
+def _has_write(decisions: Iterable[Decision], kind: type[Create | Delete]) -> bool:
+    return any(isinstance(decision.write, kind) for decision in decisions)
+
+
+def _has_newly_missed_original(name: str, differences: Iterable[Difference], results: Comparison) -> bool:
+    """Return True if a copy lacks its original, and no complete comparison has shown that before."""
+    for difference in differences:
+        if difference.kind is not DifferenceKind.NO_ORIGINAL:
+            continue
+        if not results.is_complete or difference not in results.at(name):
+            return True
+    return False
+
+
+def _may_need_evidence(facts: NameFacts, memory: FollowerMemory) -> bool:
+    """Return True if a later pass may need to know what became of the records at a name that is equal now."""
+    if facts.name in memory.changed:
+        return True  # The evidence may have arrived during this pass.
+    # Evidence can arrive while the item is still in the ledger, as for a retained record. It is needed only afterwards.
+    return bool(facts.completed) or any(original.ends for original in facts.originals)
+
+
 def _basis(zones: PairFacts | str) -> object:
     if isinstance(zones, str):
         return zones
-    pair, leader = zones.pair, zones.pair.leader.metadata
+    pair = zones.pair
+    leader = pair.leader.metadata
     ids = pair.leader.status.provider, pair.follower.status.provider
     permissions = leader.annotations.get(ALLOW_RETAIN_ANNOTATION), zones.adopts
     return leader.uid, ids, permissions, pair.has_same_clients, zones.frozen, zones.is_serving
@@ -220,7 +278,8 @@ def _take(memory: FollowerMemory, now: datetime) -> dict[str, None]:
     """Return the names of this pass, and remove them from the memory."""
     if memory.retry_at is not None and memory.retry_at <= now:
         memory.backlog += memory.failed
-        memory.failed, memory.retry_at = {}, None
+        memory.failed = {}
+        memory.retry_at = None
     names = dict.fromkeys(islice(memory.changed, NAMES_A_PASS))
     room = NAMES_A_PASS - len(names)
     names |= dict.fromkeys(memory.backlog[:room])

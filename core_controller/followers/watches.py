@@ -1,11 +1,11 @@
 """Notes the names that changed in a follower or its leader, and the evidence that a ledger shows only briefly."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from core_controller.followers.endings import Endings, after_change
+from core_controller.followers.endings import Endings, update_endings
 from core_controller.followers.snapshot import Ending, set_key
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.indexes.caches import BY_PROVIDER, CoreCaches
@@ -66,9 +66,10 @@ class FollowerWatches:
 
     def _zone(self, change: Change[Zone]) -> None:
         new = change.new
-        if change.key in self.memories or (new is not None and new.leader_key is not None):
+        leader = new.leader_key if new is not None else None
+        if change.key in self.memories or leader is not None:
             memory = self._mark(change.key)
-            memory.leader = memory.leader or (new.leader_key if new is not None else None)
+            memory.leader = memory.leader or leader
         for follower in self._caches.followers_of(change.key):
             memory = self._mark(follower)
             if new is None or change.old is None or change.old.metadata.uid != new.metadata.uid:
@@ -81,7 +82,8 @@ class FollowerWatches:
 
     def _record_set(self, change: Change[RecordSet]) -> None:
         for claim in filter(None, (change.old, change.new)):
-            name, is_retained = claim.spec.name, claim.metadata.deleting and is_released(claim)
+            name = claim.spec.name
+            is_retained = claim.metadata.deleting and is_released(claim)
             if claim.zone_key in self.memories or claim.original_key is not None:
                 memory = self._mark(claim.zone_key, [name])
                 if is_retained and claim.original_key is not None:
@@ -92,31 +94,63 @@ class FollowerWatches:
                     memory.note(claim.spec, Ending(claim.key, Outcome.RETAINED))
 
     def _ledger(self, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> None:
-        if not self.memories or (known := change.new or change.old) is None:
+        if not self.memories:
             return
-        ref = LedgerRef(change.key, is_slice=isinstance(known, ZoneUnitSlice))
-        zone = known.unit_key if isinstance(known, ZoneUnitSlice) else known.key
+        ledger = change.new or change.old
+        if ledger is None:
+            return
+        zone = ledger.unit_key if isinstance(ledger, ZoneUnitSlice) else ledger.key
         if zone in self.memories:
-            self._mark(zone, sorted(changed_names(LedgerState(change.before), LedgerState(change.after))[0]))
-        if not (followers := [self._mark(key) for key in self._caches.followers_of(zone)]):
+            names, _ = changed_names(LedgerState(change.before), LedgerState(change.after))
+            self._mark(zone, sorted(names))
+
+        followers = [self._mark(key) for key in self._caches.followers_of(zone)]
+        if not followers:
             return
-        unit = self._caches.units.fitting(zone)
-        is_evidence = unit is not None and not unit.metadata.deleting and not is_from_backup(known)
-        before, after = LedgerState(change.before).pairs(), LedgerState(change.after).pairs()
-        for key in (key for key in before | after if before.get(key) != after.get(key)):
-            old, new = _placed(ref, before.get(key)), _placed(ref, after.get(key))
-            for name in dict.fromkeys(one.item.name for one in (old, new) if one and one.item):
-                here = [one if one and one.item and one.item.name == name else None for one in (old, new)]
-                for memory in followers:
-                    memory.changed[name] = None
-                    if (endings := after_change(memory.endings.pop(name, {}), *here)) and is_evidence:
-                        memory.endings[name] = endings
+        is_evidence = self._is_evidence(zone, ledger)
+        ref = LedgerRef(change.key, is_slice=isinstance(ledger, ZoneUnitSlice))
+        for name, old, new in _find_item_changes(ref, LedgerState(change.before), LedgerState(change.after)):
+            for memory in followers:
+                memory.changed[name] = None
+                endings = update_endings(memory.endings.pop(name, {}), old, new)
+                if endings and is_evidence:
+                    memory.endings[name] = endings
+
+    def _is_evidence(self, leader: ObjectKey, ledger: ZoneUnit | ZoneUnitSlice) -> bool:
+        """Return True if the deletions in one of a leader's ledger objects may delete copies."""
+        unit = self._caches.units.fitting(leader)
+        if unit is None or unit.metadata.deleting:
+            return False  # The records that go with their Zone must stay at the follower.
+        return not is_from_backup(ledger)  # A deletion that a backup shows may have been undone since.
 
     def _mark(self, follower: ObjectKey, names: Iterable[str] = ()) -> FollowerMemory:
         memory = self.memories[follower]
         memory.changed.update(dict.fromkeys(names))
         self._enqueue(follower)
         return memory
+
+
+def _find_item_changes(
+    ref: LedgerRef, old_state: LedgerState, new_state: LedgerState
+) -> Iterator[tuple[str, PlacedItem | None, PlacedItem | None]]:
+    """Yield the owner name, and the versions before and after, of each item that has changed or has a new result."""
+    before = old_state.pairs()
+    after = new_state.pairs()
+    for key in before | after:
+        if before.get(key) == after.get(key):
+            continue
+        old = _placed(ref, before.get(key))
+        new = _placed(ref, after.get(key))
+        old_name = old.item.name if old and old.item else None
+        new_name = new.item.name if new and new.item else None
+        if old_name is not None and old_name == new_name:
+            yield old_name, old, new
+            continue
+        # The item has come or gone. It has done both if its RecordSet was created again for another name.
+        if old_name is not None:
+            yield old_name, old, None
+        if new_name is not None:
+            yield new_name, None, new
 
 
 def _placed(ref: LedgerRef, pair: Pair | None) -> PlacedItem | None:

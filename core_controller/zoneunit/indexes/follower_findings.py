@@ -62,6 +62,11 @@ class Comparison:
     _differing: dict[str, tuple[datetime, tuple[Difference, ...]]] = field(default_factory=dict)
     """The names in the order in which they began to differ."""
 
+    @property
+    def is_frozen(self) -> bool:
+        """True if the last report said that nothing is copied or compared."""
+        return self.progress is not None and bool(self.progress.frozen)
+
     def put(self, name: str, equal: int, differences: tuple[Difference, ...], now: datetime) -> None:
         """Replace the result of a name."""
         self._total += equal - self._equal.pop(name, 0)
@@ -90,7 +95,10 @@ class Comparison:
 
     def of_kind(self, *kinds: DifferenceKind) -> Iterator[tuple[str, Difference]]:
         """Yield the differences of these kinds with their names."""
-        return ((name, each) for name, (_, some) in self._differing.items() for each in some if each.kind in kinds)
+        for name, (_, differences) in self._differing.items():
+            for difference in differences:
+                if difference.kind in kinds:
+                    yield name, difference
 
     @property
     def since(self) -> datetime | None:
@@ -121,15 +129,24 @@ class Comparisons:
 
     def awaits(self, name: str, completed: set[ObjectKey], followers: Iterable[ObjectKey]) -> bool:
         """Return True if completed deletions must stay in a leader's ledger. A crash would lose them as evidence."""
-        found = (self.by_follower.get(key) or Comparison() for key in followers)
-        active = (each for each in found if each.progress is None or not each.progress.frozen)
-        return self.is_enabled and not all(completed.issubset(each.completed.get(name, ())) for each in active)
+        if not self.is_enabled:
+            return False
+        for key in followers:
+            comparison = self.by_follower.get(key) or Comparison()
+            if comparison.is_frozen:
+                continue  # It deletes no copies, so it would keep the item in the ledger for as long as that lasts.
+            if not completed.issubset(comparison.completed.get(name, ())):
+                return True
+        return False
 
     def warnings(self, claim: RecordSet, followers: Iterable[ObjectKey]) -> tuple[Advice, ...] | None:
         """Return why these followers lack a RecordSet's record, or None if that is not known yet."""
-        found = [self.by_follower.get(key) or Comparison() for key in followers]
-        if self.is_enabled and not all(each.is_complete or each.progress for each in found):
-            return None
-        # Results from before a freeze are not renewed, and a restart would lose them.
-        compared = (each for each in found if each.is_complete or not (each.progress and each.progress.frozen))
-        return tuple(one for each in compared for one in each.warnings(claim))
+        warnings: list[Advice] = []
+        for key in followers:
+            comparison = self.by_follower.get(key) or Comparison()
+            if self.is_enabled and not comparison.is_complete and comparison.progress is None:
+                return None
+            # Results from before a freeze are not renewed, and a restart would lose them.
+            if comparison.is_complete or not comparison.is_frozen:
+                warnings += comparison.warnings(claim)
+        return tuple(warnings)

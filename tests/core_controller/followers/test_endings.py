@@ -5,7 +5,7 @@ from itertools import pairwise
 
 import pytest
 
-from core_controller.followers.endings import after_change, deleted_in_history
+from core_controller.followers.endings import find_deleted_in_history, update_endings
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
 from libdnsapi.api.dns.recordset import RecordSet
 from tests.core_controller.followers.pairs import entry
@@ -31,7 +31,7 @@ SAVED = entry(completed=True, restored={"at": "2026-01-01T00:00:00Z", "content":
 def test_the_ledger_proves_only_the_completed_deletion_of_an_own_record(versions: list, is_deleted: bool) -> None:
     known = {}
     for old, new in pairwise(versions):
-        known = after_change(known, old, new)
+        known = update_endings(known, old, new)
     assert any(each.outcome is Outcome.DELETED for each in known.values()) is is_deleted
 
 
@@ -61,5 +61,5 @@ def test_the_history_proves_only_a_deletion_that_is_certainly_the_last_write(
 ) -> None:
     page = {"sequence": 1, "since": at(0), "until": at(9), "entries": entries, "gaps": [{"until": at(gap_until)}]}
     copy = RecordSet.model_validate(record_set("www", created=at(2))[1])
-    found = deleted_in_history([{"spec": page}], "example.com", datetime.fromisoformat(at(leader_since)), [copy])
+    found = find_deleted_in_history([{"spec": page}], "example.com", datetime.fromisoformat(at(leader_since)), [copy])
     assert list(found) == [copy] * is_deleted

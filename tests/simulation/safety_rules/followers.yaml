@@ -1,7 +1,7 @@
 # Followers
 - rule: A follower copies only what the leader owns
   function: followers.names:NamePair.published.func
-  old: 'one.place.is_marked and '
+  old: 'entry.place.is_marked and '
   new: ''
   provider: followers
   story: test_while_the_leaders_provider_is_down_edits_are_copied_and_new_names_wait
@@ -18,44 +18,44 @@
   provider: followers
   story: test_another_domain_gets_no_delegations
 - rule: A follower adopts only while it fills
-  function: followers.gather:pair_facts
+  function: followers.gather:gather_pair
   old: is_filling(zone) or
   new: True or
   provider: followers
   story: test_a_copy_adopts_an_equal_record_only_while_filling_or_with_permission
 - rule: A follower deletes no copy without evidence
-  function: followers.plan:_deletion
-  old: original_key else None
-  new: original_key else Outcome.DELETED
+  function: followers.plan:_plan_deletion
+  old: "original_key:\n        return None"
+  new: "original_key:\n        return writes.delete(copy, policy=IMMEDIATE, successor_in=successor_in)"
   provider: followers
   story: test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy
 - rule: A follower retains what the leader retains
-  function: followers.plan:_deletion
+  function: followers.plan:_plan_deletion
   old: policy=RETAIN
   new: policy=IMMEDIATE
   provider: followers
   story: test_a_retained_record_stays_at_the_follower
 - rule: A follower is frozen by a paused leader
-  function: followers.gather:pair_facts
+  function: followers.gather:gather_pair
   old: is_true(leader.metadata.annotations.get(PAUSED_ANNOTATION))
   new: 'False'
   provider: followers
   story: test_a_paused_leader_freezes_the_copies
 - rule: A follower is frozen by a deleted leader
-  function: followers.gather:pair_facts
-  old: leader.metadata.deleting or unit.metadata.deleting
+  function: followers.gather:_find_obstacle
+  old: leader.metadata.deleting or leader_unit.metadata.deleting
   new: 'False'
   provider: followers
   story: test_records_that_go_with_the_leaders_zone_stay_at_the_follower
 - rule: A follower ignores the history of an earlier leader
-  function: followers.endings:deleted_in_history
+  function: followers.endings:find_deleted_in_history
   old: 'max((since, '
   new: 'max((since.replace(year=1), '
   provider: followers
   story: test_records_that_go_with_the_leaders_zone_stay_at_the_follower
 - rule: A follower is frozen by a restored leader
-  function: followers.gather:pair_facts
-  old: is_restored or caches.usages.foreign(key)
+  function: followers.gather:_find_obstacle
+  old: is_in_review(leader_unit) or has_unconfirmed or caches.usages.foreign(leader.key)
   new: 'False'
   provider: followers
   story: test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy
@@ -66,7 +66,7 @@
   provider: followers
   story: test_copies_outlive_follows_also_if_cores_cache_still_has_it
 - rule: A follower keeps a copy until its successor is there
-  function: followers.plan:_without_original
+  function: followers.plan:_decide_without_original
   old: if lacking and
   new: if False and
   provider: followers
@@ -120,7 +120,7 @@
   provider: followers
   story: test_a_deleted_follower_stays_until_resolvers_have_forgotten_it
 - rule: A follower replaces a deleted override although the leader's edit waits
-  function: followers.plan:_rescue
+  function: followers.plan:_plan_rescue
   old: 'item.restored is None or '
   new: ''
   provider: followers
@@ -132,7 +132,7 @@
   provider: followers-groups
   story: test_a_copied_group_yields_only_to_a_group_with_all_its_members
 - rule: A follower retains no record that the leader deleted
-  function: followers.plan:_deletion
+  function: followers.plan:_plan_deletion
   old: policy=IMMEDIATE
   new: policy=RETAIN
   provider: followers
@@ -151,8 +151,8 @@
   story: test_without_the_field_an_alias_is_not_copied_and_its_override_is_compared
 - rule: A follower keeps the CNAME of an alias beside a later type
   function: followers.aliases:find_alias_copy
-  old: copy or entry or pair
-  new: pair
+  old: if is_new and not pair
+  new: if not pair
   provider: followers-aliases
   story: test_the_cname_of_an_alias_stays_when_a_text_appears
 - rule: A follower repeats its own wildcard before it gets a token
