@@ -33,11 +33,13 @@ FIELD_MANAGER = "dnsapi-release"
 async def release(client: Kubernetes, blocked: Sequence[Held]) -> int:
     """Remove our finalizers and return how many objects were released; raises ConflictError where one has changed."""
     released = 0
-    for each in blocked:
-        version, finalizers = each.resource_version, list[JsonValue](each.others) or None
+    for held in blocked:
+        finalizers = list[JsonValue](held.others) or None
         try:
             await client.merge_patch(
-                each.resource, each.key, {"metadata": {"resourceVersion": version, "finalizers": finalizers}}
+                held.resource,
+                held.key,
+                {"metadata": {"resourceVersion": held.resource_version, "finalizers": finalizers}},
             )
         except NotFoundError:
             continue
@@ -113,8 +115,11 @@ async def _run(namespaces: Namespaces, kubeconfig: str, unix_socket: str, *, ask
     try:
         found = await survey(client, namespaces, partial(served_kinds, transport))
         click.echo(table_of(found.left))
-        for line in (*(f"warning: {one}" for one in found.warnings), *(f"error: {one}" for one in found.unread)):
-            click.echo(printable(line), err=True)
+        for warning in found.warnings:
+            click.echo(printable(f"warning: {warning}"), err=True)
+        for problem in found.unread:
+            click.echo(printable(f"error: {problem}"), err=True)
+
         if found.blocked and dry_run:
             click.echo("\n".join(printable(f"{one.resource.kind} {one.key}") for one in found.blocked))
             click.echo(f"Would release these {len(found.blocked)} objects. Nothing was changed.")

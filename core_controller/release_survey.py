@@ -78,25 +78,41 @@ class Survey:
     """One message for each identity kind that could not be listed. Its objects keep their finalizers."""
 
 
-def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespaces: Namespaces) -> list[Remainder]:
+def find_remainders(
+    units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespaces: Namespaces
+) -> list[Remainder]:
     """Return the zones and the number of record sets that these namespaces leave at the providers.
 
     A zone of another namespace is included if these namespaces have records in it.
     """
     found = []
     for unit in sorted(units, key=lambda unit: unit.key):
-        pieces = [unit.status.record_sets, *(s.status.record_sets for s in slices if s.unit_key == unit.key)]
-        output = unit.status.zone.provider if unit.status.zone is not None else None
-        data = (output.data if output is not None else None) or {}
-        state = (unit.status.provider.state if unit.status.provider is not None else None) or {}
-        if not data and (zone_id := state.get("hostedZoneID")):  # not every provider publishes data
-            data = {"zoneID": zone_id}
-        own = not namespaces or unit.key.namespace in namespaces
-        programmed = [status for piece in pieces for status in piece if _is_programmed(status)]
-        count = sum(own or status.record_set_namespace in namespaces for status in programmed)
-        if own or count:
-            found.append(Remainder(unit.key, unit.spec.zone.domain_name, data, count))
+        entries = list(unit.status.record_sets)
+        for piece in slices:
+            if piece.unit_key == unit.key:
+                entries += piece.status.record_sets
+        programmed = [entry for entry in entries if _is_programmed(entry)]
+
+        is_own = _is_chosen(unit.key, namespaces)
+        if not is_own:
+            programmed = [entry for entry in programmed if entry.record_set_namespace in namespaces]
+        if is_own or programmed:
+            found.append(Remainder(unit.key, unit.spec.zone.domain_name, _read_zone_data(unit), len(programmed)))
     return found
+
+
+def _is_chosen(key: ObjectKey, namespaces: Namespaces) -> bool:
+    return not namespaces or key.namespace in namespaces
+
+
+def _read_zone_data(unit: ZoneUnit) -> JsonObject:
+    """Return what identifies a zone at its provider. Not every provider publishes data, so the state may have to do."""
+    public = unit.status.zone.provider if unit.status.zone is not None else None
+    if public is not None and public.data:
+        return public.data
+    state = unit.status.provider.state if unit.status.provider is not None else None
+    zone_id = state.get("hostedZoneID") if state else None
+    return {"zoneID": zone_id} if zone_id else {}
 
 
 def _waiting_warnings(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespaces: Namespaces) -> list[str]:
@@ -111,7 +127,7 @@ def _waiting_warnings(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice]
     return [
         f"in Zone {key}, these records of deleted RecordSets stay at the provider too: {', '.join(sorted(set(found)))}"
         for key, found in sorted(names.items())
-        if found and (not namespaces or key.namespace in namespaces)
+        if found and _is_chosen(key, namespaces)
     ]
 
 
@@ -123,8 +139,10 @@ async def listed(
     client: Kubernetes, resource: ResourceType, namespaces: Namespaces, *, metadata_only: bool
 ) -> list[RawObject]:
     """Return all objects of a kind in these namespaces; none if the kind is not installed."""
-    lists = [await _pages(client, resource, one, metadata_only=metadata_only) for one in namespaces or ("",)]
-    return [one for found in lists for one in found]
+    found: list[RawObject] = []
+    for namespace in namespaces or ("",):
+        found += await _pages(client, resource, namespace, metadata_only=metadata_only)
+    return found
 
 
 async def _pages(client: Kubernetes, resource: ResourceType, namespace: str, *, metadata_only: bool) -> list[RawObject]:
@@ -157,11 +175,15 @@ def parsed(model: type[T], found: Iterable[RawObject]) -> tuple[list[T], list[Ob
 async def survey(client: Kubernetes, namespaces: Namespaces, discover: Discovery) -> Survey:
     """Find the objects with dnsapi's finalizers in these namespaces, and the data that stays at the providers."""
     found = Survey()
-    objects = [one for resource in RELEASED for one in await _with_finalizers(client, resource, namespaces)]
+    objects: list[Held] = []
+    for resource in RELEASED:
+        objects += await _with_finalizers(client, resource, namespaces)
+
     try:
         units, slices = await _ledgers(client, ())
     except ForbiddenError:  # without the right to list all, show what these namespaces have
         units, slices = await _ledgers(client, namespaces)
+
     classes = await listed(client, ZONE_CLASSES, namespaces, metadata_only=False)
     known = known_providers(await _providers(client, found), (*units, *classes))
     for resource in await _identity_kinds(known, discover, found):
@@ -169,28 +191,38 @@ async def survey(client: Kubernetes, namespaces: Namespaces, discover: Discovery
             objects += await _with_finalizers(client, resource, namespaces)
         except ForbiddenError:
             found.unread.append(f"you may not list {resource.plural}.{resource.group}, so they keep their finalizers")
-    ours = CORE_FINALIZERS | known.finalizers
-    found.blocked.extend(
-        replace(one, others=tuple(name for name in one.others if name not in ours))
-        for one in objects
-        if not ours.isdisjoint(one.others)
-    )
-    others = {name for one in objects for name in one.others} - ours
-    found.warnings.extend(
-        f"the finalizer {name} stays. If it is a provider's, apply that Provider object and release again"
-        for name in sorted(others)
-        if name.endswith(ENDINGS)
-    )
-    zones, no_units = parsed(ZoneUnit, units)
-    pieces, no_slices = parsed(ZoneUnitSlice, slices)
-    unread = [
-        Remainder(key, UNREADABLE, {}, 0)
-        for key in (*no_units, *no_slices)
-        if not namespaces or key.namespace in namespaces
-    ]
-    found.warnings.extend(_waiting_warnings(zones, pieces, namespaces))
-    found.left.extend((*remainders(zones, pieces, namespaces), *unread))
+
+    _add_blocked(found, objects, CORE_FINALIZERS | known.finalizers)
+    _add_remainders(found, units, slices, namespaces)
     return found
+
+
+def _add_blocked(found: Survey, objects: Iterable[Held], ours: frozenset[str]) -> None:
+    """Add the objects that have one of our finalizers. Warn of other finalizers that look like a provider's."""
+    foreign: set[str] = set()
+    for held in objects:
+        staying = tuple(name for name in held.others if name not in ours)
+        foreign.update(staying)
+        if not ours.isdisjoint(held.others):
+            found.blocked.append(replace(held, others=staying))
+    for name in sorted(foreign):
+        if name.endswith(ENDINGS):
+            found.warnings.append(
+                f"the finalizer {name} stays. If it is a provider's, apply that Provider object and release again"
+            )
+
+
+def _add_remainders(
+    found: Survey, raw_units: Iterable[RawObject], raw_slices: Iterable[RawObject], namespaces: Namespaces
+) -> None:
+    """Add what the ledgers leave at the providers, and a row for each ledger object that cannot be read."""
+    units, unreadable_units = parsed(ZoneUnit, raw_units)
+    slices, unreadable_slices = parsed(ZoneUnitSlice, raw_slices)
+    found.warnings.extend(_waiting_warnings(units, slices, namespaces))
+    found.left.extend(find_remainders(units, slices, namespaces))
+    for key in (*unreadable_units, *unreadable_slices):
+        if _is_chosen(key, namespaces):
+            found.left.append(Remainder(key, UNREADABLE, {}, 0))
 
 
 async def _with_finalizers(client: Kubernetes, resource: ResourceType, namespaces: Namespaces) -> list[Held]:

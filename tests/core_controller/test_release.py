@@ -11,7 +11,7 @@ import pytest
 from pydantic import JsonValue
 
 from core_controller import release
-from core_controller.release_survey import Held, Remainder, remainders, survey
+from core_controller.release_survey import Held, Remainder, find_remainders, survey
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -332,7 +332,7 @@ def test_a_provider_that_publishes_no_data_is_shown_by_its_zones_id() -> None:
     metadata = {"namespace": "team", "name": "example-com"}
     unit = ZoneUnit.model_validate({"metadata": metadata, "spec": SPECS[ZONE_UNITS], "status": status})
 
-    assert [one.data for one in remainders([unit], [], ())] == [{"zoneID": "files.example"}]
+    assert [one.data for one in find_remainders([unit], [], ())] == [{"zoneID": "files.example"}]
 
 
 async def test_a_release_names_the_records_that_wait_for_their_deletion(api: FakeKubernetes) -> None:
