@@ -100,21 +100,41 @@ class Mappers:
             self._replaced(new)
 
     def _queue_claim(self, old: RecordSet | None, new: RecordSet | None) -> None:
-        if old is None and new is not None and _awaits_admission(new):
-            self.collector.add(new.key.namespace, new.zone_key, new.spec.name)
-        elif old is not None and new is not None and _is_edit(old, new):
-            self._edited(old, new)
-        elif old is not None and new is not None and _is_deletion(old, new):
-            self._deleted(new)
-        elif old is not None and new is not None and _is_admission(old, new):
-            self._admitted(new)
-        elif old is not None and new is None and old.metadata.deleting and old.spec.set_identifier is None:
-            self.edits.flush(old.key.namespace, old.zone_key)
-            self.long_series.add(f"{old.key.namespace}/gone", old.zone_key, old.spec.name, after=ONE_OBJECT)
+        if old is not None and new is not None:
+            self._queue_update(old, new)
+        elif new is not None:
+            self._queue_creation(new)
+        elif old is not None:
+            self._queue_removal(old)
+
+    def _queue_creation(self, claim: RecordSet) -> None:
+        if _awaits_admission(claim):
+            self.collector.add(claim.key.namespace, claim.zone_key, claim.spec.name)
         else:
-            for claim in filter(None, (old, new)):
-                self.edits.flush(claim.key.namespace, claim.zone_key)
-                self.queue_names(claim.zone_key, (claim.spec.name,))
+            self._queue_at_once(claim)
+
+    def _queue_update(self, old: RecordSet, new: RecordSet) -> None:
+        if _is_edit(old, new):
+            self._edited(old, new)
+        elif _is_deletion(old, new):
+            self._deleted(new)
+        elif _is_admission(old, new):
+            self._admitted(new)
+        else:
+            self._queue_at_once(old)
+            self._queue_at_once(new)
+
+    def _queue_removal(self, claim: RecordSet) -> None:
+        if claim.metadata.deleting and claim.spec.set_identifier is None:
+            self.edits.flush(claim.key.namespace, claim.zone_key)
+            self.long_series.add(f"{claim.key.namespace}/gone", claim.zone_key, claim.spec.name, after=ONE_OBJECT)
+        else:
+            self._queue_at_once(claim)
+
+    def _queue_at_once(self, claim: RecordSet) -> None:
+        """Queue a RecordSet's name without collecting it. It must not overtake its namespace's earlier edits."""
+        self.edits.flush(claim.key.namespace, claim.zone_key)
+        self.queue_names(claim.zone_key, (claim.spec.name,))
 
     def _edited(self, old: RecordSet, new: RecordSet) -> None:
         namespace, unit, name = new.key.namespace, new.zone_key, new.spec.name

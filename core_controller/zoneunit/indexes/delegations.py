@@ -48,15 +48,20 @@ def find_serving_partners(caches: CoreCaches, zone: Zone | None, unit: ZoneUnit 
     """Return a Zone with those that it may serve together with."""
     if zone is None:
         return ServingPartners()
-    near = [one for one in same_domain(caches, zone) if one.key.namespace == zone.key.namespace]
-    if not (
-        ServingPartner(zone, unit).members or any(asks_together(one) or one.status.following for one in (zone, *near))
-    ):
+    others = [other for other in same_domain(caches, zone) if other.key.namespace == zone.key.namespace]
+    has_follower = any(asks_together(candidate) or candidate.status.following for candidate in (zone, *others))
+    if not has_follower and not ServingPartner(zone, unit).members:
         return ServingPartners()
-    pairs = ((zone, unit), *((one, caches.units.fitting(one.key)) for one in near))
-    return ServingPartners(
-        {one.key.name: ServingPartner(one, its if its and keeps(its, one) else None) for one, its in pairs}
-    )
+
+    partners = {zone.key.name: _build_partner(zone, unit)}
+    for other in others:
+        partners[other.key.name] = _build_partner(other, caches.units.fitting(other.key))
+    return ServingPartners(partners)
+
+
+def _build_partner(zone: Zone, unit: ZoneUnit | None) -> ServingPartner:
+    """Leave out a ZoneUnit that is left from another Zone of this name."""
+    return ServingPartner(zone, unit if unit is not None and keeps(unit, zone) else None)
 
 
 def parent_claims(caches: CoreCaches, child: Zone) -> Iterator[ParentClaim]:
@@ -70,9 +75,8 @@ def parent_claims(caches: CoreCaches, child: Zone) -> Iterator[ParentClaim]:
                 yield ParentClaim(claim.key, claim, parent, entries.of_claim(claim.key))
             elif claim.original_key is not None and parent.leader_key is not None:
                 originals = LedgerEntries(caches, parent.leader_key).of_name(name)
-                stays = any(
-                    one.item and one.item.type is claim.spec.type and not one.item.is_leaving for one in originals
-                )
+                items = (original.item for original in originals if original.item is not None)
+                stays = any(item.type is claim.spec.type and not item.is_leaving for item in items)
                 yield ParentClaim(claim.key, claim, parent, entries.of_claim(claim.key), has_original=stays)
         for place in entries.of_name(name):
             if place.item is not None and place.item.is_delayed:
@@ -98,20 +102,32 @@ class Delegations:
 
     def _zone(self, change: Change[Zone]) -> None:
         self._mark_followers(change.key)
-        self._leaving.pop(change.key, None)
-        if change.new and change.new.status.following and change.new.status.following.state is FollowerState.LEAVING:
-            self._leaving[change.key] = tuple(ancestors(change.new.spec.domain_name))
-        reports = set(current_reports(change.old)) ^ set(current_reports(change.new))
-        if is_signed(change.old) != is_signed(change.new):
-            reports.update(current_reports(change.new))
-        if change.new is not None and (signed := {one.domain_name for one in reports if one.dnssec}):
-            self._mark(change.key, {relative_name(domain, change.new.spec.domain_name) for domain in signed})
-        for domain in sorted({report.domain_name for report in reports}):
-            for key in self._caches.zones.by_index(BY_DOMAIN, domain):
-                self._mark(key, ())
+        self._note_leaving(change.key, change.new)
+        self._mark_changed_reports(change)
         for zone in filter(None, (change.old, change.new)):
             self._mark_deleted_children(zone)
             self._mark_partners(same_domain(self._caches, zone))
+
+    def _note_leaving(self, key: ObjectKey, zone: Zone | None) -> None:
+        self._leaving.pop(key, None)
+        if zone is None or zone.status.following is None:
+            return
+        if zone.status.following.state is FollowerState.LEAVING:
+            self._leaving[key] = tuple(ancestors(zone.spec.domain_name))
+
+    def _mark_changed_reports(self, change: Change[Zone]) -> None:
+        """Mark the child Zones about which a parent reports something new, and the parent's names of their DS."""
+        parent = change.new
+        reports = set(current_reports(change.old)) ^ set(current_reports(parent))
+        if is_signed(change.old) != is_signed(parent):
+            reports.update(current_reports(parent))
+
+        with_dnssec = {report.domain_name for report in reports if report.dnssec}
+        if parent is not None and with_dnssec:
+            self._mark(change.key, {relative_name(domain, parent.spec.domain_name) for domain in with_dnssec})
+        for domain in sorted({report.domain_name for report in reports}):
+            for key in self._caches.zones.by_index(BY_DOMAIN, domain):
+                self._mark(key, ())
 
     def _record_set(self, change: Change[RecordSet]) -> None:
         for claim in filter(None, (change.old, change.new)):
