@@ -35,13 +35,17 @@ class Deletion(NamedTuple):
 def deletions_in(ledger: ZoneUnit | ZoneUnitSlice) -> dict[str, tuple[Deletion, ...]]:
     """Return the waiting records of a ledger object by namespace."""
     items = [item for item in ledger.spec.record_sets if item.is_delayed and _is_a_teams_deletion(item)]
-    entries = {entry.key: entry for entry in ledger.status.record_sets} if items else {}
+    if not items:
+        return {}
+    entries = {entry.key: entry for entry in ledger.status.record_sets}
     found = defaultdict[str, list[Deletion]](list)
     for item in items:
         entry = entries.get(item.key)
-        if (delay := delay_in(item)) and not (entry is not None and entry.deletion_completed):
+        if entry is not None and entry.deletion_completed:
+            continue
+        if delay := delay_in(item):
             found[item.key.namespace].append(_deletion(item, entry, delay))
-    return {namespace: tuple(some) for namespace, some in found.items()}
+    return {namespace: tuple(deletions) for namespace, deletions in found.items()}
 
 
 def shown(
@@ -60,14 +64,21 @@ def shown(
     """
     if namespace_created is None:
         return None
-    own = {one.record_set: one for one in sorted(deletions) if one.left_at > namespace_created}  # a move has two items
-    records, room = list[DeletedRecord](), MAX_DELETION_BYTES
-    for one in sorted(own.values(), reverse=True)[:MAX_DELETIONS]:
-        if len(one.document) <= room:
-            room -= len(one.document)
-            passes = is_chosen(one.deleted_at, chosen_at, unconfirmed=False) or (one.is_disposable and zone_stays)
-            records.append(_record(one, held=held and not passes))
-    return GrantDeletions(provider=provider, records=tuple(records), omitted=len(own) - len(records)) if own else None
+    # A move has two items for one record set, and the newer one counts.
+    own = {deletion.record_set: deletion for deletion in sorted(deletions) if deletion.left_at > namespace_created}
+    if not own:
+        return None
+
+    records = []
+    room = MAX_DELETION_BYTES
+    for deletion in sorted(own.values(), reverse=True)[:MAX_DELETIONS]:
+        if len(deletion.document) > room:
+            continue
+        room -= len(deletion.document)
+        was_chosen = is_chosen(deletion.deleted_at, chosen_at, unconfirmed=False)
+        skips_guard = was_chosen or (deletion.is_disposable and zone_stays)
+        records.append(_record(deletion, held=held and not skips_guard))
+    return GrantDeletions(provider=provider, records=tuple(records), omitted=len(own) - len(records))
 
 
 def _is_a_teams_deletion(item: RecordSetItem) -> bool:

@@ -35,13 +35,15 @@ class GrantReconciler:
 
         If a cache was stale, its next event queues the key again.
         """
-        spec, stored, uid = self.wanted.get(key), self.stored.get(key), self.wanted.uid_of(key.namespace)
+        spec = self.wanted.get(key)
+        stored = self.stored.get(key)
+        uid = self.wanted.uid_of(key.namespace)
         if spec is None:
             if stored is not None:
                 with suppress(NotFoundError):
                     await self.client.delete(ZONE_GRANTS, key, uid=stored.metadata.uid)
             return Result()
-        if stored and stored.spec == spec and [one.name for one in stored.metadata.owner_references] == [self.owner]:
+        if stored is not None and stored.spec == spec and self._has_right_owner(stored):
             return Result()
         if spec.deletions is not None and await self._namespace_uid(key.namespace) != uid:
             return Result()  # the deletions are those of an earlier namespace
@@ -56,6 +58,9 @@ class GrantReconciler:
             with suppress(AlreadyExistsError):
                 self.stored.observe(await self.client.create(ZONE_GRANTS, key.namespace, body))
         return Result()
+
+    def _has_right_owner(self, grant: ZoneGrant) -> bool:
+        return [owner.name for owner in grant.metadata.owner_references] == [self.owner]
 
     def _has_room(self) -> bool:
         """Return False at the limit, and log when it is reached. Zones times namespaces could fill etcd and memory."""
