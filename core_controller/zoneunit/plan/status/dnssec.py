@@ -3,8 +3,9 @@
 from collections.abc import Iterable, Iterator
 
 from core_controller.zoneunit.plan.actions import EmitEvent
-from core_controller.zoneunit.plan.status.undelegated import current_reports
+from core_controller.zoneunit.plan.status.undelegated import list_reports_about
 from libdnsapi.api._dnssec import SIGNED, SigningCause, SigningState
+from libdnsapi.api.dns._dnssec import DNSSECStatus
 from libdnsapi.api.dns.zone import ZONES, Zone, ZoneStatus
 from libdnsapi.api.meta import reference_to
 from libdnsapi.api.reasons import WarningReason
@@ -14,33 +15,58 @@ from libdnsapi.dns.advice import Advice
 
 def signing_advice(zone: Zone, status: ZoneStatus, above: Iterable[Zone]) -> Iterator[Advice]:
     """Yield the warnings about DNSSEC. They tell only what public DNS shows of the Zones `above`."""
-    domain, signing = zone.spec.domain_name, status.dnssec
+    domain = zone.spec.domain_name
+    signing = status.dnssec
     servers = with_vanity_servers(status.name_servers, zone.spec.dnssec)
-    reports = [(one, each) for one in above for each in current_reports(one) if each.domain_name == domain]
+    reports = list_reports_about(domain, above)
     if any(has_wrong_ds(report, servers, signing) for _, report in reports):
         yield wrong_ds(domain)
-    wait = signing.waits_for if signing else None
-    is_stalled = wait and wait.needs_person and (zone.spec.dnssec or wait.cause == SigningCause.TOGETHER)
-    if signing is not None and (is_stalled or signing.state == SigningState.FAILING):
+    if signing is not None and _is_stalled(zone, signing):
         yield Advice(WarningReason.SIGNING_STALLED, signing.message)
-    is_asked = zone.spec.dnssec is not None and zone.spec.dnssec.state == SIGNED
-    is_unsigned = not is_asked and (signing is None or signing.state == SigningState.UNSIGNED)
-    without_ds = (one for one, each in reports if each.reaches(servers) and not (each.dnssec and each.dnssec.ds))
-    if is_unsigned and (parent := next(filter(is_signed, without_ds), None)):
-        yield Advice(
-            WarningReason.INSECURE_DELEGATION,
-            f"{parent.spec.domain_name} is signed, but has no DS for {domain}, so resolvers cannot validate it. "
-            "Give this Zone spec.dnssec, and add a DS RecordSet with rdata.fromZone to the parent.",
-        )
+
+    if not _stays_unsigned(zone, signing):
+        return
+    for parent, report in reports:
+        has_ds = report.dnssec is not None and bool(report.dnssec.ds)
+        if is_signed(parent) and report.reaches(servers) and not has_ds:
+            yield Advice(
+                WarningReason.INSECURE_DELEGATION,
+                f"{parent.spec.domain_name} is signed, but has no DS for {domain}, so resolvers cannot validate it. "
+                "Give this Zone spec.dnssec, and add a DS RecordSet with rdata.fromZone to the parent.",
+            )
+            return
+
+
+def _is_stalled(zone: Zone, signing: DNSSECStatus) -> bool:
+    """Return True if signing fails or waits for a person. Without `spec.dnssec`, only serving together counts."""
+    if signing.state == SigningState.FAILING:
+        return True
+    wait = signing.waits_for
+    if wait is None or not wait.needs_person:
+        return False
+    return zone.spec.dnssec is not None or wait.cause == SigningCause.TOGETHER
+
+
+def _stays_unsigned(zone: Zone, signing: DNSSECStatus | None) -> bool:
+    if zone.spec.dnssec is not None and zone.spec.dnssec.state == SIGNED:
+        return False
+    return signing is None or signing.state == SigningState.UNSIGNED
 
 
 def signing_events(zone: Zone, status: ZoneStatus) -> Iterator[EmitEvent]:
     """Yield an Event if the state of signing or the offered DS has changed. A first report without keys is no news."""
-    old, new = zone.status.dnssec, status.dnssec
-    if new is not None and ((old.state, old.ds) != (new.state, new.ds) if old else new.keys):
-        ds = f" DS: {', '.join(new.ds)}" if new.ds and new.state == SigningState.READY else ""
-        message, fails = f"DNSSEC is {new.state}. {new.message}{ds}", new.state == SigningState.FAILING
-        yield EmitEvent(reference_to(ZONES, zone), warning=fails, reason="SigningChanged", message=message)
+    old = zone.status.dnssec
+    new = status.dnssec
+    if new is None:
+        return
+    if old is None and not new.keys:
+        return
+    if old is not None and (old.state, old.ds) == (new.state, new.ds):
+        return
+    ds = f" DS: {', '.join(new.ds)}" if new.ds and new.state == SigningState.READY else ""
+    message = f"DNSSEC is {new.state}. {new.message}{ds}"
+    fails = new.state == SigningState.FAILING
+    yield EmitEvent(reference_to(ZONES, zone), warning=fails, reason="SigningChanged", message=message)
 
 
 def is_signed(zone: Zone | None) -> bool:

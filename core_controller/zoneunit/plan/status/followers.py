@@ -11,6 +11,7 @@ from libdnsapi.api._followers import MAX_EXAMPLES, FollowerState
 from libdnsapi.api.dns._followers import MAX_SERVERS, Following
 from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectReference
 from libdnsapi.api.printable import printable
 from libdnsapi.api.reasons import WarningReason
@@ -35,11 +36,11 @@ def following(snapshot: UnitSnapshot, zone: Zone) -> Following | None:
     now = snapshot.now.replace(microsecond=0)
     old = zone.status.following or Following(state=FollowerState.FILLING, since=now)
     progress = snapshot.progress if zone.spec.follows is not None else None
-    new = old if progress is None else _compared(snapshot, zone, progress, old)
+    new = old if progress is None else _describe_progress(snapshot, zone, progress, old)
     if leaving is not None:
         new = _leaving(snapshot, leaving, new)
     elif progress is not None:
-        new = _together(snapshot, zone, new, old.name_servers or ())
+        new = _add_serving(snapshot, zone, new, old.name_servers or ())
     return new if new.state is old.state else new.model_copy(update={"since": now})
 
 
@@ -52,52 +53,77 @@ def _leaving(snapshot: UnitSnapshot, own: ServingPartner, compared: Following) -
     )
 
 
-def _together(snapshot: UnitSnapshot, zone: Zone, compared: Following, shown: tuple[str, ...]) -> Following:
+def _add_serving(snapshot: UnitSnapshot, zone: Zone, compared: Following, shown: tuple[str, ...]) -> Following:
     """Add the name servers of a follower that serves, or why it does not. Only Leaving takes them away."""
-    serving_partners, own = snapshot.serving_partners, snapshot.own_partner
-    is_listed, servers = own is not None and serving_partners.is_listed(own), None
-    if own is not None and serving_partners.wants(own) and (is_listed or shown):
-        servers = tuple(sorted(serving_partners.delegated(own.name, shown).union(own.servers or shown)))[:MAX_SERVERS]
-    state = FollowerState.SERVING if is_listed and compared.state is FollowerState.EQUAL else compared.state
-    is_standby = state is FollowerState.EQUAL and not asks_together(zone)
-    note = " ".join(_describe_standby(snapshot)) if is_standby else next(obstacles(snapshot, zone), "")
+    partners = snapshot.serving_partners
+    own = snapshot.own_partner
+    is_listed = own is not None and partners.is_listed(own)
+    servers = None
+    if own is not None and partners.wants(own) and (is_listed or shown):
+        of_both = partners.delegated(own.name, shown).union(own.servers or shown)
+        servers = tuple(sorted(of_both))[:MAX_SERVERS]
+
+    state = compared.state
+    if is_listed and state is FollowerState.EQUAL:
+        state = FollowerState.SERVING
+    if state is FollowerState.EQUAL and not asks_together(zone):
+        note = " ".join(_describe_standby(snapshot))
+    else:
+        note = next(obstacles(snapshot, zone), "")
     text = compared.message or _fitted(note) or None
     return compared.model_copy(update={"state": state, "message": text, "name_servers": servers, "until": None})
 
 
-def _compared(snapshot: UnitSnapshot, zone: Zone, progress: CopyProgress, old: Following) -> Following:
+def _describe_progress(snapshot: UnitSnapshot, zone: Zone, progress: CopyProgress, old: Following) -> Following:
+    """Return the state, the counts and the examples, from the copies and from what else both zones answer."""
     unfinished = old.state if old.state is FollowerState.FILLING else FollowerState.BEHIND
     if progress.frozen:
         message = f"{progress.frozen} Nothing is copied or compared meanwhile."
         return old.model_copy(update={"state": unfinished, "examples": None, "message": _fitted(message)})
-    leader = snapshot.leader_unit.status.zone if snapshot.leader_unit is not None else None
-    unmanaged = leader.unmanaged if leader is not None else None
-    count, examples, remedies = progress.differing, [*progress.examples], list[str]()
-    for found in find_differences(snapshot, zone):
-        named = {one.partition(": ")[0] for one in examples}.intersection(found.examples or ())
-        examples += (f"{record}: {found.cause}" for record in found.examples or () if record not in named)
-        count += found.number - len(named)
-        remedies.append(_fitted(found.remedy))
-    finished = FollowerState.EQUAL if snapshot.is_equal and not remedies else FollowerState.BEHIND
+
+    count = progress.differing
+    examples = list(progress.examples)
+    remedies = []
+    for difference in find_differences(snapshot, zone):
+        # A record that an example names already is not counted twice.
+        records = difference.examples or ()
+        named = {example.partition(": ")[0] for example in examples}.intersection(records)
+        examples += (f"{record}: {difference.cause}" for record in records if record not in named)
+        count += difference.number - len(named)
+        remedies.append(_fitted(difference.remedy))
+
+    is_leader_read = _has_reported_unmanaged(snapshot.leader_unit)
+    state: FollowerState
+    if progress.is_under_way or not is_leader_read:
+        state = unfinished
+    elif snapshot.is_equal and not remedies:
+        state = FollowerState.EQUAL
+    else:
+        state = FollowerState.BEHIND
     return Following(
-        state=unfinished if progress.is_under_way or unmanaged is None else finished,
+        state=state,
         since=old.since,
         equal=progress.equal,
         differing=count,
         examples=tuple(map(_fitted, examples[:MAX_EXAMPLES])) or None,
-        message=_UNREAD if unmanaged is None else next(iter(remedies), None),
+        message=next(iter(remedies), None) if is_leader_read else _UNREAD,
     )
+
+
+def _has_reported_unmanaged(unit: ZoneUnit | None) -> bool:
+    return unit is not None and unit.status.zone is not None and unit.status.zone.unmanaged is not None
 
 
 def _find_public_pair(snapshot: UnitSnapshot) -> tuple[ServingPartner, ServingPartner] | None:
     """Return a follower and its leader if a delegation can lead to either."""
-    own, leader = (
-        snapshot.own_partner,
-        snapshot.serving_partners.zones.get(snapshot.leader.key.name) if snapshot.leader else None,
-    )
-    if own and leader and {visibility_of(own.zone), visibility_of(leader.zone)} == {ZoneVisibility.PUBLIC}:
-        return own, leader
-    return None
+    own = snapshot.own_partner
+    if own is None or snapshot.leader is None:
+        return None
+    leader = snapshot.serving_partners.zones.get(snapshot.leader.key.name)
+    if leader is None:
+        return None
+    are_public = all(visibility_of(partner.zone) is ZoneVisibility.PUBLIC for partner in (own, leader))
+    return (own, leader) if are_public else None
 
 
 def _describe_standby(snapshot: UnitSnapshot) -> Iterator[str]:
@@ -105,17 +131,33 @@ def _describe_standby(snapshot: UnitSnapshot) -> Iterator[str]:
     if (pair := _find_public_pair(snapshot)) is None:
         return
     own, leader = pair
-    if leader.answers.name_servers and (steps := describe_listed_servers(leader, own)):
-        yield f"Resolvers may ask both providers. Unless you want that: {steps}"
-    # A zone needs the addresses of its own servers. The bridge reports no servers, and needs its witness.
-    unmanaged = (own.report.unmanaged.examples or ()) if own.report.unmanaged and own.answers.name_servers else ()
-    if others := [one for one in unmanaged if fqdn(one.split()[0], own.zone.spec.domain_name) not in own.servers]:
-        yield f"This zone also has records that no RecordSet owns, such as {', '.join(others)}."
-    ours, theirs = (set(one.report.dnssec.keys or ()) if one.report.dnssec else set() for one in pair)
-    if leader.is_signed and own.is_signed and ours.isdisjoint(theirs):
+    if leader.answers.name_servers:
+        if steps := describe_listed_servers(leader, own):
+            yield f"Resolvers may ask both providers. Unless you want that: {steps}"
+    if unmanaged := _list_needless_records(own):
+        yield f"This zone also has records that no RecordSet owns, such as {', '.join(unmanaged)}."
+    if leader.is_signed and own.is_signed and not _has_common_key(own, leader):
         yield _OTHER_KEYS
     if leader.answers.name_servers and leader.answers.signed is None:
         yield "The leader's credentials may not read its signing. Before you delegate, check that the domain has no DS."
+
+
+def _list_needless_records(own: ServingPartner) -> list[str]:
+    """Return examples of a follower's unmanaged records, without those that its zone needs."""
+    if own.report.unmanaged is None:
+        return []
+    if not own.answers.name_servers:
+        return []  # The bridge reports no servers, and needs its witness.
+    # A zone needs the addresses of its own servers.
+    domain = own.zone.spec.domain_name
+    examples = own.report.unmanaged.examples or ()
+    return [record for record in examples if fqdn(record.split()[0], domain) not in own.servers]
+
+
+def _has_common_key(own: ServingPartner, leader: ServingPartner) -> bool:
+    if own.report.dnssec is None or leader.report.dnssec is None:
+        return False
+    return not set(own.report.dnssec.keys or ()).isdisjoint(leader.report.dnssec.keys or ())
 
 
 def unsigned_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:

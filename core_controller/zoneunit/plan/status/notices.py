@@ -80,9 +80,16 @@ def with_notices(
     conditions = tuple(_named(each, claim, name) for each in status.conditions)
     shown = {"short_values": shortened(values(claim.spec.to_json()))}
     found = status.model_copy(update={"conditions": conditions, **notices, **shown})
-    is_named_now = was.fqdn is None and name is not None
-    added = {**(notices if is_named_now else {}), **(shown if was.short_values is None else {})}
-    return was if added and not snapshot.renews and found == was.model_copy(update=added) else found
+
+    # The fields that an earlier release did not write are no reason for a write by themselves.
+    added: dict[str, object] = {}
+    if was.fqdn is None and name is not None:
+        added.update(notices)
+    if was.short_values is None:
+        added.update(shown)
+    if added and not snapshot.renews and found == was.model_copy(update=added):
+        return was
+    return found
 
 
 def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) -> ZoneStatus:

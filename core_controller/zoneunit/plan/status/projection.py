@@ -58,14 +58,23 @@ def item_result(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) ->
     A claim whose finalizer was removed by force leaves its item and result behind. The claim that replaces it begins at
     generation 1 again, so the generation does not tell whose result it is.
     """
-    entry, item = None if place.has_saved_result else place.status, place.item
-    if entry is not None and _may_be_of_other_servers(facts.claim, place):
+    entry = place.status
+    if entry is None or place.has_saved_result:
+        return None
+    if _may_be_of_other_servers(facts.claim, place):
         conditions = tuple(c for c in entry.conditions if c.type != ConditionType.PROGRAMMED or not c.is_true)
         entry = entry.model_copy(update={"conditions": conditions})
-    if entry and item and item.returned and not item.is_leaving and place.cause in _ABOUT_DELETION:
-        return entry.model_copy(update={"conditions": ()})
-    if entry is None or item is None or not _is_older(entry.conditions, facts.claim):
+    item = place.item
+    if item is None:
         return entry
+
+    # The RecordSet has come back, but the result is still about its deletion.
+    if item.returned and not item.is_leaving and place.cause in _ABOUT_DELETION:
+        return entry.model_copy(update={"conditions": ()})
+    if not _is_older(entry.conditions, facts.claim):
+        return entry
+
+    # An older result is still true if the provider has seen exactly the item that this claim asks for.
     wanted = as_permitted(snapshot, facts, desired_item(facts))
     if not place.unobserved and wanted == transitions.as_declared(item):
         return entry
@@ -137,34 +146,49 @@ def record_set_status(
     provider has not written one. `blocked` replaces the result. Without an item, only a DS can have Programmed.
     """
     generation = claim.metadata.generation
-    status = result if isinstance(result, RecordSetItemStatus) else None
-    conditions = known(claim.status.conditions)
+    entry = result if isinstance(result, RecordSetItemStatus) else None
     needs_no_item = result is ItemResult.NONE and blocked is not None and is_ds(claim)
+    conditions = known(claim.status.conditions)
     if verdict is not None:
-        provider = verdict if needs_no_item else _item_verdict(status, ConditionType.ACCEPTED, generation)
-        composed = compose(verdict, provider, find_condition(conditions, ConditionType.ACCEPTED))
-        if composed is not None:
-            conditions = with_verdict(conditions, composed, generation, now)
-    wanted, waits_for = None, claim.status.waits_for
+        provider = verdict if needs_no_item else _item_verdict(entry, ConditionType.ACCEPTED, generation)
+        conditions = _update_accepted(conditions, verdict, provider, generation, now)
+
+    # Without a new verdict, Programmed and `waitsFor` stay as they are.
+    programmed = None
+    waits_for = claim.status.waits_for
     if not isinstance(result, ItemResult):
-        wanted = blocked or _programmed_record_set(claim, status, conditions, verdict)
+        programmed = blocked or _programmed_record_set(claim, entry, conditions, verdict)
     elif needs_no_item:
-        wanted = blocked
+        programmed = blocked
     elif result is ItemResult.NONE:
-        conditions, waits_for = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED), None
+        conditions = _drop_programmed(conditions)
+        waits_for = None
     elif claim.metadata.deleting:  # without an item, nothing is held, and nobody compares the record
-        wanted = _undecided_deletion(verdict, WaitCause.LEDGER)
-    if wanted is not None:
-        conditions = with_verdict(conditions, wanted, generation, now)
-        waits_for = published_wait(wanted, conditions, claim.status)
+        programmed = _undecided_deletion(verdict, WaitCause.LEDGER)
+    if programmed is not None:
+        conditions = with_verdict(conditions, programmed, generation, now)
+        waits_for = published_wait(programmed, conditions, claim.status)
+
+    lacks_zone = verdict is not None and verdict.reason in _NO_ZONE
     return RecordSetStatus(
         observed_generation=generation,
-        zone=resolved_zone(claim) if verdict is None or verdict.reason not in _NO_ZONE else None,
-        provider=_public(status.provider) if status is not None else None,
+        zone=None if lacks_zone else resolved_zone(claim),
+        provider=_public(entry.provider) if entry is not None else None,
         ds=() if needs_no_item else None,
         conditions=conditions,
         waits_for=waits_for,
     )
+
+
+def _update_accepted(
+    conditions: tuple[Condition, ...], core: Verdict, provider: Verdict | None, generation: int, now: datetime
+) -> tuple[Condition, ...]:
+    accepted = compose(core, provider, find_condition(conditions, ConditionType.ACCEPTED))
+    return conditions if accepted is None else with_verdict(conditions, accepted, generation, now)
+
+
+def _drop_programmed(conditions: Sequence[Condition]) -> tuple[Condition, ...]:
+    return tuple(condition for condition in conditions if condition.type != ConditionType.PROGRAMMED)
 
 
 def _programmed_record_set(
@@ -201,17 +225,15 @@ def zone_status(
     """
     generation = zone.metadata.generation
     target = (unit.status.zone if unit is not None else None) or ZoneTargetStatus()
-    conditions = known(zone.status.conditions)
     provider = _zone_verdict(unit, ConditionType.ACCEPTED, generation)
-    composed = compose(verdict, provider, find_condition(conditions, ConditionType.ACCEPTED))
-    if composed is not None:
-        conditions = with_verdict(conditions, composed, generation, now)
+    conditions = _update_accepted(known(zone.status.conditions), verdict, provider, generation, now)
     if unit is not None or blocked is not None:
         wanted = blocked or _programmed_zone(zone, unit, conditions, verdict)
         conditions = with_verdict(conditions, wanted, generation, now)
         waits_for = published_wait(wanted, conditions, zone.status) if wanted.is_true else None
     else:
-        conditions, waits_for = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED), None
+        conditions = _drop_programmed(conditions)
+        waits_for = None
     return ZoneStatus(
         observed_generation=generation,
         name_servers=target.name_servers,

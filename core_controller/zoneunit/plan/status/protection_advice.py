@@ -41,12 +41,16 @@ def takeover_advice(
     snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFacts, conditions: Sequence[Condition]
 ) -> Iterator[Advice]:
     """Yield the warning for a claim whose conflict ends when the delayed records of its name are due."""
-    if is_preview(facts.claim.spec.adoption) or all(one.reason != Reason.RECORD_SET_CONFLICT for one in conditions):
+    if is_preview(facts.claim.spec.adoption):
+        return
+    if not any(condition.reason == Reason.RECORD_SET_CONFLICT for condition in conditions):
         return
     owners = name_owners(snapshot, group, frozenset())
-    if not any(one.leaving and (one.item.is_delayed or snapshot.protection is not None) for one in owners):
+    is_protected = snapshot.protection is not None
+    if not any(owner.leaving and (owner.item.is_delayed or is_protected) for owner in owners):
         return
-    if entry_conflict(snapshot, desired_item(facts), [one for one in owners if not one.leaving]) is None:
+    staying = [owner for owner in owners if not owner.leaving]
+    if entry_conflict(snapshot, desired_item(facts), staying) is None:
         yield Advice(
             WarningReason.TAKEOVER_PENDING,
             "This RecordSet waits until the record of a deleted one is due. If the Zone holds that deletion, its owner "

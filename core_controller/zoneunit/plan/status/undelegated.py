@@ -21,6 +21,16 @@ def current_reports(parent: Zone | None) -> tuple[ChildReport, ...]:
     return parent.status.child_zones or ()
 
 
+def list_reports_about(domain: str, above: Iterable[Zone]) -> list[tuple[Zone, ChildReport]]:
+    """Return what the Zones above a domain report about it, each report with its Zone."""
+    reports = []
+    for parent in above:
+        for report in current_reports(parent):
+            if report.domain_name == domain:
+                reports.append((parent, report))
+    return reports
+
+
 def delegation_advice(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
     """Yield the warnings about the name servers that resolvers get for a Zone. A leader gets those of its domain."""
     if not any(one.key == zone.leader_key for one in snapshot.same_domain):
@@ -47,17 +57,22 @@ def undelegated_advice(
     `above` begins with the nearest Zone. The message has only what public DNS shows. The delegation may also name
     `serving_partners`, the domain's other Zones, or only this Zone's followers.
     """
-    domain, servers = zone.spec.domain_name, with_vanity_servers(status.name_servers, zone.spec.dnssec)
-    reports = [(one, report) for one in above for report in current_reports(one) if report.domain_name == domain]
+    domain = zone.spec.domain_name
+    servers = with_vanity_servers(status.name_servers, zone.spec.dnssec)
+    reports = list_reports_about(domain, above)
     if not servers or zone.metadata.deleting or not reports:
         return
-    known = {*servers, *(server for one in serving_partners if not is_gone(one) for server in name_servers(one))}
-    equal = {
-        *servers,
-        *(server for one in serving_partners if one.leader_key == zone.key for server in name_servers(one)),
-    }
-    if any(report.leads_to(known) and report.reaches(equal) for _, report in reports):
+
+    known = set(servers)
+    with_own_records = set(servers)
+    for partner in serving_partners:
+        if not is_gone(partner):
+            known.update(name_servers(partner))
+        if partner.leader_key == zone.key:
+            with_own_records.update(name_servers(partner))
+    if any(report.leads_to(known) and report.reaches(with_own_records) for _, report in reports):
         return
+
     parent, report = reports[0]
     if not report.is_indirect:
         what = f"delegates {domain} to other name servers" if report.name_servers else f"does not delegate {domain}"

@@ -39,7 +39,10 @@ NO_RESULT = UNDER_WAY | {Reason.PROVIDER_CHANGE_DEFERRED}
 def status_writes(snapshot: UnitSnapshot, core: Verdict | None, decided: Decided) -> tuple[Action, ...]:
     """Return the writes of the statuses that change: the Zone's, then the urgent ones."""
     zone_write = _zone_status_write(snapshot, core)
-    writes = [write for group, d in decided if (write := _record_set_write(snapshot, group, d)) is not None]
+    writes = []
+    for group, decision in decided:
+        if (write := _plan_record_set_write(snapshot, group, decision)) is not None:
+            writes.append(write)
     urgent_first = sorted(writes, key=lambda write: not write.urgent)
     return (*urgent_first,) if zone_write is None else (zone_write, *urgent_first)
 
@@ -58,27 +61,25 @@ def _zone_status_write(snapshot: UnitSnapshot, core: Verdict | None) -> WriteZon
     return WriteZoneStatus(zone.key, zone.metadata.uid, status, (*events, *states))
 
 
-def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimDecision) -> WriteRecordSetStatus | None:
+def _plan_record_set_write(
+    snapshot: UnitSnapshot, group: NameGroup, decision: ClaimDecision
+) -> WriteRecordSetStatus | None:
+    """Return the write of a RecordSet's status, with its Events and its urgency. None if nothing changes."""
     claim = decision.facts.claim
-    refusal = _find_refused_release(snapshot, decision)
-    if decision.verdict is None and decision.place is None and refusal is None:
+    status = _build_record_set_status(snapshot, group, decision)
+    if status is None or status == claim.status:
         return None
-    result = _result(snapshot, decision) if refusal is None else None
-    shared = find_shared_record(snapshot, group, decision)
-    verdict = reword_conflict(decision, shared)
-    projected = record_set_status(claim, verdict, result, snapshot.now, refusal or decision.programmed)
-    if decision.facts.child is not None:  # ZoneNotResolved can only be about the child then
-        projected = projected.model_copy(update={"zone": resolved_zone(claim)})
-    if values := followed_values(claim, decision.place) or projected.ds:
-        projected = projected.model_copy(update={"ds" if is_ds(claim) else "name_servers": values})
-    if last_edit := find_last_edit(snapshot, decision.facts):
-        projected = projected.model_copy(update={"last_edit": last_edit})
-    status = with_notices(snapshot, group, decision.facts, projected, shared)
-    if status == claim.status:
-        return None
+
     owner = next((facts.claim for facts in group.claims if facts.claim.key == decision.owner), None)
     warnings = warning_events(reference_to(RECORD_SETS, claim), claim.status.warnings, status.warnings)
+    events = (
+        *record_set_events(snapshot, claim, status.conditions, owner),
+        *warnings,
+        *arrival_events(snapshot, decision.facts, status),
+    )
+
     is_last_chance = claim.metadata.deleting and bool(warnings)  # the warning is of no use once the record is gone
+    values = status.ds if is_ds(claim) else status.name_servers
     has_other_values = shown_values(claim) not in (None, values)  # no edit shows that the stored status is old
     may_wait = not (is_last_chance or has_other_values)
     return WriteRecordSetStatus(
@@ -87,14 +88,33 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
         status,
         urgent=is_last_chance or bool(news(claim.status.conditions, status.conditions)),
         passing=may_wait and _is_passing(claim.status, status),
-        events=(
-            *record_set_events(snapshot, claim, status.conditions, owner),
-            *warnings,
-            *arrival_events(snapshot, decision.facts, status),
-        ),
+        events=events,
         zone=reference_to(ZONES, snapshot.zone) if snapshot.zone is not None else None,
         under_way=may_wait and _is_under_way(claim.status, status) and not _waits_for_a_person(claim, status),
     )
+
+
+def _build_record_set_status(
+    snapshot: UnitSnapshot, group: NameGroup, decision: ClaimDecision
+) -> RecordSetStatus | None:
+    """Return the whole status that a RecordSet should have, or None if this pass has nothing to say about it."""
+    claim = decision.facts.claim
+    refusal = _find_refused_release(snapshot, decision)
+    if decision.verdict is None and decision.place is None and refusal is None:
+        return None
+    result = _result(snapshot, decision) if refusal is None else None
+    shared = find_shared_record(snapshot, group, decision)
+    verdict = reword_conflict(decision, shared)
+    status = record_set_status(claim, verdict, result, snapshot.now, refusal or decision.programmed)
+
+    if decision.facts.child is not None:  # ZoneNotResolved can only be about the child then
+        status = status.model_copy(update={"zone": resolved_zone(claim)})
+    if values := followed_values(claim, decision.place):
+        field = "ds" if is_ds(claim) else "name_servers"
+        status = status.model_copy(update={field: values})
+    if last_edit := find_last_edit(snapshot, decision.facts):
+        status = status.model_copy(update={"last_edit": last_edit})
+    return with_notices(snapshot, group, decision.facts, status, shared)
 
 
 def _find_refused_release(snapshot: UnitSnapshot, decision: ClaimDecision) -> Verdict | None:
@@ -134,16 +154,20 @@ def _is_passing(before: RecordSetStatus, after: RecordSetStatus) -> bool:
 
 def _is_under_way(before: RecordSetStatus, after: RecordSetStatus) -> bool:
     """Return whether a claim was admitted, was not refused before, and has no result yet."""
-    old, new = (
-        {type_: find_condition(found.conditions, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)}
-        for found in (before, after)
-    )
-    accepted, programmed = new[ConditionType.ACCEPTED], new[ConditionType.PROGRAMMED]
-    if programmed is None:
+    programmed = find_condition(after.conditions, ConditionType.PROGRAMMED)
+    if programmed is None or programmed.reason not in NO_RESULT:
         return False
-    earlier = (one for one in old.values() if one is not None and not _is_older_comparison(one, programmed))
-    untrue = [one for one in (*earlier, accepted) if one is not None and not one.is_true]
-    return all(one.reason in NO_RESULT for one in (programmed, *untrue))
+    if _is_refusal(find_condition(after.conditions, ConditionType.ACCEPTED)):
+        return False
+    for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
+        earlier = find_condition(before.conditions, type_)
+        if earlier is not None and _is_refusal(earlier) and not _is_older_comparison(earlier, programmed):
+            return False
+    return True
+
+
+def _is_refusal(condition: Condition | None) -> bool:
+    return condition is not None and not condition.is_true and condition.reason not in NO_RESULT
 
 
 def _is_older_comparison(old: Condition, new: Condition) -> bool:
