@@ -10,7 +10,7 @@ from libdnsapi._acme.delegation import refusal_code
 from libdnsapi._acme.placement import MAX_TOKENS, ChallengeRecord, PlacedRecord, Unsolvable
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, CLASS_OWNER, OPERATOR
-from libdnsapi.api.conditions import ConditionType, find_condition, is_current
+from libdnsapi.api.conditions import Condition, ConditionType, find_condition, is_current
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
@@ -95,7 +95,7 @@ def obstacle(
             f"The token for {fqdn} is not in {subject} yet. "
             "If this lasts, see the Challenge's Events, and check that dnsapi's sources are running."
         )
-    return _status_obstacle(place, found, rivals)
+    return _find_status_obstacle(place, found, rivals)
 
 
 def copy_obstacle(key: str, place: PlacedRecord, copy: RecordSet | None) -> Underway | Unsolvable | None:
@@ -105,32 +105,44 @@ def copy_obstacle(key: str, place: PlacedRecord, copy: RecordSet | None) -> Unde
             f"The token for {place.record.fqdn} is not yet copied to Zone {place.zone.key}, which resolvers may ask "
             "too. If this lasts, ask that Zone's owner to look at its status.following."
         )
-    return _status_obstacle(place, copy, ())
+    return _find_status_obstacle(place, copy, ())
 
 
-def _status_obstacle(place: PlacedRecord, found: RecordSet, rivals: Sequence[Rival]) -> Underway | Unsolvable | None:
+def _find_status_obstacle(
+    place: PlacedRecord, found: RecordSet, rivals: Sequence[Rival]
+) -> Underway | Unsolvable | None:
+    """Return why the status of a RecordSet that has the token does not show it live, or None if it does."""
     not_live = f"The TXT record {place.record.fqdn} in Zone {place.zone.key} is not live."
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
         condition = find_condition(found.status.conditions, type_)
         if condition is None or not is_current(condition, found.metadata.generation):
             return Underway(f"{not_live} RecordSet {found.key} has no current status yet.")
-        if condition.is_true:
-            continue
-        said = f"RecordSet {found.key} says {condition.reason}: {condition.message}"
-        if condition.reason in _IN_PROGRESS:
-            is_held = found.status.waits_for is not None and found.status.waits_for.cause == WaitCause.WILDCARD
-            return (Unsolvable if is_held else Underway)(f"{not_live} {said}")
-        if condition.reason == Reason.RECORD_SET_CONFLICT and rivals:
-            return Unsolvable(f"{not_live} {condition.reason}: {_rival_advice(rivals[0])}")
-        who = next((_WHO.get(actor) for reason, actor in ACTORS.items() if reason == condition.reason), None)
-        return Unsolvable(f"{not_live} If this lasts, show it to {who or _ZONE_OWNER}. {said}")
-    if any(one.reason == WarningReason.HIDDEN_BY_DELEGATION for one in found.status.warnings or ()):
+        if not condition.is_true:
+            return _explain_condition(not_live, found, condition, rivals)
+
+    if any(warning.reason == WarningReason.HIDDEN_BY_DELEGATION for warning in found.status.warnings or ()):
         return Unsolvable(
             f"{not_live} {WarningReason.HIDDEN_BY_DELEGATION}: resolvers look for it in another zone, which the "
             f"warning of RecordSet {found.key} names. The issuer needs a solver for that zone: dnsapi's with its Zone "
             "in config.zoneRef, or another one if it has no Zone."
         )
     return None
+
+
+def _explain_condition(
+    not_live: str, found: RecordSet, condition: Condition, rivals: Sequence[Rival]
+) -> Underway | Unsolvable:
+    """Return what a condition that is not True means for the Challenge. The message begins with `not_live`."""
+    quoted = f"RecordSet {found.key} says {condition.reason}: {condition.message}"
+    if condition.reason in _IN_PROGRESS:
+        wait = found.status.waits_for
+        if wait is not None and wait.cause == WaitCause.WILDCARD:
+            return Unsolvable(f"{not_live} {quoted}")
+        return Underway(f"{not_live} {quoted}")
+    if condition.reason == Reason.RECORD_SET_CONFLICT and rivals:
+        return Unsolvable(f"{not_live} {condition.reason}: {_rival_advice(rivals[0])}")
+    who = next((_WHO.get(actor) for reason, actor in ACTORS.items() if reason == condition.reason), None)
+    return Unsolvable(f"{not_live} If this lasts, show it to {who or _ZONE_OWNER}. {quoted}")
 
 
 def _rival_advice(rival: Rival) -> str:

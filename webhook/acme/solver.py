@@ -126,12 +126,14 @@ class Solver:
         return now - self._first_live.setdefault(challenge.key, now) < STANDBY_WAIT.total_seconds()
 
     def _rivals(self, place: PlacedRecord) -> list[Rival]:
-        named = ((one, self._record_sets.fitting(one.key)) for one in self._known.named(place.zone.key, place.name))
-        return [
-            Rival((tokens and tokens.original_key) or one.key, one.type, is_for_challenges=tokens is not None)
-            for one, tokens in named
-            if one.held and not one.leaving and one.key != place.key
-        ]
+        rivals = []
+        for known in self._known.named(place.zone.key, place.name):
+            token_set = self._record_sets.fitting(known.key)
+            if not known.held or known.leaving or known.key == place.key:
+                continue
+            original = token_set.original_key if token_set is not None else None
+            rivals.append(Rival(original or known.key, known.type, is_for_challenges=token_set is not None))
+        return rivals
 
     def _other_zone(self, request: ChallengeRequest) -> Unsolvable | None:
         """Return a refusal for a while if cert-manager finds a live token's name in another zone.

@@ -25,7 +25,8 @@ async def unsolvable_names(client: Kubernetes, caches: Caches, review: Review) -
 
     The issuers are read from the API server, because a cache could miss that two of them now share an account.
     """
-    kind, issuer_name = (text_at(review.object, "spec", "issuerRef", part) for part in ("kind", "name"))
+    kind = text_at(review.object, "spec", "issuerRef", "kind")
+    issuer_name = text_at(review.object, "spec", "issuerRef", "name")
     order = read(Order, review.object, bulky=review.bulky)
     if not isinstance(order, Order) or kind != CLUSTER_ISSUERS.kind or not is_object_name(issuer_name):
         return {}
@@ -33,14 +34,27 @@ async def unsolvable_names(client: Kubernetes, caches: Caches, review: Review) -
         issuer = Issuer.model_validate_json(await client.get(CLUSTER_ISSUERS, ObjectKey("", issuer_name)))
     except NotFoundError:
         return dict.fromkeys(order.names or [""], Unsolvable(f"ClusterIssuer {issuer_name} does not exist."))
-    others = (one for one in await _cluster_issuers(client) if one.key != issuer.key and one.shares_account(issuer))
-    account = [one for one in (issuer, *others) if one.acme.has_our_solver]
+
+    account = await _list_account_issuers(client, issuer)
     if not account:
         return {}
     if len(order.spec.dns_names) > MAX_NAMES:
         return dict.fromkeys(order.names, Unsolvable(f"An Order may have at most {MAX_NAMES} names."))
-    reasons = {name: _refusal(review.namespace, name, order, issuer, account, caches) for name in order.names}
-    return {name: reason for name, reason in reasons.items() if reason}
+
+    refused = {}
+    for name in order.names:
+        if reason := _refusal(review.namespace, name, order, issuer, account, caches):
+            refused[name] = reason
+    return refused
+
+
+async def _list_account_issuers(client: Kubernetes, issuer: Issuer) -> list[Issuer]:
+    """Return the ClusterIssuers of an issuer's ACME account that use dnsapi. A CA reuses the proofs of all of them."""
+    account = [issuer]
+    for other in await _cluster_issuers(client):
+        if other.key != issuer.key and other.shares_account(issuer):
+            account.append(other)
+    return [member for member in account if member.acme.has_our_solver]
 
 
 def _refusal(
@@ -66,16 +80,22 @@ async def _cluster_issuers(client: Kubernetes) -> list[Issuer]:
 
 
 def _usable(record: ChallengeRecord, caches: Caches) -> ChallengeRecord | Unsolvable | None:
+    """Return the record if some namespace could prove a name with it, None if none could, or why that is unknown."""
     named = record.zone
     is_missing = named and named.namespace and caches.zones.fitting(named.key("")) is None
-    if is_missing and isinstance(place := caches.policies.place(record), Unsolvable):
-        return place
-    answers = any(
-        visibility_of(zone) is not ZoneVisibility.PRIVATE and not _hidden(PlacedRecord(record, zone), caches)
-        for zone in caches.policies.containing(record.fqdn)
-        if (named.key(zone.key.namespace) == zone.key if named else zone.leader_key is None)
-    )
-    return record if answers else None
+    if is_missing:
+        place = caches.policies.place(record)
+        if isinstance(place, Unsolvable):
+            return place
+
+    for zone in caches.policies.containing(record.fqdn):
+        # The solver uses a follower only if the issuer names it.
+        may_be_used = named.key(zone.key.namespace) == zone.key if named else zone.leader_key is None
+        if not may_be_used or visibility_of(zone) is ZoneVisibility.PRIVATE:
+            continue
+        if not _hidden(PlacedRecord(record, zone), caches):
+            return record
+    return None
 
 
 def _reason(place: PlacedRecord | Unsolvable, caches: Caches) -> Unsolvable | None:

@@ -114,7 +114,7 @@ def preview_record_set_delete(review: Review, snapshot: Snapshot) -> AdmissionAn
         return AdmissionAnswer(warnings=(f"{text} {effect}",))
     warnings = tuple(_predecessor(record_set, snapshot.zone))
     if RECORDSET_FINALIZER in record_set.metadata.finalizers:
-        warnings += (*policy_warnings(record_set.metadata.annotations), *_delay(record_set, snapshot))
+        warnings += (*policy_warnings(record_set.metadata.annotations), *_warn_of_delay(record_set, snapshot))
     return AdmissionAnswer(warnings=warnings)
 
 
@@ -130,29 +130,48 @@ def _predecessor(record_set: RecordSet, zone: Zone | None) -> Iterator[str]:
         )
 
 
-def _delay(record_set: RecordSet, snapshot: Snapshot) -> Iterator[str]:
+def _warn_of_delay(record_set: RecordSet, snapshot: Snapshot) -> Iterator[str]:
     """Yield how long the record stays. The text names no RecordSet, because kubectl prints equal warnings only once."""
-    zone, spec, annotations = snapshot.zone, record_set.spec, record_set.metadata.annotations
-    if zone is None or zone.spec.protection is None or snapshot.now is None or _lacks_record(record_set):
+    zone = snapshot.zone
+    if zone is None or zone.spec.protection is None or snapshot.now is None:
         return
-    policy = annotations.get(DELETION_POLICY_ANNOTATION, "Delete")
-    if policy not in {"Delete", IMMEDIATE} or is_preview(spec.adoption) or is_acme_challenge(spec.name, spec.type):
+    if not _leaves_waiting_record(record_set):
         return
-    labels = record_set.metadata.labels
-    if is_wildcard_copy(labels) or (spec.txt is not None and is_token_set(labels, spec.txt.values)):
-        return
+
     if _holds_deletions(zone):
-        until = f"until its owner runs `kubectl dns confirm {zone.key}`, because deletions are held"
-        if policy == IMMEDIATE and spec.set_identifier:
-            until += ". A member whose group still answers can go sooner"
-        namespace = record_set.key.namespace  # only the ledger knows whether this record is disposable
-        if not zone.metadata.deleting and is_disposable(zone, namespace, snapshot.labels.get(namespace, {})):
-            until += ". But this namespace is disposable: a record that was created since then only waits for its delay"
-    elif delay := delay_for(zone.spec.protection.delay, annotations):
+        until = _describe_hold(record_set, zone, snapshot)
+    elif delay := delay_for(zone.spec.protection.delay, record_set.metadata.annotations):
         until = f"until {snapshot.now + delay:%Y-%m-%dT%H:%M:%SZ}, unless another one replaces it"
     else:
         return
     yield f"Zone {zone.key} {RECORD_STAYS} {until}. To undo the deletion, apply the RecordSet again."
+
+
+def _leaves_waiting_record(record_set: RecordSet) -> bool:
+    """Return True if a protected Zone may keep the record of a deleted RecordSet waiting."""
+    spec = record_set.spec
+    if _lacks_record(record_set) or is_preview(spec.adoption):
+        return False
+    if record_set.metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete") not in {"Delete", IMMEDIATE}:
+        return False
+
+    # What serves a certificate goes without a delay.
+    labels = record_set.metadata.labels
+    if is_acme_challenge(spec.name, spec.type) or is_wildcard_copy(labels):
+        return False
+    return spec.txt is None or not is_token_set(labels, spec.txt.values)
+
+
+def _describe_hold(record_set: RecordSet, zone: Zone, snapshot: Snapshot) -> str:
+    """Return until when a record stays in a Zone that holds its deletions, with the exceptions that may apply."""
+    until = f"until its owner runs `kubectl dns confirm {zone.key}`, because deletions are held"
+    is_immediate = record_set.metadata.annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE
+    if is_immediate and record_set.spec.set_identifier:
+        until += ". A member whose group still answers can go sooner"
+    namespace = record_set.key.namespace  # only the ledger knows whether this record is disposable
+    if not zone.metadata.deleting and is_disposable(zone, namespace, snapshot.labels.get(namespace, {})):
+        until += ". But this namespace is disposable: a record that was created since then only waits for its delay"
+    return until
 
 
 def _lacks_record(record_set: RecordSet) -> bool:

@@ -4,7 +4,7 @@ Pipelines that select other sources or addresses do not conflict.
 """
 
 from collections.abc import Iterable, Iterator
-from itertools import islice
+from itertools import chain, islice, product
 
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
 from libdnsapi.dns.names import is_subdomain
@@ -61,12 +61,17 @@ def _rivals(mine: KnownPipeline, others: Iterable[KnownPipeline]) -> dict[KnownP
     return {other: f"{domain}: names in both{which}" for other, domain, which in found if which is not None}
 
 
-def _overlaps(mine: KnownPipeline, others: Iterable[KnownPipeline]) -> Iterator[tuple[KnownPipeline, str]]:
+def _overlaps(own: KnownPipeline, others: Iterable[KnownPipeline]) -> Iterator[tuple[KnownPipeline, str]]:
     """Yield the pipelines with overlapping filters, each with a domain that matches both."""
-    pairs = ((other, one, their) for other in others for one in mine.include for their in other.include)
-    for other, one, their in islice(pairs, COMPARED):
-        shared = one if is_subdomain(one, their) else their if is_subdomain(their, one) else None
-        if shared is not None and not any(is_subdomain(shared, gap) for gap in (*mine.exclude, *other.exclude)):
+    pairs = chain.from_iterable(product((other,), own.include, other.include) for other in others)
+    for other, own_domain, other_domain in islice(pairs, COMPARED):
+        if is_subdomain(own_domain, other_domain):
+            shared = own_domain
+        elif is_subdomain(other_domain, own_domain):
+            shared = other_domain
+        else:
+            continue
+        if not any(is_subdomain(shared, gap) for gap in (*own.exclude, *other.exclude)):
             yield other, shared
 
 

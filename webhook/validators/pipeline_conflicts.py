@@ -69,9 +69,10 @@ def contested(one: Selected, other: Selected) -> str | None:
     return _LEFT[_other_gateways(one, other), _other_classes(one, other)]
 
 
-def _other_classes(one: Selected, other: Selected) -> bool:
-    both = one.ingress_classes, other.ingress_classes
-    return both[0] is not None and both[1] is not None and both[0].isdisjoint(both[1])
+def _other_classes(first: Selected, second: Selected) -> bool:
+    if first.ingress_classes is None or second.ingress_classes is None:
+        return False
+    return first.ingress_classes.isdisjoint(second.ingress_classes)
 
 
 def _other_gateways(one: Selected, other: Selected) -> bool:

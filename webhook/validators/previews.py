@@ -87,7 +87,7 @@ def preview_record_set(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         return AdmissionAnswer(
             warnings=(NOT_ACCEPTED_NOW + _with_way_out(refusal, spec, known, snapshot.zone, snapshot),)
         )
-    warnings = [f"{NOT_ACCEPTED_NOW}{reason}" for reason in _refusals(record_set, known, snapshot.zone, snapshot)]
+    warnings = [f"{NOT_ACCEPTED_NOW}{reason}" for reason in _list_refusals(record_set, known, snapshot.zone, snapshot)]
     hints = name_advice(record_set.spec, snapshot.zone.spec.domain_name)
     around = () if warnings else surroundings(review, known, snapshot.zone, snapshot)
     return AdmissionAnswer(warnings=(*warnings, *hints, *around))
@@ -107,10 +107,11 @@ def _awaits_record_sets(zone: Zone) -> bool:
     return is_holding or zone.status.waiting_deletions is not None
 
 
-def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> list[str]:
+def _list_refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> list[str]:
+    """Return the reasons for which core would refuse a RecordSet that the Zone's policy allows."""
     found: list[str] = []
-    holds = any(other.held and other.key == known.key for other in snapshot.record_sets)
-    if zone.metadata.deleting and not holds and not _awaits_record_sets(zone):
+    has_item = any(other.held and other.key == known.key for other in snapshot.record_sets)
+    if zone.metadata.deleting and not has_item and not _awaits_record_sets(zone):
         found.append(f"Zone {zone.key} is being deleted.")
     accepted = find_condition(zone.status.conditions, ConditionType.ACCEPTED)
     if accepted is not None and accepted.is_false:
@@ -119,20 +120,31 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
         found.append(f"Zone {zone.key} uses Provider {zone.spec.provider.name}.")
     if wrong := check_name_in_zone(known.name, zone.spec):
         found.append(f"spec.name {wrong}.")
-    contract = snapshot.contracts.get(zone.spec.provider.name)
-    rules = ZonePairRules(
-        contract.storage if contract is not None else None, zone, snapshot.deadline, whole_items=False
-    )
-    owners = (one for one in _owners(known, snapshot) if one.key != known.key)
-    lost = conflict(known, owners, rules) or _address_conflict(known, zone, snapshot)
-    if lost is not None:
+    if (lost := _find_conflict(known, zone, snapshot)) is not None:
         owner = lost.owner
-        advice = shared_set_advice(owner.type, owner.key) if owner.type is known.type else ""
-        advice = f" This RecordSet must wait: {lost.problem}." if lost.problem else group_advice(known, owner) or advice
-        if owner.original is not None:
-            advice = " That is a copy. Only the namespaces of its original and of the Zone can replace it."
+        advice = _advise_on_conflict(known, lost)
         found.append(f"{owner.type} {owner.name} in Zone {zone.key} {BELONGS_TO}{owner.key}.{advice}")
     return found
+
+
+def _find_conflict(known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> NameConflict[KnownRecordSet] | None:
+    contract = snapshot.contracts.get(zone.spec.provider.name)
+    version = contract.storage if contract is not None else None
+    rules = ZonePairRules(version, zone, snapshot.deadline, whole_items=False)
+    owners = (owner for owner in _owners(known, snapshot) if owner.key != known.key)
+    return conflict(known, owners, rules) or _address_conflict(known, zone, snapshot)
+
+
+def _advise_on_conflict(known: KnownRecordSet, lost: NameConflict[KnownRecordSet]) -> str:
+    """Return a sentence, with a leading space, for the RecordSet that has lost a name, or ""."""
+    owner = lost.owner
+    if owner.original is not None:
+        return " That is a copy. Only the namespaces of its original and of the Zone can replace it."
+    if lost.problem:
+        return f" This RecordSet must wait: {lost.problem}."
+    if advice := group_advice(known, owner):
+        return advice
+    return shared_set_advice(owner.type, owner.key) if owner.type is known.type else ""
 
 
 def _owners(known: KnownRecordSet, snapshot: Snapshot) -> list[KnownRecordSet]:
