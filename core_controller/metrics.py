@@ -54,7 +54,7 @@ class CoreMetrics:
         """Count a changed RecordSet. Unknown reasons are left out, so that the number of series is fixed."""
         for claim, step in ((change.old, -1), (change.new, 1)):
             if claim is not None and claim.status.warnings:
-                for reason in self._by_reason.keys() & {each.reason for each in claim.status.warnings}:
+                for reason in self._by_reason.keys() & {warning.reason for warning in claim.status.warnings}:
                     self._by_reason[reason].inc(step)
 
     def follower(self, zone: Zone, comparison: Comparison, clock: Clock) -> None:

@@ -75,10 +75,10 @@ def _at(value: object, *path: str) -> Any:  # noqa: ANN401 — plain JSON
 async def served_kinds(transport: Transport, group: str) -> list[ResourceType]:
     """Return the namespaced kinds of a group from API discovery, which needs no rights. A Provider has no plurals."""
     found: dict[str, ResourceType] = {}
-    for version in (one["version"] for one in await _discovered(transport, f"/apis/{group}", "versions")):
-        for one in await _discovered(transport, f"/apis/{group}/{version}", "resources"):
-            if one["namespaced"] and "list" in one["verbs"]:
-                found.setdefault(one["kind"], ResourceType(group, version, one["kind"], one["name"]))
+    for version in (entry["version"] for entry in await _discovered(transport, f"/apis/{group}", "versions")):
+        for resource in await _discovered(transport, f"/apis/{group}/{version}", "resources"):
+            if resource["namespaced"] and "list" in resource["verbs"]:
+                found.setdefault(resource["kind"], ResourceType(group, version, resource["kind"], resource["name"]))
     return list(found.values())
 
 

@@ -80,7 +80,7 @@ def command(
 
     Nothing at the DNS provider is touched: zones and records stay there, and nobody owns them any more.
     """
-    namespaces = tuple(sorted({one for given in namespace for one in given.split(",") if one}))
+    namespaces = tuple(sorted({name for given in namespace for name in given.split(",") if name}))
     if bool(namespaces) == all_namespaces:
         raise click.BadParameter("give either --namespace or --all-namespaces")
     try:
@@ -121,7 +121,7 @@ async def _run(namespaces: Namespaces, kubeconfig: str, unix_socket: str, *, ask
             click.echo(printable(f"error: {problem}"), err=True)
 
         if found.blocked and dry_run:
-            click.echo("\n".join(printable(f"{one.resource.kind} {one.key}") for one in found.blocked))
+            click.echo("\n".join(printable(f"{held.resource.kind} {held.key}") for held in found.blocked))
             click.echo(f"Would release these {len(found.blocked)} objects. Nothing was changed.")
         elif found.blocked:
             if ask and not click.confirm(f"Remove our finalizers from {len(found.blocked)} objects?"):
@@ -138,9 +138,9 @@ async def _run(namespaces: Namespaces, kubeconfig: str, unix_socket: str, *, ask
 def table_of(left: Sequence[Remainder]) -> str:
     """Return a table of what stays at the provider. No cell is cut or wrapped, so that ids can be copied."""
     rows = [["ZONE", "DOMAIN", "AT THE PROVIDER", "RECORD SETS"]]
-    for each in left:
-        data = ", ".join(f"{name}={value}" for name, value in each.data.items())
-        cells = (str(each.unit), each.domain, data or "nothing known", str(each.record_sets))
+    for remainder in left:
+        data = ", ".join(f"{name}={value}" for name, value in remainder.data.items())
+        cells = (str(remainder.unit), remainder.domain, data or "nothing known", str(remainder.record_sets))
         rows.append([printable(cell) for cell in cells])
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     lines = ("   ".join(map(str.ljust, row, widths)).rstrip() for row in rows)

@@ -164,11 +164,11 @@ async def _pages(client: Kubernetes, resource: ResourceType, namespace: str, *, 
 def parsed(model: type[T], found: Iterable[RawObject]) -> tuple[list[T], list[ObjectKey]]:
     """Return the objects that fit their model, and the keys of the others."""
     objects, unreadable = list[T](), list[ObjectKey]()
-    for each in found:
+    for listed_object in found:
         try:
-            objects.append(model.model_validate_json(each.raw))
+            objects.append(model.model_validate_json(listed_object.raw))
         except ValidationError:
-            unreadable.append(each.key)
+            unreadable.append(listed_object.key)
     return objects, unreadable
 
 
@@ -229,9 +229,9 @@ async def _with_finalizers(client: Kubernetes, resource: ResourceType, namespace
     """Return the objects that have any finalizer, by key. All their finalizers count as `others` for now."""
     objects, _ = parsed(PartialObject, await listed(client, resource, namespaces, metadata_only=True))
     return [
-        Held(resource, one.key, one.metadata.resource_version, tuple(one.metadata.finalizers))
-        for one in sorted(objects, key=lambda one: one.key)
-        if one.metadata.finalizers
+        Held(resource, partial.key, partial.metadata.resource_version, tuple(partial.metadata.finalizers))
+        for partial in sorted(objects, key=lambda partial: partial.key)
+        if partial.metadata.finalizers
     ]
 
 
@@ -249,7 +249,7 @@ async def _identity_kinds(known: KnownProviders, discover: Discovery, found: Sur
     resources = list(BUILT_IN_KINDS)
     for group, kinds in sorted(known.identities.items()):
         try:
-            resources += [one for one in await discover(group) if not kinds or one.kind in kinds]
+            resources += [resource for resource in await discover(group) if not kinds or resource.kind in kinds]
         except (ForbiddenError, UnavailableError) as error:
             found.unread.append(f"the kinds of {group} are not known, so they keep their finalizers: {describe(error)}")
     return resources

@@ -52,7 +52,7 @@ class CopyApplier:
             found = await self._client.list_page(
                 ZONE_HISTORIES, namespace=zone.namespace, label_selector=selector, continue_token=token
             )
-            pages += (orjson.loads(each.raw) for each in found.items)
+            pages += (orjson.loads(page.raw) for page in found.items)
             if not (token := found.continue_token):
                 return pages
 

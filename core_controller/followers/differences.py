@@ -42,15 +42,17 @@ def override_difference(
     name: NamePair, item: RecordSetItem, wanted: RecordSetSpec | NotCopied, overrides: list[Entry]
 ) -> Difference | None:
     """Return how the RecordSets that replace a copy differ from the original, if that matters."""
-    if not any(can_replace(one.item.type, item.type) for one in overrides):
+    if not any(can_replace(override.item.type, item.type) for override in overrides):
         return not_copied(name, item, None, NotCopied.hidden_by(overrides[0].item.key))
-    if late := next((one for one in overrides if not one.is_live), None):
+    if late := next((override for override in overrides if not override.is_live), None):
         found = differs(DifferenceKind.OTHER, item, f"RecordSet {late.item.key} is not published")
         return _if_stuck(name, item, found, late.place.reason)
     if isinstance(wanted, NotCopied):
-        return _compare_targets(name, item, [one.item for one in overrides])
-    if name.zones.pair.has_same_clients and not any(is_same(wanted, one.item) for one in overrides):
-        has_same_values = any(is_same(wanted.model_copy(update={"ttl": one.item.ttl}), one.item) for one in overrides)
+        return _compare_targets(name, item, [override.item for override in overrides])
+    if name.zones.pair.has_same_clients and not any(is_same(wanted, override.item) for override in overrides):
+        has_same_values = any(
+            is_same(wanted.model_copy(update={"ttl": override.item.ttl}), override.item) for override in overrides
+        )
         return _overridden(name, item, overrides[0].item)._replace(is_certain=not has_same_values)
     return None
 
@@ -63,8 +65,9 @@ def _overridden(name: NamePair, item: RecordSetItem, override: RecordSetItem) ->
 
 def _compare_targets(name: NamePair, item: RecordSetItem, overrides: list[RecordSetItem]) -> Difference | None:
     """Compare the overrides of a record that cannot be copied. The token can reveal an origin, so no Zone shows it."""
-    keys, at_name = [one.key for one in overrides], [one.item for one in name.published.values()]
-    tokens = (one.metadata.annotations.get(REPLACES_ANNOTATION) for one in name.facts.claims if one.key in keys)
+    keys = [override.key for override in overrides]
+    at_name = [original.item for original in name.published.values()]
+    tokens = (claim.metadata.annotations.get(REPLACES_ANNOTATION) for claim in name.facts.claims if claim.key in keys)
     if (mismatch := find_mismatch(name.zones.pair, item, at_name, overrides, set(filter(None, tokens)))) is None:
         return None
     key, found = keys[0], _overridden(name, item, overrides[0])
@@ -81,7 +84,7 @@ def _if_stuck(name: NamePair, item: RecordSetItem, found: Difference, reason: st
     if not name.zones.is_serving or is_queued or reason in (*_USUAL_WAITS, Reason.PROGRAMMED):
         return found
     warning = f"The follower {name.follower} cannot publish this record ({reason}). Its owner can see the cause."
-    has_answer = any(one.place.is_marked and one.item.type is item.type for one in name.facts.entries.values())
+    has_answer = any(entry.place.is_marked and entry.item.type is item.type for entry in name.facts.entries.values())
     return found if has_answer else found._replace(original=item.key, warning=warning)
 
 
@@ -125,8 +128,8 @@ def _read_refusal(copy: RecordSet) -> str:
 
 def _lacks_delegation(name: NamePair, item: RecordSetItem) -> bool:
     """Return True for a DS whose NS the follower's provider refuses. Its wait does not end by itself."""
-    delegations = (one.place for one in name.facts.entries.values() if one.item.type is RecordType.NS)
-    return item.type is RecordType.DS and any(one.is_refused and not one.is_marked for one in delegations)
+    delegations = (entry.place for entry in name.facts.entries.values() if entry.item.type is RecordType.NS)
+    return item.type is RecordType.DS and any(place.is_refused and not place.is_marked for place in delegations)
 
 
 def not_copied(name: NamePair, item: RecordSetItem, copy: RecordSet | None, why: NotCopied) -> Difference:
@@ -167,8 +170,13 @@ def is_same(wanted: RecordSetSpec | NotCopied, other: Original) -> bool:
     return not isinstance(wanted, NotCopied) and _content(wanted) == _content(other)
 
 
-def _content(one: Original) -> tuple[object, ...]:
-    return set_key(one), one.ttl, one.options or None, canonical_values(one.type, one)
+def _content(record_set: Original) -> tuple[object, ...]:
+    return (
+        set_key(record_set),
+        record_set.ttl,
+        record_set.options or None,
+        canonical_values(record_set.type, record_set),
+    )
 
 
 def _record(record_set: Original) -> str:

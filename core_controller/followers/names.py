@@ -52,11 +52,11 @@ class NamePair:
     @cached_property
     def originals(self) -> dict[RecordSetKey, Entry]:
         """The published items, by the record set that their copies have."""
-        return {set_key(one.item): one for one in map(self._as_copied, self.published.values())}
+        return {set_key(entry.item): entry for entry in map(self._as_copied, self.published.values())}
 
-    def _as_copied(self, one: Entry) -> Entry:
+    def _as_copied(self, original: Entry) -> Entry:
         found = self.alias_copy
-        return found.cname if found and one in found.aliases else one
+        return found.cname if found and original in found.aliases else original
 
     def is_behind_cname(self, key: RecordSetKey) -> bool:
         """Return True if the CNAME of an alias keeps a record set out. It does until an override has replaced it."""
@@ -80,7 +80,7 @@ class NamePair:
     @cached_property
     def own_entries(self) -> list[Entry]:
         """The follower's items that are no copies."""
-        return [one for key, one in self.facts.entries.items() if key != writes.copy_key(self.follower, one.item)]
+        return [entry for key, entry in self.facts.entries.items() if key != writes.copy_key(self.follower, entry.item)]
 
     def find_related(self, key: RecordSetKey) -> list[Entry]:
         """Return the leader's items that have, or may soon get, the clients of a record set."""

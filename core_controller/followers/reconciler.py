@@ -235,7 +235,7 @@ class FollowerReconciler:
         claims = self.caches.record_sets
         keys = claims.by_index(BY_ZONE, str(key))
         if zone is not None:
-            writes = [make_ordinary(one) for one in map(claims.fitting, keys) if one and one.original_key]
+            writes = [make_ordinary(claim) for claim in map(claims.fitting, keys) if claim and claim.original_key]
             for error in filter(None, await asyncio.gather(*map(self.applier.apply, writes))):
                 raise error
         if zone is not None or not keys:

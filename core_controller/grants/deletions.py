@@ -89,15 +89,15 @@ def _is_a_teams_deletion(item: RecordSetItem) -> bool:
 def _deletion(item: RecordSetItem, entry: RecordSetItemStatus | None, delay: Delay) -> Deletion:
     since, due_at = delay
     cause = delayed_for(unconfirmed=item.is_unconfirmed, requested=item.is_leaving, replaced=bool(item.replaced_by))
-    said = entry.waits_for if entry is not None and cause is None else None
-    if said is not None and said.cause == WaitCause.DELETION_DELAY:
-        said = None  # the provider's controller has not seen the request yet
+    reported = entry.waits_for if entry is not None and cause is None else None
+    if reported is not None and reported.cause == WaitCause.DELETION_DELAY:
+        reported = None  # the provider's controller has not seen the request yet
     fields = {name: getattr(item, name) for name in _SHOWN_FIELDS & item.model_fields_set}
     record = DeletedRecord(
         record_set_name=item.moved_from or object_name(item.key.name),
         deleted_at=since.replace(microsecond=0),
         due_at=due_at,
-        waits_for=said or WaitsFor.of(cause or WaitCause.CONTROLLER),
+        waits_for=reported or WaitsFor.of(cause or WaitCause.CONTROLLER),
         **fields,
     )
     document = record.model_dump_json(by_alias=True, exclude_none=True, exclude_unset=True).encode()

@@ -33,7 +33,7 @@ class _Ledger:
 
     def has(self, namespace: str) -> bool:
         """Return True if records of a namespace wait."""
-        return any(namespace in some for some in self.deletions.values())
+        return any(namespace in by_namespace for by_namespace in self.deletions.values())
 
 
 class WantedGrants:
@@ -58,7 +58,9 @@ class WantedGrants:
         if namespace is None or facts is None:
             return None if offered is None else grant_of(*offered, None)
 
-        waiting = list(chain.from_iterable(some.get(key.namespace, ()) for some in ledger.deletions.values()))
+        waiting: list[Deletion] = []
+        for by_namespace in ledger.deletions.values():
+            waiting += by_namespace.get(key.namespace, ())
         created = namespace.creation_timestamp
         held = facts.holds_deletions
         stays = key.name in self._offers

@@ -12,11 +12,12 @@ from libdnsapi.api.meta import ObjectKey
 
 def copies_of(place: PlacedRecord, zones: Iterable[Zone]) -> dict[ObjectKey, PlacedRecord]:
     """Return the record in each public follower of the same domain, by the key of its copy."""
-    return {
-        ObjectKey(one.key.namespace, copy_name(one.key.name, place.name, RecordType.TXT)): replace(place, zone=one)
-        for one in zones
-        if gets_tokens_of(one, place.zone)
-    }
+    copies = {}
+    for follower in zones:
+        if gets_tokens_of(follower, place.zone):
+            key = ObjectKey(follower.key.namespace, copy_name(follower.key.name, place.name, RecordType.TXT))
+            copies[key] = replace(place, zone=follower)
+    return copies
 
 
 def is_standby(follower: Zone) -> bool:

@@ -54,7 +54,7 @@ def ordered_record(namespace: str, name: str, order: Order, issuer: AcmeIssuer) 
 
 def _is_chosen_freely(record: ChallengeRecord | Unsolvable, solver: IssuerSolver, issuer: AcmeIssuer) -> bool:
     """Return True for a `recordName` that a team can choose for any name by the labels of its Certificate."""
-    has_labels = any(one.selector.match_labels for one in issuer.solvers)
+    has_labels = any(other.selector.match_labels for other in issuer.solvers)
     return isinstance(record, ChallengeRecord) and record.is_delegated and has_labels and not solver.selector.has_names
 
 
@@ -86,8 +86,8 @@ Usable = Callable[[ChallengeRecord], ChallengeRecord | Unsolvable | None]
 def deciding_proofs(namespace: str, name: str, account: Sequence[Issuer], usable: Usable) -> list[Proof]:
     """Return the ways in which any team may have proven a name for this account. The namespace needs each record."""
     proofs = [*_proofs(namespace, name, account, usable)]
-    best = max((one.rank for one in proofs), default=0)
-    return [one for one in proofs if one.rank == best]
+    best = max((proof.rank for proof in proofs), default=0)
+    return [proof for proof in proofs if proof.rank == best]
 
 
 def _proofs(namespace: str, name: str, account: Sequence[Issuer], usable: Usable) -> Iterator[Proof]:

@@ -56,11 +56,13 @@ class Solver:
         self._clock = manager.clock
         self._policies = policies
         self._known = known or KnownRecordSets()
-        self._first_told: dict[ObjectKey, float] = {}
+        self._first_refused: dict[ObjectKey, float] = {}
         """When each open Challenge was first refused for another zone."""
         self._first_live: dict[ObjectKey, float] = {}
         """When each open Challenge began to wait for a standby."""
-        self._challenges = watch_challenges(manager, {BY_KEY: lambda one: (one.spec.key,) if one.is_open else ()}).store
+        self._challenges = watch_challenges(
+            manager, {BY_KEY: lambda challenge: (challenge.spec.key,) if challenge.is_open else ()}
+        ).store
         self._record_sets = watch_challenge_records(manager).store
         self._changed = asyncio.Event()
         self._challenges.add_listener(self._wake)
@@ -77,7 +79,7 @@ class Solver:
 
     def _forget(self, change: Change[Challenge]) -> None:
         if change.new is None or not change.new.is_open:
-            self._first_told.pop(change.key, None)
+            self._first_refused.pop(change.key, None)
             self._first_live.pop(change.key, None)
 
     def _wake(self, _change: object) -> None:
@@ -94,15 +96,15 @@ class Solver:
         If several Challenges match, the best result counts, so that a copy cannot block the original.
         """
         return min(
-            (self._obstacle_of(one, request) for one in self._meant(request)),
+            (self._obstacle_of(challenge, request) for challenge in self._meant(request)),
             key=lambda found: (found is not None, isinstance(found, Unsolvable)),
             default=Underway(f"dnsapi sees no open Challenge for {request.dns_name} with this key."),
         )
 
     def _meant(self, request: ChallengeRequest) -> list[Challenge]:
         with_key = filter(None, map(self._challenges.fitting, self._challenges.by_index(BY_KEY, request.key)))
-        named = [one for one in with_key if one.spec.dns_name == request.dns_name]
-        return [one for one in named if not one.status.presented] or named
+        named = [challenge for challenge in with_key if challenge.spec.dns_name == request.dns_name]
+        return [challenge for challenge in named if not challenge.status.presented] or named
 
     def _place(self, challenge: Challenge, request: ChallengeRequest) -> PlacedRecord | Unsolvable:
         return self._policies.place(expected_at(record_of(challenge), request.dns_name, request.resolved_fqdn))
@@ -140,12 +142,13 @@ class Solver:
 
         Without cert-manager's own check, its view decides nothing. One refusal then leaves an Event on the Challenge.
         """
-        live = (one for one in self._meant(request) if self._obstacle_of(one, request) is None)
+        live = (challenge for challenge in self._meant(request) if self._obstacle_of(challenge, request) is None)
         for challenge in live:
             place = self._place(challenge, request)
             if isinstance(place, PlacedRecord) and (refusal := other_zone(place, request.resolved_zone)):
-                now, is_first = self._clock.monotonic(), challenge.key not in self._first_told
-                is_recent = now - self._first_told.setdefault(challenge.key, now) < OTHER_ZONE_WAIT.total_seconds()
+                now = self._clock.monotonic()
+                is_first = challenge.key not in self._first_refused
+                is_recent = now - self._first_refused.setdefault(challenge.key, now) < OTHER_ZONE_WAIT.total_seconds()
                 has_self_check = challenge.spec.solver.wait_instead_of_self_check is None
                 return refusal if is_first or (is_recent and has_self_check) else None
         return None

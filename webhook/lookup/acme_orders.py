@@ -76,7 +76,7 @@ async def _cluster_issuers(client: Kubernetes) -> list[Issuer]:
     while page.continue_token:
         page = await client.list_page(CLUSTER_ISSUERS, continue_token=page.continue_token)
         listed += page.items
-    return [Issuer.model_validate_json(one.raw) for one in listed]
+    return [Issuer.model_validate_json(issuer.raw) for issuer in listed]
 
 
 def _usable(record: ChallengeRecord, caches: Caches) -> ChallengeRecord | Unsolvable | None:
@@ -112,7 +112,7 @@ def _hidden(place: PlacedRecord, caches: Caches) -> Unsolvable | None:
     """Return why resolvers would not find a challenge's record in this Zone, or None if they would."""
 
     def has(name: str, type_: RecordType) -> bool:
-        return any(one.held and one.type is type_ for one in caches.record_sets.named(place.zone.key, name))
+        return any(known.held and known.type is type_ for known in caches.record_sets.named(place.zone.key, name))
 
     subject = f"Zone {place.zone.key} delegates {place.record.fqdn}"
     if any(has(name, RecordType.NS) for name in (place.name, *ancestors(place.name))):

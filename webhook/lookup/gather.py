@@ -161,11 +161,12 @@ class ClusterLookup:
         )
 
     def _visibility(self, review: Review, zone: Zone) -> Visibility:
-        mine, known = reviewed(review, zone), self._caches.record_sets
-        if mine is None:
+        record_set = reviewed(review, zone)
+        known = self._caches.record_sets
+        if record_set is None:
             return Visibility()
-        seen = visibility(mine, CachedZone(zone, known, self._caches.zones, known.order(zone.key)))
-        return seen if mine.servers else replace(seen, delegates_past=None)  # core resolves ns.fromZone
+        seen = visibility(record_set, CachedZone(zone, known, self._caches.zones, known.order(zone.key)))
+        return seen if record_set.servers else replace(seen, delegates_past=None)  # core resolves ns.fromZone
 
     async def _live_zone(self, key: ObjectKey) -> Zone | None:
         """Read a Zone from the API server, because it may be too new for the cache."""

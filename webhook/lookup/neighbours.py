@@ -38,7 +38,7 @@ class CachedZone:
 
     def at(self, name: str) -> list[KnownRecordSet]:
         """Return the record sets of the Zone at a name."""
-        return [one for one in self.record_sets.named(self.zone.key, name) if one.held]
+        return [record_set for record_set in self.record_sets.named(self.zone.key, name) if record_set.held]
 
     def below(self, name: str) -> Iterator[str]:
         """Yield the name of each record set below a name."""

@@ -18,10 +18,10 @@ def validate_names(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if isinstance(order := read(Order, review.object, bulky=review.bulky), tuple):
         return AdmissionAnswer(order)
     refused = snapshot.unsolvable
-    reasons = [*dict.fromkeys(one.message for one in refused.values())]
+    reasons = [*dict.fromkeys(refusal.message for refusal in refused.values())]
     shown = reasons[:MAX_REASONS]
     if len(reasons) > 1:
-        others = ", ".join(name for name, one in refused.items() if one.message not in shown)
+        others = ", ".join(name for name, refusal in refused.items() if refusal.message not in shown)
         count = f"{len(refused)} of the Order's {len(order.names)} names are refused"
         shown.append(f"{count}. Besides those above: {others}." if others else f"{count}.")
-    return AdmissionAnswer(tuple(Problem("", one) for one in shown), refusal=AdmissionRefusal.FORBIDDEN)
+    return AdmissionAnswer(tuple(Problem("", reason) for reason in shown), refusal=AdmissionRefusal.FORBIDDEN)

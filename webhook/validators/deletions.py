@@ -49,7 +49,7 @@ def _lacks_its_zone(review: Review) -> bool:
 def _reasons(review: Review, field: str) -> list[object]:
     """Return the reasons in a list of the deleted object's status."""
     found = value_at(review.old, "status", field)
-    return [one.get("reason") for one in found if isinstance(one, dict)] if isinstance(found, list) else []
+    return [entry.get("reason") for entry in found if isinstance(entry, dict)] if isinstance(found, list) else []
 
 
 def _is_guarded(review: Review, snapshot: Snapshot) -> bool:
@@ -69,9 +69,9 @@ def _obstacle(review: Review, snapshot: Snapshot) -> str:
 
     Anybody can refer to a Zone, so only RecordSets in its ledger count.
     """
-    holders = [one for one in snapshot.record_sets if one.held]
+    holders = [record_set for record_set in snapshot.record_sets if record_set.held]
     has_waiting = value_at(review.old, "status", "waitingDeletions", "count")
-    if users := [one for one in holders if not one.leaving]:
+    if users := [record_set for record_set in holders if not record_set.leaving]:
         steps = "remove spec.protection, then the RecordSets"
         if has_waiting:  # these need the confirmation even without protection
             steps = f"delete the RecordSets, then run `kubectl dns confirm {review.key}`"
@@ -120,8 +120,8 @@ def preview_record_set_delete(review: Review, snapshot: Snapshot) -> AdmissionAn
 
 def _predecessor(record_set: RecordSet, zone: Zone | None) -> Iterator[str]:
     """Yield a warning if a blocked RecordSet may be all that keeps an old record. Only the ledger knows for sure."""
-    is_refused = any(one.reason == Reason.RECORD_SET_CONFLICT for one in record_set.status.conditions)
-    is_passive = any(one.reason == Reason.PASSIVE for one in record_set.status.conditions)
+    is_refused = any(condition.reason == Reason.RECORD_SET_CONFLICT for condition in record_set.status.conditions)
+    is_passive = any(condition.reason == Reason.PASSIVE for condition in record_set.status.conditions)
     has_waiting = zone is not None and zone.spec.protection is None and zone.status.waiting_deletions is not None
     if has_waiting and not is_passive and (is_refused or _lacks_record(record_set)):
         yield (
@@ -176,7 +176,7 @@ def _describe_hold(record_set: RecordSet, zone: Zone, snapshot: Snapshot) -> str
 
 def _lacks_record(record_set: RecordSet) -> bool:
     """Return True if the status gives no reason to expect a record. After a refused edit, the old one is there."""
-    reasons = {one.reason for one in record_set.status.conditions}
+    reasons = {condition.reason for condition in record_set.status.conditions}
     was_never_sent = Reason.PROVIDER_INVALID_REQUEST in reasons and record_set.metadata.generation == 1
     return was_never_sent or Reason.PASSIVE in reasons or not reasons.isdisjoint(_WITHOUT_RECORD)
 

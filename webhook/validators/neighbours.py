@@ -31,21 +31,22 @@ def missing_zone(review: Review, record_set: RecordSet, snapshot: Snapshot) -> I
     )
 
 
-def surroundings(review: Review, mine: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> Iterator[str]:
+def surroundings(review: Review, record_set: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> Iterator[str]:
     """Yield warnings about names that resolvers will not see: the RecordSet's own, and others because of it."""
     reader = TenantReader(review.namespace, snapshot.labels.get(review.namespace), zone, snapshot.other_zones)
     domain = zone.spec.domain_name
-    if snapshot.child is not None and (
-        mismatch := child_mismatch(snapshot.child, fqdn(mine.name, domain), mine.type.body)
-    ):
-        yield mismatch
-    for advice in lasting_advice(mine, snapshot.visibility, domain, reader):
+    if snapshot.child is not None:
+        if mismatch := child_mismatch(snapshot.child, fqdn(record_set.name, domain), record_set.type.body):
+            yield mismatch
+    for advice in lasting_advice(record_set, snapshot.visibility, domain, reader):
         yield advice.message
-    staying = (one for one in snapshot.record_sets if one.held and not one.leaving and one.name == mine.name)
-    for rival in address_rivals(mine, (one for one in staying if not one.gives_way_to(mine)))[:1]:
-        yield shared_name(fqdn(mine.name, domain), rival)
+    staying = (
+        other for other in snapshot.record_sets if other.held and not other.leaving and other.name == record_set.name
+    )
+    for rival in address_rivals(record_set, (other for other in staying if not other.gives_way_to(record_set)))[:1]:
+        yield shared_name(fqdn(record_set.name, domain), rival)
     if review.operation is Operation.CREATE:
-        for advice in passing_advice(mine, snapshot.visibility, domain, reader):
+        for advice in passing_advice(record_set, snapshot.visibility, domain, reader):
             yield advice.message
 
 

@@ -37,26 +37,26 @@ def preview_cluster_overlaps(review: Review, snapshot: Snapshot) -> AdmissionAns
 def _preview(review: Review, source: object, snapshot: Snapshot) -> AdmissionAnswer:
     if not isinstance(source, PipelineObject) or _keeps_its_filter(review):
         return ALLOWED
-    mine = known_pipeline(source)
+    own = known_pipeline(source)
     others = [
         other
         for other in snapshot.pipelines
         if other.key != review.key and other.key.namespace == review.namespace and other.include
     ]
-    return AdmissionAnswer(warnings=tuple(_warnings(_rivals(mine, others))))
+    return AdmissionAnswer(warnings=tuple(_warnings(_rivals(own, others))))
 
 
 def _keeps_its_filter(review: Review) -> bool:
-    old, new = ([value_at(one, "spec", name) for name in SELECTING] for one in (review.old, review.object))
+    old, new = ([value_at(document, "spec", name) for name in SELECTING] for document in (review.old, review.object))
     return review.operation is Operation.UPDATE and old == new
 
 
-def _rivals(mine: KnownPipeline, others: Iterable[KnownPipeline]) -> dict[KnownPipeline, str]:
+def _rivals(own: KnownPipeline, others: Iterable[KnownPipeline]) -> dict[KnownPipeline, str]:
     """Return the pipelines that conflict with this one, each with the names that both publish."""
     met: dict[KnownPipeline, str] = {}
-    for other, domain in _overlaps(mine, others):
+    for other, domain in _overlaps(own, others):
         met.setdefault(other, domain)
-    contests = {other: contested(mine.selected, other.selected) for other in islice(met, DECIDED)}
+    contests = {other: contested(own.selected, other.selected) for other in islice(met, DECIDED)}
     found = ((other, domain, contests.get(other, "")) for other, domain in met.items())
     return {other: f"{domain}: names in both{which}" for other, domain, which in found if which is not None}
 

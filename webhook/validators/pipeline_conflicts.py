@@ -56,17 +56,17 @@ def selected(spec: PipelineSpec, home: str) -> Selected:
     )
 
 
-def contested(one: Selected, other: Selected) -> str | None:
+def contested(first: Selected, second: Selected) -> str | None:
     """Return which names both pipelines publish: "" for all, None for none.
 
     If their networks have no common address, the result is None. These filters do not apply to host names as targets.
     Such a conflict is reported at the source object.
     """
-    if (one.filters_objects and other.filters_objects) or one.types.isdisjoint(other.types):
+    if (first.filters_objects and second.filters_objects) or first.types.isdisjoint(second.types):
         return None
-    if one.addresses is not None and other.addresses is not None and not _meet(one.addresses, other.addresses):
+    if first.addresses is not None and second.addresses is not None and not _meet(first.addresses, second.addresses):
         return None
-    return _LEFT[_other_gateways(one, other), _other_classes(one, other)]
+    return _LEFT[_other_gateways(first, second), _other_classes(first, second)]
 
 
 def _other_classes(first: Selected, second: Selected) -> bool:
@@ -75,23 +75,25 @@ def _other_classes(first: Selected, second: Selected) -> bool:
     return first.ingress_classes.isdisjoint(second.ingress_classes)
 
 
-def _other_gateways(one: Selected, other: Selected) -> bool:
+def _other_gateways(first: Selected, second: Selected) -> bool:
     """Return True if no Gateway can match both selections.
 
     Only selections of the same type can be compared. The class and labels of a Gateway that is selected by name are not
     known here.
     """
-    mine, theirs = one.gateways, other.gateways
-    if mine is None or theirs is None:
+    ours, theirs = first.gateways, second.gateways
+    if ours is None or theirs is None:
         return False
-    keys = product((ref.key(one.home) for ref in mine.refs or ()), (ref.key(other.home) for ref in theirs.refs or ()))
+    keys = product(
+        (ref.key(first.home) for ref in ours.refs or ()), (ref.key(second.home) for ref in theirs.refs or ())
+    )
     disjoint = {
-        "selector": _exclude_each_other(mine.selector or LabelSelector(), theirs.selector or LabelSelector()),
+        "selector": _exclude_each_other(ours.selector or LabelSelector(), theirs.selector or LabelSelector()),
         "refs": not any(starmap(_may_be_same, keys)),
-        "class_names": set(mine.class_names or ()).isdisjoint(theirs.class_names or ()),
-        "namespaces": set(mine.namespaces or ()).isdisjoint(theirs.namespaces or ()),
+        "class_names": set(ours.class_names or ()).isdisjoint(theirs.class_names or ()),
+        "namespaces": set(ours.namespaces or ()).isdisjoint(theirs.namespaces or ()),
     }
-    return any(disjoint[name] for name in _required(mine) & _required(theirs))
+    return any(disjoint[name] for name in _required(ours) & _required(theirs))
 
 
 def _required(selection: GatewaySelection) -> set[str]:
@@ -100,22 +102,22 @@ def _required(selection: GatewaySelection) -> set[str]:
     return given if selection.match_all or len(given) == 1 else set()
 
 
-def _may_be_same(one: ObjectKey, other: ObjectKey) -> bool:
+def _may_be_same(first: ObjectKey, second: ObjectKey) -> bool:
     """Compare two Gateways. An empty namespace stands for any."""
-    return one.name == other.name and len({one.namespace, other.namespace} - {""}) <= 1
+    return first.name == second.name and len({first.namespace, second.namespace} - {""}) <= 1
 
 
-def _exclude_each_other(one: LabelSelector, other: LabelSelector) -> bool:
+def _exclude_each_other(first: LabelSelector, second: LabelSelector) -> bool:
     """Return True if no labels match both selectors, because for one key neither a value nor its absence fits both."""
     demands: dict[str, list[LabelSelectorRequirement]] = {}
-    for selector in (one, other):
+    for selector in (first, second):
         equal = (
             LabelSelectorRequirement(key=key, operator="In", values=(value,))
             for key, value in selector.match_labels.items()
         )
         for demand in (*equal, *selector.match_expressions):
             demands.setdefault(demand.key, []).append(demand)
-    return any(not _can_be(key, some) for key, some in demands.items())
+    return any(not _can_be(key, of_key) for key, of_key in demands.items())
 
 
 def _can_be(key: str, demands: list[LabelSelectorRequirement]) -> bool:
@@ -136,12 +138,12 @@ def _admitted(nets: TargetNetFilter) -> Spans:
 
 def _spans(texts: Iterable[str]) -> list[tuple[int, int]]:
     networks = [ipaddress.ip_network(text) for text in texts]
-    ipv4 = ipaddress.collapse_addresses(one for one in networks if isinstance(one, ipaddress.IPv4Network))
-    ipv6 = ipaddress.collapse_addresses(one for one in networks if isinstance(one, ipaddress.IPv6Network))
-    found = [(int(one[0]), int(one[-1])) for one in ipv4]
-    return found + [(int(one[0]) + _AFTER_IPV4, int(one[-1]) + _AFTER_IPV4) for one in ipv6]
+    ipv4 = ipaddress.collapse_addresses(network for network in networks if isinstance(network, ipaddress.IPv4Network))
+    ipv6 = ipaddress.collapse_addresses(network for network in networks if isinstance(network, ipaddress.IPv6Network))
+    found = [(int(network[0]), int(network[-1])) for network in ipv4]
+    return found + [(int(network[0]) + _AFTER_IPV4, int(network[-1]) + _AFTER_IPV4) for network in ipv6]
 
 
-def _meet(one: Spans, other: Spans) -> bool:
+def _meet(first: Spans, second: Spans) -> bool:
     """Return True if two lists of IP ranges share an address. The ranges within each list must not overlap."""
-    return any(after[0] <= before[1] for before, after in pairwise(sorted((*one, *other))))
+    return any(after[0] <= before[1] for before, after in pairwise(sorted((*first, *second))))

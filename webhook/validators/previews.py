@@ -89,16 +89,17 @@ def preview_record_set(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         )
     warnings = [f"{NOT_ACCEPTED_NOW}{reason}" for reason in _list_refusals(record_set, known, snapshot.zone, snapshot)]
     hints = name_advice(record_set.spec, snapshot.zone.spec.domain_name)
-    around = () if warnings else surroundings(review, known, snapshot.zone, snapshot)
-    return AdmissionAnswer(warnings=(*warnings, *hints, *around))
+    hidden_names = () if warnings else surroundings(review, known, snapshot.zone, snapshot)
+    return AdmissionAnswer(warnings=(*warnings, *hints, *hidden_names))
 
 
 def _with_way_out(refusal: str, spec: RecordSetSpec, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> str:
     """Return a policy's refusal with advice: the relative name, a new rule, or both."""
-    told, meant = explained_refusal(refusal, spec, zone.spec.domain_name), meant_name(spec, zone.spec.domain_name)
+    explanation = explained_refusal(refusal, spec, zone.spec.domain_name)
+    meant = meant_name(spec, zone.spec.domain_name)
     if meant is not None and _allows(zone, replace(known, name=meant), snapshot):
-        return f"{told}."
-    return f"{told}. The owner of Zone {zone.key} can add a rule for it to spec.allowedRecordSets."
+        return f"{explanation}."
+    return f"{explanation}. The owner of Zone {zone.key} can add a rule for it to spec.allowedRecordSets."
 
 
 def _awaits_record_sets(zone: Zone) -> bool:
@@ -149,9 +150,9 @@ def _advise_on_conflict(known: KnownRecordSet, lost: NameConflict[KnownRecordSet
 
 def _owners(known: KnownRecordSet, snapshot: Snapshot) -> list[KnownRecordSet]:
     """Return the owners of a name. Other namespaces come first: a team may be about to delete its own RecordSet."""
-    found = (one for one in snapshot.record_sets if one.held and not one.yields and one.name == known.name)
-    found = (one for one in found if not one.gives_way_to(known))
-    return sorted(found, key=lambda one: one.key.namespace == known.key.namespace)
+    found = (owner for owner in snapshot.record_sets if owner.held and not owner.yields and owner.name == known.name)
+    found = (owner for owner in found if not owner.gives_way_to(known))
+    return sorted(found, key=lambda owner: owner.key.namespace == known.key.namespace)
 
 
 def _address_conflict(known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> NameConflict[KnownRecordSet] | None:
@@ -176,8 +177,12 @@ def named(record_sets: Sequence[KnownRecordSet]) -> str:
 
 def _predecessors(lost: Sequence[KnownRecordSet], foreign: Sequence[KnownRecordSet]) -> list[KnownRecordSet]:
     """Return the deleted RecordSets that may wait for one of `lost`. A forbidden successor keeps no record."""
-    names = {(one.key.namespace, one.name) for one in lost if not one.leaving}
-    return [one for one in foreign if one.leaving and one.held and (one.key.namespace, one.name) in names]
+    names = {(record_set.key.namespace, record_set.name) for record_set in lost if not record_set.leaving}
+    return [
+        record_set
+        for record_set in foreign
+        if record_set.leaving and record_set.held and (record_set.key.namespace, record_set.name) in names
+    ]
 
 
 def _lost(

@@ -32,7 +32,8 @@ def _unknown_types(provider: JsonObject) -> Iterator[str]:
     """Yield a warning for entries of `rdataTypes` that have no effect. A later release may know them."""
     for position, version in enumerate(_versions(provider).values()):
         listed = value_at(version, "recordSet", "rdataTypes")
-        if unknown := [str(one) for one in (listed if isinstance(listed, list) else ()) if one not in RDATA_TYPES]:
+        types = listed if isinstance(listed, list) else ()
+        if unknown := [str(type_) for type_ in types if type_ not in RDATA_TYPES]:
             path = f"spec.versions[{position}].recordSet.rdataTypes"
             yield f"{path}: ignored: {', '.join(unknown)}; this release knows {', '.join(RDATA_TYPES)}"
 

@@ -24,7 +24,7 @@ def stored_version(reference: ProviderRef, snapshot: Snapshot) -> Declared:
 
 
 def _missing(reference: ProviderRef, snapshot: Snapshot) -> Declared:
-    meant = [one for one in snapshot.providers if one.partition(".")[0] == reference.name.lower().partition(".")[0]]
+    meant = [name for name in snapshot.providers if name.partition(".")[0] == reference.name.lower().partition(".")[0]]
     names = meant or snapshot.providers
     more = f" and {len(names) - NAMED} more" if len(names) > NAMED else ""
     there = f"write {'one of ' * (len(meant) != 1)}{', '.join(names[:NAMED])}{more}" if names else INSTALL

@@ -54,15 +54,15 @@ def read(model: type[T], document: JsonObject, *, bulky: bool = False) -> T | tu
         return model.model_validate(document)
     except ValidationError as error:
         details = error.errors(include_url=False, include_input=False)[:MAX_PROBLEMS]
-        around = {detail["loc"][:depth] for detail in details for depth in range(len(detail["loc"]))}
+        parents = {detail["loc"][:depth] for detail in details for depth in range(len(detail["loc"]))}
         return tuple(
-            Problem(written(detail["loc"]), _message(detail)) for detail in details if not _echoes(detail, around)
+            Problem(written(detail["loc"]), _message(detail)) for detail in details if not _echoes(detail, parents)
         )
 
 
-def _echoes(detail: ErrorDetails, around: set[tuple[int | str, ...]]) -> bool:
+def _echoes(detail: ErrorDetails, parents: set[tuple[int | str, ...]]) -> bool:
     """Return True if an array is reported as too short only because its invalid items were not counted."""
-    return detail["type"] == "too_short" and detail["loc"] in around
+    return detail["type"] == "too_short" and detail["loc"] in parents
 
 
 def _message(detail: ErrorDetails) -> str:

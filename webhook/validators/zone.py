@@ -36,13 +36,13 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *relation_problems(zone, snapshot.relatives, snapshot.classes),
     )
     stored = _stored_problems(review, snapshot) if problems else ()
-    has_wrong_rules = any(one.path.startswith("spec.allowedRecordSets") for one in problems)
+    has_wrong_rules = any(problem.path.startswith("spec.allowedRecordSets") for problem in problems)
     # Refused rules may be too many to read in time.
     about_rules = () if has_wrong_rules else (*zone_advice(zone.spec), *warn_of_zone_quotas(zone.spec))
     advice = (*about_rules, *_lost_protection(review, zone), *_lost_leader(review, zone), *warn_of_removal(review))
     missing = () if problems else missing_leader(zone, snapshot.relatives)
-    remaining = (str(one) for one in problems if one in stored)
-    refused = tuple(one for one in problems if one not in stored)
+    remaining = (str(problem) for problem in problems if problem in stored)
+    refused = tuple(problem for problem in problems if problem not in stored)
     return AdmissionAnswer(refused, (*declared.warnings, *advice, *missing, *remaining))
 
 

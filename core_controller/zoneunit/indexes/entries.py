@@ -30,24 +30,24 @@ class LedgerEntries:
     def of_name(self, name: str) -> tuple[PlacedItem, ...]:
         """Return the items of an owner name, the ZoneUnit's first."""
         found = self._indexed(BY_UNIT_AND_NAME, unit_and_name(self._unit, name))
-        return tuple(placed for one in found for placed in one.of_name(name))
+        return tuple(placed for ledger in found for placed in ledger.of_name(name))
 
     def of_claim(self, claim: ObjectKey) -> tuple[PlacedItem, ...]:
         """Return a RecordSet's item and status entry from each ledger object that has either."""
-        places = (one.of_claim(claim) for one in self._indexed(BY_CLAIM, str(claim)))
+        places = (ledger.of_claim(claim) for ledger in self._indexed(BY_CLAIM, str(claim)))
         return tuple(placed for placed in places if placed is not None)
 
     def all(self) -> Iterator[PlacedItem]:
         """Yield every entry of the unit."""
-        for one in self._whole():
-            for claim in one.claims():
-                placed = one.of_claim(claim)
+        for ledger in self._whole():
+            for claim in ledger.claims():
+                placed = ledger.of_claim(claim)
                 if placed is not None:
                     yield placed
 
     def names(self) -> KeysView[str]:
         """Return every owner name in the ledger, object by object."""
-        return dict.fromkeys(name for one in self._whole() for name in one.names()).keys()
+        return dict.fromkeys(name for ledger in self._whole() for name in ledger.names()).keys()
 
     def _whole(self) -> Iterator["_SplitObject"]:
         refs = [LedgerRef(self._unit)]

@@ -83,11 +83,11 @@ class Comparison:
 
     def warnings(self, claim: RecordSet) -> Iterator[Advice]:
         """Yield the warnings for one of the leader's RecordSets."""
-        for one in self.at(claim.spec.name):
-            if one.warning and one.original == claim.key:
-                yield Advice(WarningReason.NOT_COPIED, one.warning)
-                if self.is_serving and one.is_certain:
-                    yield Advice(WarningReason.ANSWERS_DIFFER, _ANSWERS_DIFFER.format(one.cause))
+        for difference in self.at(claim.spec.name):
+            if difference.warning and difference.original == claim.key:
+                yield Advice(WarningReason.NOT_COPIED, difference.warning)
+                if self.is_serving and difference.is_certain:
+                    yield Advice(WarningReason.ANSWERS_DIFFER, _ANSWERS_DIFFER.format(difference.cause))
 
     def names(self) -> list[str]:
         """Return the names that have a result."""
@@ -107,10 +107,11 @@ class Comparison:
 
     def summary(self) -> CopyProgress:
         """Count the results."""
-        found = [each for _, each in self.of_kind(*DifferenceKind)]
-        first = nsmallest(MAX_EXAMPLES, found, key=lambda each: (each.kind, each.record))
-        is_under_way = not self.is_complete or any(each.kind is DifferenceKind.UNDER_WAY for each in found)
-        return CopyProgress(self._total, len(found), tuple(f"{one.record}: {one.cause}" for one in first), is_under_way)
+        found = [difference for _, difference in self.of_kind(*DifferenceKind)]
+        first = nsmallest(MAX_EXAMPLES, found, key=lambda difference: (difference.kind, difference.record))
+        is_under_way = not self.is_complete or any(difference.kind is DifferenceKind.UNDER_WAY for difference in found)
+        examples = tuple(f"{difference.record}: {difference.cause}" for difference in first)
+        return CopyProgress(self._total, len(found), examples, is_under_way)
 
 
 @dataclass(slots=True)

@@ -86,7 +86,9 @@ def _shown(zone: Zone | None) -> tuple[object, ...]:
 
 
 def _has_wrong_ds(zone: Zone | None) -> bool:
-    return zone is not None and any(one.reason == WarningReason.DS_MISMATCH for one in zone.status.warnings or ())
+    if zone is None:
+        return False
+    return any(warning.reason == WarningReason.DS_MISMATCH for warning in zone.status.warnings or ())
 
 
 @dataclass(frozen=True, slots=True)

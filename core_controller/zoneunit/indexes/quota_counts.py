@@ -59,25 +59,29 @@ class QuotaCounts:
     def gather(self, groups: Collection[NameGroup]) -> QuotaFacts:
         """Return what a pass over these names needs."""
         names = {group.name for group in groups}
-        keys = (key for group in groups for key in (*group.owners, *(one.claim.key for one in group.claims)))
+        keys: list[ObjectKey] = []
+        for group in groups:
+            keys += group.owners
+            keys += (claim_facts.claim.key for claim_facts in group.claims)
         facts = self._describe({key.namespace for key in keys})
-        queued = tuple(one for one in self._find_fitting() if one.name not in names)
+        queued = tuple(request for request in self._find_fitting() if request.name not in names)
         return QuotaFacts(facts.totals, facts.namespaces, dict(self._used), queued)
 
     def remember(self, names: Iterable[str], requests: Mapping[Request, bool]) -> None:
         """Replace the requests at these names."""
-        for old in [one for name in names for one in self._requests.pop(name, ())]:
-            queue = self._queues[old.limits]
-            del queue[bisect_left(queue, old)]
-            if not queue:
-                del self._queues[old.limits]
+        for name in names:
+            for old in self._requests.pop(name, ()):
+                queue = self._queues[old.limits]
+                del queue[bisect_left(queue, old)]
+                if not queue:
+                    del self._queues[old.limits]
         for new, is_granted in requests.items():
             self._requests.setdefault(new.name, {})[new] = is_granted
             insort(self._queues.setdefault(new.limits, []), new)
 
     def list_next_names(self) -> list[str]:
         """Return the names of the refused RecordSets for which there is room now."""
-        return [one.name for one in self._find_fitting() if not self._requests[one.name][one]]
+        return [request.name for request in self._find_fitting() if not self._requests[request.name][request]]
 
     def note_takeover_facts(self, facts: TakeoverFacts) -> list[str]:
         """Return the names of all who wait if they may take over other records than at the last call."""

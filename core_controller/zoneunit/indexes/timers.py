@@ -20,7 +20,7 @@ class NameTimers:
             self._times[name] = at
             heappush(self._heap, (at, name))
         if len(self._heap) > 2 * len(self._times):
-            self._heap = [(time, each) for each, time in self._times.items()]
+            self._heap = [(time, waiting_name) for waiting_name, time in self._times.items()]
             heapify(self._heap)
 
     def first(self) -> datetime | None:

@@ -41,8 +41,8 @@ class Rooms:
         """Return the slices of another ZoneUnit of the same name, which may be gone, and objects from a backup."""
         usages = self._units.get(unit, {})
         itself = usages.get(LedgerRef(unit))
-        mine = ("", itself.uid if itself is not None else "")
-        return frozenset(ref for ref, usage in usages.items() if usage.from_backup or usage.owner_uid not in mine)
+        own_uids = ("", itself.uid if itself is not None else "")
+        return frozenset(ref for ref, usage in usages.items() if usage.from_backup or usage.owner_uid not in own_uids)
 
     def note_unit(self, change: Change[ZoneUnit]) -> None:
         """Update the usage of a ZoneUnit that was created, changed or deleted."""

@@ -141,7 +141,9 @@ class Bulks:
         if now - self._swept_at >= IDLE:
             self._swept_at = now
             self._zones = {zone: bulk for zone, bulk in self._zones.items() if not bulk.is_over(now)}
-            self._namespaces = {name: one for name, one in self._namespaces.items() if now - one.changed_at < IDLE}
+            self._namespaces = {
+                name: namespace for name, namespace in self._namespaces.items() if now - namespace.changed_at < IDLE
+            }
 
     def _grows(self, bulk: _Bulk, claim: ObjectKey, now: float) -> bool:
         namespace = self._namespaces.get(claim.namespace)

@@ -49,7 +49,7 @@ class Renewal:
             if index % LOOKED_AT == 0:
                 await asyncio.sleep(0)
             claim = self._outdated(key)
-            if claim is not None and all(one.is_true for one in claim.status.conditions):
+            if claim is not None and all(condition.is_true for condition in claim.status.conditions):
                 count += await self._renew_slowly(key)
             elif claim is not None:
                 troubled.append(key)

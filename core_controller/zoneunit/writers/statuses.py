@@ -249,7 +249,7 @@ class ClaimStatuses:
         if claim is None or claim.metadata.uid != write.uid:
             return write.status
         before = {condition.type: condition for condition in claim.status.conditions}
-        kept = tuple(_as_long_as(before.get(each.type), each) for each in write.status.conditions)
+        kept = tuple(_as_long_as(before.get(condition.type), condition) for condition in write.status.conditions)
         return write.status.model_copy(update={"conditions": kept})
 
 

@@ -503,7 +503,7 @@
   story: test_a_flood_adds_no_item_and_costs_no_call
 - rule: A RecordSet enters by itself when its quota has room
   function: core.indexes.quota_counts:QuotaCounts.list_next_names
-  old: not self._requests[one.name][one]
+  old: not self._requests[request.name][request]
   new: "False"
   provider: quotas
   seed: 11

@@ -131,7 +131,7 @@ def _wildcard_events(zone: Zone, facts: ClaimFacts) -> Iterable[EmitEvent]:
 def warnings(resource: ResourceType, about: KubernetesObject, found: Iterable[Advice]) -> tuple[EmitEvent, ...]:
     """Return one warning Event for each advice."""
     regarding = reference_to(resource, about)
-    return tuple(EmitEvent(regarding, warning=True, reason=one.reason, message=one.message) for one in found)
+    return tuple(EmitEvent(regarding, warning=True, reason=advice.reason, message=advice.message) for advice in found)
 
 
 def news(old: Sequence[Condition], new: Sequence[Condition]) -> list[Condition]:

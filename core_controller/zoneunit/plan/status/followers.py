@@ -182,6 +182,6 @@ def _fitted(text: str) -> str:
 def not_copied_advice(facts: ClaimFacts) -> Iterator[Advice]:
     """Yield a warning for each follower that lacks a RecordSet's record. Stored ones stay while core starts."""
     reasons = (WarningReason.NOT_COPIED, WarningReason.ANSWERS_DIFFER)
-    stored = (each for each in facts.claim.status.warnings or () if each.reason in reasons)
-    kept = (Advice(WarningReason(each.reason), each.message) for each in stored)
+    stored = (warning for warning in facts.claim.status.warnings or () if warning.reason in reasons)
+    kept = (Advice(WarningReason(warning.reason), warning.message) for warning in stored)
     yield from kept if facts.not_copied is None else facts.not_copied

@@ -41,7 +41,7 @@ def with_kstatus(snapshot: UnitSnapshot, plan: UnitPlan) -> UnitPlan:
 def _status(claim: Zone | RecordSet, status: S, now: datetime, *, may_pass: bool) -> S:
     if _is_only_reworded(claim.status, status):
         return status
-    conditions = tuple(one for one in status.conditions if one.type not in KSTATUS_TYPES)
+    conditions = tuple(condition for condition in status.conditions if condition.type not in KSTATUS_TYPES)
     cause = _first_untrue(status)
     # kstatus sees a deletion by itself, and a preview or a passive RecordSet has done its work.
     if cause is not None and not claim.metadata.deleting and cause.reason not in COMPARED_REASONS:
@@ -57,14 +57,14 @@ def _is_only_reworded(old: ZoneStatus | RecordSetStatus, new: ZoneStatus | Recor
     """
     return (
         old.observed_generation == new.observed_generation
-        and not any(one.type in KSTATUS_TYPES for one in old.conditions)
+        and not any(condition.type in KSTATUS_TYPES for condition in old.conditions)
         and not changed_conditions(old.conditions, new.conditions)
     )
 
 
 def _first_untrue(status: ZoneStatus | RecordSetStatus) -> Condition | None:
     found = (find_condition(status.conditions, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED))
-    return next((one for one in found if one is not None and not one.is_true), None)
+    return next((condition for condition in found if condition is not None and not condition.is_true), None)
 
 
 def _repeated(claim: Zone | RecordSet, cause: Condition, type_: str, now: datetime) -> Condition:
@@ -85,5 +85,7 @@ def _may_be_successor(snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFact
     """
     key = facts.claim.key
     owners = name_owners(snapshot, group, frozenset())
-    passing = (one for one in owners if one.key != key and (one.leaving or one.key.namespace == key.namespace))
+    passing = (
+        owner for owner in owners if owner.key != key and (owner.leaving or owner.key.namespace == key.namespace)
+    )
     return name_conflict(snapshot, desired_item(facts), passing) is not None

@@ -77,7 +77,7 @@ def with_notices(
         about_own = _record_set_advice(snapshot, group, facts, name, delegation)
         warnings = _as_warnings(chain(takeover, about_shared, about_own))
     notices = {"fqdn": name, "delegation": delegation, "warnings": warnings}
-    conditions = tuple(_named(each, claim, name) for each in status.conditions)
+    conditions = tuple(_named(condition, claim, name) for condition in status.conditions)
     shown = {"short_values": shortened(values(claim.spec.to_json()))}
     found = status.model_copy(update={"conditions": conditions, **notices, **shown})
 
@@ -131,7 +131,7 @@ def warning_events(
 ) -> tuple[EmitEvent, ...]:
     """Return the Events for new warnings."""
     fresh = [warning for warning in new or () if warning not in (old or ()) and warning.reason not in TOLD_ELSEWHERE]
-    return tuple(EmitEvent(about, warning=True, reason=each.reason, message=each.message) for each in fresh)
+    return tuple(EmitEvent(about, warning=True, reason=warning.reason, message=warning.message) for warning in fresh)
 
 
 def _full_name(snapshot: UnitSnapshot, conditions: Sequence[Condition], claim: RecordSet) -> str | None:
@@ -259,7 +259,9 @@ def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
 
 def _as_warnings(advice: Iterator[Advice | StatusWarning]) -> tuple[StatusWarning, ...] | None:
     """Return advice as status warnings; None without any, so that nothing is written."""
-    found = [StatusWarning(reason=each.reason, message=printable(each.message)[:WARNING_MAX_LENGTH]) for each in advice]
+    found = [
+        StatusWarning(reason=entry.reason, message=printable(entry.message)[:WARNING_MAX_LENGTH]) for entry in advice
+    ]
     return tuple(found[:MAX_WARNINGS]) or None
 
 

@@ -33,7 +33,7 @@ def list_reports_about(domain: str, above: Iterable[Zone]) -> list[tuple[Zone, C
 
 def delegation_advice(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
     """Yield the warnings about the name servers that resolvers get for a Zone. A leader gets those of its domain."""
-    if not any(one.key == zone.leader_key for one in snapshot.same_domain):
+    if not any(other.key == zone.leader_key for other in snapshot.same_domain):
         yield from undelegated_advice(zone, status, snapshot.zones_above, snapshot.same_domain)
     for name in snapshot.own_partner.members[1:] if snapshot.own_partner is not None else ():
         if name not in snapshot.serving_partners.zones:
