@@ -90,7 +90,7 @@ class CoreApplier:
             raise ledger_failed(unit, [*failures, *late])
         late += await self._stage(unit, [action for action in plan.actions if isinstance(action, STATUSES)])
         if late:
-            raise PartlyFailedError(late[0][1], concerned(late), told=True)
+            raise PartlyFailedError(late[0][1], concerned(late), has_statuses=True)
 
     async def write_statuses(self, unit: ObjectKey, plan: UnitPlan) -> None:
         """Write only the statuses of a plan; raises the first error."""

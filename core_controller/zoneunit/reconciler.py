@@ -157,7 +157,7 @@ class CoreReconciler:
             await self._applier.write_statuses(key, plan(replace(snapshot, refusals=refused.refusals)))
             return refused
         except PartlyFailedError as failed:
-            if not failed.told:
+            if not failed.has_statuses:
                 await self._applier.write_statuses(key, _of_others(snapshot, decided, failed))
             return failed
         return None

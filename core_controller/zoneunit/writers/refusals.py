@@ -22,18 +22,18 @@ Failure = tuple[Action, DnsapiError]
 class PartlyFailedError(DnsapiError):
     """Some writes of a pass failed: `cause` is the first error, `concerned` are the claims to decide about again.
 
-    `told` says whether the statuses were written. If not, those of all other claims may be, and the Zone's unless the
-    ZoneUnit itself could not be written (`head`).
+    `has_statuses` says whether the statuses were written. If not, those of all other claims may be, and the Zone's
+    unless the ZoneUnit itself could not be written (`head`).
     """
 
     def __init__(
-        self, cause: DnsapiError, concerned: frozenset[ObjectKey], *, told: bool = False, head: bool = False
+        self, cause: DnsapiError, concerned: frozenset[ObjectKey], *, has_statuses: bool = False, head: bool = False
     ) -> None:
         """Store the first write error, the affected RecordSets, and which statuses may still be written."""
         super().__init__(str(cause))
         self.cause = cause
         self.concerned = concerned
-        self.told = told
+        self.has_statuses = has_statuses
         self.head = head
 
 
