@@ -100,15 +100,15 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
     if not found:
         stays = old.role is not Role.UNKNOWN or _may_create_record(snapshot, old)
         return old.model_copy(update={"role": old.role if stays else Role.PASSIVE, "active": "", "is_unclear": False})
-    said = ActiveLedger.parse(found)
-    if said is None or snapshot.dialect.digest(found[0]) in old.distrusted or _is_outdated(found, old):
+    named = ActiveLedger.parse(found)
+    if named is None or snapshot.dialect.digest(found[0]) in old.distrusted or _is_outdated(found, old):
         return old.model_copy(update={"is_unclear": True, "active": ""})
-    role, active, predecessor = Role.ACTIVE, said.name or said.ledger, old.predecessor
-    if said.ledger != old.ledger:
-        role, predecessor = Role.PASSIVE, said.ledger
-    elif old.role is Role.PASSIVE and (said.turn < old.turn or not _has_let_go(snapshot)):
+    role, active, predecessor = Role.ACTIVE, named.name or named.ledger, old.predecessor
+    if named.ledger != old.ledger:
+        role, predecessor = Role.PASSIVE, named.ledger
+    elif old.role is Role.PASSIVE and (named.turn < old.turn or not _has_let_go(snapshot)):
         role, active = Role.PASSIVE, ""  # an old read, or an old copy of the zone, activates nobody
-    news = {"role": role, "turn": max(old.turn, said.turn), "active": active, "predecessor": predecessor}
+    news = {"role": role, "turn": max(old.turn, named.turn), "active": active, "predecessor": predecessor}
     return old.model_copy(update={**news, "is_unclear": False})
 
 
@@ -118,8 +118,10 @@ def _is_outdated(found: Found, role: StoredRole) -> bool:
     The read lags, the zone was restored, or a cluster that has missed the switch has replaced a deleted record. A low
     turn of any other ledger counts: a new cluster begins with 1 if it finds no record.
     """
-    said = ActiveLedger.parse(found)
-    return role.role is Role.ACTIVE and said is not None and said.ledger == role.predecessor and said.turn < role.turn
+    named = ActiveLedger.parse(found)
+    return (
+        role.role is Role.ACTIVE and named is not None and named.ledger == role.predecessor and named.turn < role.turn
+    )
 
 
 def _may_create_record(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
@@ -140,8 +142,8 @@ def _has_let_go(snapshot: ZoneSnapshot) -> bool:
 
 def can_write_record(snapshot: ZoneSnapshot, observation: Observation) -> bool:
     """Return True unless a pause, a failure or an earlier write makes a change of the record wait."""
-    sight = observation.active_record
-    return not (is_paused_by_owner(snapshot) or sight.failure or sight.is_awaited)
+    record = observation.active_record
+    return not (is_paused_by_owner(snapshot) or record.failure or record.is_awaited)
 
 
 def _build_record(snapshot: ZoneSnapshot, role: StoredRole, turn: int) -> Found:
@@ -161,9 +163,9 @@ def _tell_of_role(snapshot: ZoneSnapshot, role: StoredRole | None) -> list[Notic
 
 def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:
     """Return Programmed=False if the record cannot be written, or does not show who is active."""
-    sight, name = observation.active_record, snapshot.active_record_name
-    if sight.failure is not None:
-        error = sight.failure.error
+    record, name = observation.active_record, snapshot.active_record_name
+    if record.failure is not None:
+        error = record.failure.error
         details = "".join(f": {refusal.message}" for refusal in error.refusals[:1])
         message = f"The TXT record {name}, which names the active cluster, cannot be written: {failure_message(error)}"
         return zone_unprogrammed(snapshot, consequence(error).reason, message + details)
@@ -173,9 +175,9 @@ def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> Con
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CONFLICT, message)
     if snapshot.role is None or not snapshot.role.is_unclear:
         return None
-    if sight.is_awaited:
+    if record.is_awaited:
         message = f"Changes wait until the provider shows the new TXT record {name}."
-    elif not sight.found:
+    elif not record.found:
         message = pause_message(snapshot, f"the TXT record {name} is not created")
     else:
         message = (
