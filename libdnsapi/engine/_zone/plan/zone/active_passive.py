@@ -4,6 +4,7 @@ A round that changes the role or the record does nothing else. So every other pl
 """
 
 from dataclasses import replace
+from datetime import datetime
 
 from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, Role
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -31,11 +32,15 @@ def plan_role(
 ) -> Plan | None:
     """Return the plan of a round that must settle the role first, or None. `ends`: no other record is written again."""
     if not snapshot.active_record_name:
-        work.state = work.state.model_copy(update={"role": None}) if work.state.role else work.state
+        if work.state.role:
+            work.state = work.state.model_copy(update={"role": None})
         return None
-    if (found := observation.active_record.found) is not None:
+
+    found = observation.active_record.found
+    if found is not None:
+        # A Zone that is refused or being deleted publishes nothing, so it must not stop the active cluster.
         may_activate = acceptance.service is Extent.FULL and not snapshot.zone_deleting
-        role, wanted = _decide(snapshot, observation, found, may_activate=may_activate, ends=ends)
+        role, wanted = _decide_role(snapshot, observation, found, may_activate=may_activate, ends=ends)
         if role != snapshot.role:
             work.state = work.state.model_copy(update={"role": role})
             work.notices.extend(_tell_of_role(snapshot, role))
@@ -43,6 +48,8 @@ def plan_role(
             work.actions.append(ChangeActiveRecord(found, wanted))
         else:
             return None
+
+    # The record is not read yet, or the role or the record changes. All items wait for the next round.
     failure = observation.reading
     work.items.update(unmanaged.unread(snapshot, failure))
     outcome = ZoneOutcome(zone_fact(snapshot, acceptance.accepted), zone_failed(snapshot, failure) if failure else None)
@@ -51,65 +58,145 @@ def plan_role(
     return replace(plan, settles_role=True)
 
 
-def _decide(
+def _decide_role(
     snapshot: ZoneSnapshot, observation: Observation, found: Found, *, may_activate: bool, ends: bool
 ) -> tuple[StoredRole | None, Found]:
-    """Return the role to store, and what the record should be."""
+    """Return the role to store, and what the record should be. To leave the record alone, that is `found`.
+
+    A write of the record makes no ledger active. Only the next read does, so of two activations at once one wins.
+    """
     old = _follow_spec(snapshot, found)
-    role = _read_role(snapshot, old, found)
-    role = role.model_copy(update={"changes": old.changes + (role.active != old.active)})
-    if (role.role, role.turn) != (old.role, old.turn):
-        role = role.model_copy(update={"since": snapshot.now})
-    if (spec := snapshot.unit.spec.zone.active_passive) is None or spec.group != role.group:
-        # After a switch the record stays, or a cluster that has missed the switch would write it again.
-        if spec is None and found and role.effective is Role.ACTIVE and role.turn == 1:
-            return role, ()
-        after = None if spec is None else role.model_copy(update={"group": ""})
-        return after if role.role is old.role and _has_let_go(snapshot) else role, found
+    role = _note_changes(old, _read_role(snapshot, old, found), snapshot.now)
+
+    spec = snapshot.unit.spec.zone.active_passive
+    if spec is None or spec.group != role.group:
+        return _leave_group(snapshot, old, role, found)
+
+    # A passive ledger creates no missing record, or deleting the record would undo a switch.
     if not found and role.role is not Role.PASSIVE:
         if ends:
-            return role, found
+            return role, found  # nothing is left that the record would protect
+        # Without the record, a second cluster can become active too. So if it cannot be written, the zone is paused
+        # until a read shows it.
         is_unclear = old.is_unclear or not can_write_record(snapshot, observation)
         return role.model_copy(update={"is_unclear": is_unclear}), _build_record(snapshot, role, role.turn or 1)
-    is_allowed = may_activate and (snapshot.allows_adoption or not is_shared(snapshot, observation.zone))
-    if is_allowed and role.activation_token in snapshot.confirmed_adoptions and role.effective is not Role.ACTIVE:
-        return role, _build_record(snapshot, role, role.turn + 1) if _has_let_go(snapshot) else found
-    repairs = _is_outdated(found, role) and snapshot.now >= role.since + SECOND_COMPARISON
-    return role, _build_record(snapshot, role, role.turn) if repairs else found
+
+    if may_activate and _is_activation_confirmed(snapshot, observation, role):
+        if not _has_let_go(snapshot):
+            return role, found  # an old mark would take a record over that nobody has confirmed
+        return role, _build_record(snapshot, role, role.turn + 1)
+
+    # The active ledger corrects an outdated record, or its predecessor would undo the switch for good.
+    # Right after the switch, the read may only lag.
+    if _is_outdated(found, role) and snapshot.now >= role.since + SECOND_COMPARISON:
+        return role, _build_record(snapshot, role, role.turn)
+    return role, found
+
+
+def _note_changes(old: StoredRole, role: StoredRole, now: datetime) -> StoredRole:
+    """Count and date what has changed. Both go into the activation's token, so a change voids an old confirmation."""
+    changes = old.changes
+    if role.active != old.active:
+        changes += 1
+    role = role.model_copy(update={"changes": changes})
+    if role.role != old.role or role.turn != old.turn:
+        role = role.model_copy(update={"since": now})
+    return role
+
+
+def _leave_group(
+    snapshot: ZoneSnapshot, old: StoredRole, role: StoredRole, found: Found
+) -> tuple[StoredRole | None, Found]:
+    """Return the role and the record after `spec.activePassive` was removed, or got another group."""
+    is_field_removed = snapshot.unit.spec.zone.active_passive is None
+    # After a switch the record stays, or a cluster that has missed the switch would write it again.
+    is_active_without_switch = role.effective is Role.ACTIVE and role.turn == 1
+    if is_field_removed and found and is_active_without_switch:
+        return role, ()
+
+    # A cluster may learn only now that it is passive. It must store that role and lose its marks before it leaves.
+    # Otherwise it would overwrite the active cluster's records.
+    if role.role is not old.role or not _has_let_go(snapshot):
+        return role, found
+    if is_field_removed:
+        return None, found
+    return role.model_copy(update={"group": ""}), found  # the next round reads the new group's record
+
+
+def _is_activation_confirmed(snapshot: ZoneSnapshot, observation: Observation, role: StoredRole) -> bool:
+    """Return True if the Zone's owner asks for this ledger to become active now."""
+    if role.effective is Role.ACTIVE:
+        return False
+    if not snapshot.allows_adoption and is_shared(snapshot, observation.zone):
+        return False  # an activation takes records over, and in a shared zone they may be a third cluster's
+    # The token changes with each activation, so an annotation that stays behind cannot take the names back.
+    return role.activation_token in snapshot.confirmed_adoptions
 
 
 def _follow_spec(snapshot: ZoneSnapshot, found: Found) -> StoredRole:
     """Return the stored role with today's spec. A new group begins with the role and the turn of the old one."""
-    spec, role = snapshot.unit.spec.zone.active_passive, snapshot.role
+    role = snapshot.role
     if role is None or role.group != snapshot.group:
-        changing, name = snapshot.state.changing, snapshot.active_record_name
-        written = [item.digest for item in snapshot.items.values() if item.name == name and may_own(item, changing)]
         role = StoredRole(
             ledger=hash_ledger(snapshot.unit.metadata.uid),
             group=snapshot.group,
             role=role.role if role else Role.UNKNOWN,
             turn=role.turn if role else 0,
             since=snapshot.now,
-            distrusted=(*written, *map(snapshot.dialect.digest, found)) if written else (),
+            distrusted=_list_distrusted(snapshot, found),
         )
-    return role if spec is None else role.model_copy(update={"own_names": spec.own_names or ""})
+    spec = snapshot.unit.spec.zone.active_passive
+    if spec is None:
+        return role
+    return role.model_copy(update={"own_names": spec.own_names or ""})
+
+
+def _list_distrusted(snapshot: ZoneSnapshot, found: Found) -> tuple[str, ...]:
+    """Return the digests of what a RecordSet may have written at the record's name before the Zone had this group."""
+    name = snapshot.active_record_name
+    changing = snapshot.state.changing
+    written = [item.digest for item in snapshot.items.values() if item.name == name and may_own(item, changing)]
+    if not written:
+        return ()
+    return (*written, *map(snapshot.dialect.digest, found))
 
 
 def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredRole:
     """Return the role that follows from the record."""
     if not found:
-        stays = old.role is not Role.UNKNOWN or _may_create_record(snapshot, old)
-        return old.model_copy(update={"role": old.role if stays else Role.PASSIVE, "active": "", "is_unclear": False})
+        # A deleted record changes no role. A ledger without a role must not claim a zone that another one publishes.
+        role = old.role
+        if role is Role.UNKNOWN and not _may_create_record(snapshot, old):
+            role = Role.PASSIVE
+        return old.model_copy(update={"role": role, "active": "", "is_unclear": False})
+
     named = ActiveLedger.parse(found)
-    if named is None or snapshot.dialect.digest(found[0]) in old.distrusted or _is_outdated(found, old):
-        return old.model_copy(update={"is_unclear": True, "active": ""})
-    role, active, predecessor = Role.ACTIVE, named.name or named.ledger, old.predecessor
+    if named is None:
+        return _as_unclear(old)  # with several values or an unknown form, two clusters could both think they are active
+    if snapshot.dialect.digest(found[0]) in old.distrusted:
+        return _as_unclear(old)  # a team's RecordSet must not choose the active cluster
+    if _is_outdated(found, old):
+        return _as_unclear(old)  # if this ledger became passive, an old value would undo the switch
+
+    role = Role.ACTIVE
+    active = named.name or named.ledger
+    predecessor = old.predecessor
     if named.ledger != old.ledger:
-        role, predecessor = Role.PASSIVE, named.ledger
+        role = Role.PASSIVE
+        predecessor = named.ledger
     elif old.role is Role.PASSIVE and (named.turn < old.turn or not _has_let_go(snapshot)):
-        role, active = Role.PASSIVE, ""  # an old read, or an old copy of the zone, activates nobody
-    news = {"role": role, "turn": max(old.turn, named.turn), "active": active, "predecessor": predecessor}
-    return old.model_copy(update={**news, "is_unclear": False})
+        # The record names this ledger. But an old read, or an old copy of the zone, activates nobody.
+        # Nor does a ledger become active with marks of an earlier turn, which would need no confirmation.
+        role = Role.PASSIVE
+        active = ""
+    turn = max(old.turn, named.turn)
+    news = {"role": role, "turn": turn, "active": active, "predecessor": predecessor, "is_unclear": False}
+    return old.model_copy(update=news)
+
+
+def _as_unclear(role: StoredRole) -> StoredRole:
+    """Return a role that pauses the zone. The marks stay, so the active cluster goes on when the record is mended."""
+    return role.model_copy(update={"is_unclear": True, "active": ""})
 
 
 def _is_outdated(found: Found, role: StoredRole) -> bool:
@@ -119,19 +206,27 @@ def _is_outdated(found: Found, role: StoredRole) -> bool:
     turn of any other ledger counts: a new cluster begins with 1 if it finds no record.
     """
     named = ActiveLedger.parse(found)
-    return (
-        role.role is Role.ACTIVE and named is not None and named.ledger == role.predecessor and named.turn < role.turn
-    )
+    if named is None or role.role is not Role.ACTIVE:
+        return False
+    return named.ledger == role.predecessor and named.turn < role.turn
 
 
 def _may_create_record(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
     """Return True if this ledger has published the zone so far. A copy from a backup only seems to have."""
-    unit, state = snapshot.unit, snapshot.state
-    if RESTORED_ANNOTATION in unit.metadata.annotations or (state.role is not None and snapshot.role is None):
+    unit = snapshot.unit
+    state = snapshot.state
+    if RESTORED_ANNOTATION in unit.metadata.annotations:
         return False
-    domain, changing = unit.spec.zone.domain_name, state.changing
+    if state.role is not None and snapshot.role is None:
+        return False  # the role was stored under another uid, so this is a copy too
+    if state.zone_token.startswith(unit.metadata.uid):
+        return True  # this ledger has created the zone
+
+    # A passive cluster owns its ACME tokens and `ownNames` too, so they prove nothing.
+    domain = unit.spec.zone.domain_name
+    changing = state.changing
     common = (item for item in snapshot.items.values() if not is_per_cluster(item, role, domain))
-    return state.zone_token.startswith(unit.metadata.uid) or any(may_own(item, changing) for item in common)
+    return any(may_own(item, changing) for item in common)
 
 
 def _has_let_go(snapshot: ZoneSnapshot) -> bool:
@@ -155,7 +250,9 @@ def _build_record(snapshot: ZoneSnapshot, role: StoredRole, turn: int) -> Found:
 
 
 def _tell_of_role(snapshot: ZoneSnapshot, role: StoredRole | None) -> list[Notice]:
-    if role is None or role.role in (Role.UNKNOWN, snapshot.role and snapshot.role.role):
+    if role is None or role.role is Role.UNKNOWN:
+        return []
+    if snapshot.role is not None and snapshot.role.role is role.role:
         return []
     note = f"This cluster is {role.role.lower()} in turn {role.turn}. The active cluster: {role.active or 'none'}."
     return [zone_notice(snapshot, "RoleChanged", note, "Activate")]
@@ -163,7 +260,8 @@ def _tell_of_role(snapshot: ZoneSnapshot, role: StoredRole | None) -> list[Notic
 
 def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:
     """Return Programmed=False if the record cannot be written, or does not show who is active."""
-    record, name = observation.active_record, snapshot.active_record_name
+    record = observation.active_record
+    name = snapshot.active_record_name
     if record.failure is not None:
         error = record.failure.error
         details = "".join(f": {refusal.message}" for refusal in error.refusals[:1])
