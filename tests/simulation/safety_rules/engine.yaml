@@ -339,7 +339,7 @@
 - rule: A DS waits for its NS
   seed: 3
   function: engine.plan.names.dnssec_delegations:wait_for_delegation
-  old: if not signers or
+  old: if not ds_items or
   new: if True or
   provider: rfc2136
 
@@ -588,7 +588,7 @@
 - rule: A VPC is remembered while its call may arrive
   story: test_an_association_that_arrives_after_the_class_has_dropped_its_vpc_is_undone
   function: engine.plan.zone.networks:work_on_networks
-  old: ' and sight.unanswered_until is None'
+  old: ' and observed.unanswered_until is None'
   new: ''
   provider: route53
 
@@ -785,7 +785,7 @@
 - rule: Another account ends Programmed
   seed: 2
   function: engine.plan.zone.unmanaged:uncompared
-  old: said.status != ConditionStatus.TRUE
+  old: programmed.status != ConditionStatus.TRUE
   new: 'True'
   provider: route53-unseen
 - rule: A removed CRD deletes no zone

@@ -15,7 +15,7 @@ from libdnsapi.engine._zone.model.dnssec import ObservedSigning, SigningCall, ef
 from libdnsapi.engine._zone.model.observation import LASTING, Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import circumstances_of, has_unclear_role, is_shared, paused
-from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, after_ttl, changed, told
+from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, after_ttl, changed, with_state
 from libdnsapi.engine._zone.plan.dnssec.states import WITHDRAWAL_TIME, error_wait, next_step
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.dnssec import Signing, Switch
@@ -32,23 +32,27 @@ def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *
     is_refused = plan.status.zone.accepted.status == ConditionStatus.FALSE and not ends
     wanted = None if spec is None or spec.state is None or is_refused else spec.state == SIGNED and not ends
     read, call = _read(snapshot, observation, wanted=wanted), None
-    sight = ObservedSigning(read, Signing(Switch.OFF)) if snapshot.state.private else observation.signing
-    is_due = sight is None or sight.call != read or (sight.again_at is not None and sight.again_at <= snapshot.now)
+    last_read = ObservedSigning(read, Signing(Switch.OFF)) if snapshot.state.private else observation.signing
+    is_due = (
+        last_read is None
+        or last_read.call != read
+        or (last_read.again_at is not None and last_read.again_at <= snapshot.now)
+    )
     stored, new = _with_largest_ttl(snapshot, observation, plan, is_due=is_due), None
     if not is_served or observation.zone.lost or (observation.reading and observation.reading.failures >= LASTING):
-        new = told(stored, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
+        new = with_state(stored, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
     elif observation.records is not None and not plan.settles_role:
         call = read if is_due else None
         # A call that hangs can be outdated whenever it ends, so a failure counts until the next result.
-        if sight is not None and sight.signing is None and sight.call.circumstances == read.circumstances:
-            new = _unreadable(stored, sight)
-        elif sight is not None and sight.signing is not None and not is_due:
-            step = _step(snapshot, observation, stored, sight, sight.signing)
+        if last_read is not None and last_read.signing is None and last_read.call.circumstances == read.circumstances:
+            new = _unreadable(stored, last_read)
+        elif last_read is not None and last_read.signing is not None and not is_due:
+            step = _step(snapshot, observation, stored, last_read, last_read.signing)
             new = step.report
             call = replace(read, switches=True, only_withdraws=step.only_withdraws) if step.switches else None
     report = _answering(snapshot, new) if new else snapshot.zone_status.dnssec and stored
     stuck_at = report.leaving_since + WITHDRAWAL_TIME if report and report.leaving_since else None
-    times = (report.until if report else None, stuck_at, sight.again_at if sight else None)
+    times = (report.until if report else None, stuck_at, last_read.again_at if last_read else None)
     wake_at = earliest(plan.wake_at, *(time for time in times if time and time > snapshot.now))
     return replace(_with_report(plan, report), signing=call, wake_at=wake_at)
 
@@ -63,7 +67,7 @@ def _keep_registrar_ds(snapshot: ZoneSnapshot) -> SigningReport | None:
     if old is None or snapshot.parents or not (ds := old.registrar_ds or old.ds):
         return None
     report = SigningReport(state=SigningState.UNKNOWN, registrarDS=ds)
-    return told(report, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
+    return with_state(report, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
 
 
 def _serves_together(snapshot: ZoneSnapshot) -> bool:
@@ -79,16 +83,20 @@ def _signs_together(snapshot: ZoneSnapshot, observation: Observation) -> bool:
 
 def must_unsign(snapshot: ZoneSnapshot, observation: Observation) -> bool:
     """Return True if signing must stop before the zone is deleted. Without `spec.dnssec.state`, it is not ours."""
-    spec, sight = snapshot.unit.spec.zone.dnssec, observation.signing
+    spec, last_read = snapshot.unit.spec.zone.dnssec, observation.signing
     if spec is None or spec.state is None or snapshot.state.private:
         return False
-    if sight is None or sight.call != _read(snapshot, observation, wanted=False):
+    if last_read is None or last_read.call != _read(snapshot, observation, wanted=False):
         return True
     # Released IAM policies may not read the signing. Route 53's own refusal lets only their unsigned zones go.
     is_guarded = snapshot.dialect.traits.keeps_signed_zones
-    if sight.read_error is not None and (not is_guarded or consequence(sight.read_error).mends is Recovery.SOON):
+    if last_read.read_error is not None and (
+        not is_guarded or consequence(last_read.read_error).mends is Recovery.SOON
+    ):
         return True
-    return sight.signing.switch in {Switch.ON, Switch.HALFWAY} if sight.signing else bool(_stored(snapshot).keys)
+    return (
+        last_read.signing.switch in {Switch.ON, Switch.HALFWAY} if last_read.signing else bool(_stored(snapshot).keys)
+    )
 
 
 def _stored(snapshot: ZoneSnapshot) -> SigningReport:
@@ -111,7 +119,7 @@ def _read(snapshot: ZoneSnapshot, observation: Observation, *, wanted: bool | No
     """Return the read that is due: with each comparison, when a wait ends, and when a parent asks or has another DS."""
     until = _stored(snapshot).until
     has_waited = until is not None and until <= snapshot.now
-    parents = ((one.dnssec.asked_at, one.dnssec.ds) for one in snapshot.parents if one.dnssec)
+    parents = ((parent.dnssec.asked_at, parent.dnssec.ds) for parent in snapshot.parents if parent.dnssec)
     key = snapshot.parameters.signing_key if isinstance(snapshot.parameters, ZonePolicy) else ""
     circumstances = (snapshot.unit.metadata.uid, snapshot.state.zone_id, circumstances_of(snapshot))
     occasion = (observation.compared_at, has_waited, snapshot.unit.spec.zone.dnssec, *parents)
@@ -139,24 +147,24 @@ def _with_largest_ttl(snapshot: ZoneSnapshot, observation: Observation, plan: Pl
 
 
 def _answering(snapshot: ZoneSnapshot, report: SigningReport) -> SigningReport:
-    asked = {one.dnssec.asked_at for one in snapshot.parents if one.dnssec and one.dnssec.asked_at}
+    asked = {parent.dnssec.asked_at for parent in snapshot.parents if parent.dnssec and parent.dnssec.asked_at}
     return changed(report, answers=tuple(sorted(asked)[:MAX_ENTRIES]) or None)
 
 
-def _unreadable(stored: SigningReport, sight: ObservedSigning) -> SigningReport | None:
+def _unreadable(stored: SigningReport, last_read: ObservedSigning) -> SigningReport | None:
     """Return None after a failure that may pass."""
-    if sight.read_error is None:
-        return told(stored, SigningState.UNKNOWN, SigningCause.REPAIR, "dnsapi has no DNSSEC for this provider.")
-    cause, text = error_wait(sight.read_error)
-    is_lasting = cause is SigningCause.REPAIR or sight.attempts >= LASTING
-    return told(stored, SigningState.UNKNOWN, cause, text) if is_lasting else None
+    if last_read.read_error is None:
+        return with_state(stored, SigningState.UNKNOWN, SigningCause.REPAIR, "dnsapi has no DNSSEC for this provider.")
+    cause, text = error_wait(last_read.read_error)
+    is_lasting = cause is SigningCause.REPAIR or last_read.attempts >= LASTING
+    return with_state(stored, SigningState.UNKNOWN, cause, text) if is_lasting else None
 
 
 def _step(
-    snapshot: ZoneSnapshot, observation: Observation, stored: SigningReport, sight: ObservedSigning, seen: Signing
+    snapshot: ZoneSnapshot, observation: Observation, stored: SigningReport, last_read: ObservedSigning, seen: Signing
 ) -> Step:
     """Return what follows from a current read."""
-    wanted, spec = sight.call.wanted, snapshot.unit.spec.zone.dnssec
+    wanted, spec = last_read.call.wanted, snapshot.unit.spec.zone.dnssec
     obstacle = "" if wanted is None else _obstacle(snapshot, observation, seen, signs=wanted)
     facts = Facts(
         now=snapshot.now,
@@ -164,21 +172,21 @@ def _step(
         servers=with_vanity_servers(snapshot.zone_status.name_servers, spec),
         wanted=None if obstacle else wanted,
         seen=seen,
-        sight=sight,
+        last_read=last_read,
         parents=snapshot.parents,
         ds_removed=snapshot.unit.metadata.annotations.get(DS_REMOVED_ANNOTATION, ""),
         paused=paused(snapshot) or snapshot.is_passive,
-        propagation=timedelta() if sight.has_propagated else snapshot.propagation,
+        propagation=timedelta() if last_read.has_propagated else snapshot.propagation,
         late_call=max(snapshot.settings.unconfirmed_wait, snapshot.settings.longest_call),
         serves_together=_serves_together(snapshot),
         retired_keys=(spec.retired_keys if spec else None) or (),
     )
     step = next_step(facts, stored)
     if obstacle and step.report.state != SigningState.FAILING:
-        return Step(told(step.report, SigningState(step.report.state), SigningCause.UNSUPPORTED, obstacle))
+        return Step(with_state(step.report, SigningState(step.report.state), SigningCause.UNSUPPORTED, obstacle))
     cause = step.report.waits_for.cause if step.report.waits_for else None
     if (snapshot.is_passive or has_unclear_role(snapshot)) and cause in {SigningCause.RESUME, SigningCause.REGISTRAR}:
-        return Step(told(step.report, SigningState(step.report.state), SigningCause.ROLE))
+        return Step(with_state(step.report, SigningState(step.report.state), SigningCause.ROLE))
     return step
 
 

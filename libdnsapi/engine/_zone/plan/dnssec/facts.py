@@ -27,7 +27,7 @@ class Facts:
     wanted: bool | None
     """Whether the zone should be signed. None: it is only watched."""
     seen: Signing
-    sight: ObservedSigning
+    last_read: ObservedSigning
     parents: Sequence[ChildReport]
     ds_removed: str
     paused: bool
@@ -56,13 +56,13 @@ class Facts:
     @property
     def reports(self) -> list[DSReport]:
         """The reports of all parent Zones."""
-        return [one.dnssec for one in self.parents if one.dnssec]
+        return [parent.dnssec for parent in self.parents if parent.dnssec]
 
     @property
     def published(self) -> list[DSReport]:
         """The reports with a DS that is meant for this zone, and not for another one of its domain."""
-        with_ds = ((one, one.dnssec) for one in self.parents if one.dnssec and one.dnssec.ds)
-        return [report for one, report in with_ds if one.reaches(self.servers) or self.fits(report.ds)]
+        with_ds = ((parent, parent.dnssec) for parent in self.parents if parent.dnssec and parent.dnssec.ds)
+        return [report for parent, report in with_ds if parent.reaches(self.servers) or self.fits(report.ds)]
 
 
 class Step(NamedTuple):
@@ -79,7 +79,7 @@ def make_token(report: SigningReport, since: datetime | None) -> str:
     return "ds-" + sha256(f"{report.basis} {since}".encode()).hexdigest()[:12]
 
 
-def told(report: SigningReport, state: State, cause: Cause | None = None, about: str = "") -> SigningReport:
+def with_state(report: SigningReport, state: State, cause: Cause | None = None, about: str = "") -> SigningReport:
     """Return a report in this state, with its message."""
     waits_for = cause and WaitsFor(cause=cause.value, needs_person=CAUSES[cause].needs_person)
     message = f"{STATES[state].meaning} {CAUSES[cause].message.format(about) if cause else ''}".strip()

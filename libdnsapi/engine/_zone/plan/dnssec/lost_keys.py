@@ -7,7 +7,7 @@ from libdnsapi.api._dnssec import SigningCause as Cause
 from libdnsapi.api._dnssec import SigningState as State
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, SigningReport
 from libdnsapi.dns._dnssec import canonical, ds_of, fits
-from libdnsapi.engine._zone.plan.dnssec.facts import Facts, changed, make_token, told
+from libdnsapi.engine._zone.plan.dnssec.facts import Facts, changed, make_token, with_state
 
 
 def track_lost_keys(facts: Facts, stored: SigningReport, report: SigningReport) -> SigningReport:
@@ -20,8 +20,8 @@ def track_lost_keys(facts: Facts, stored: SigningReport, report: SigningReport) 
         return changed(report, lost_at=None, registrar_ds=None, ds=ds)
     report = changed(report, lost_at=lost_at, registrar_ds=lost, until=None, was_ready=None)
     if ds:  # it ends an outage, so it waits for no cache
-        return told(changed(report, ds=ds, ds_ttl=None), State.FAILING, Cause.NEW_DS, token)
-    return told(report, State.FAILING, Cause.LOST_KEY, token)
+        return with_state(changed(report, ds=ds, ds_ttl=None), State.FAILING, Cause.NEW_DS, token)
+    return with_state(report, State.FAILING, Cause.LOST_KEY, token)
 
 
 def remember_registrar_ds(facts: Facts, stored: SigningReport, report: SigningReport) -> SigningReport:

@@ -11,7 +11,7 @@ from libdnsapi.api._dnssec import SigningState as State
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, SigningReport
 from libdnsapi.dns._dnssec import canonical
 from libdnsapi.engine._zone.model.dnssec import cached_until, last_expiry, shown_time
-from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, after_ttl, changed, make_token, told
+from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, after_ttl, changed, make_token, with_state
 from libdnsapi.engine._zone.plan.dnssec.lost_keys import remember_registrar_ds, track_lost_keys
 from libdnsapi.engine._zone.plan.dnssec.retirement import retire_keys
 from libdnsapi.engine.dnssec import Switch
@@ -56,7 +56,7 @@ def _follow_wish(facts: Facts, report: SigningReport) -> Step:
     if report.leaving_since is not None:
         report = _after_leaving(facts, report)
     if seen.failure:
-        return Step(told(report, State.FAILING, Cause.REPAIR, seen.failure))
+        return Step(with_state(report, State.FAILING, Cause.REPAIR, seen.failure))
     if report.keys and facts.serves_together:
         return Step(_withhold_ds(facts, report))
     report = _signed(facts, report) if report.keys else _unsigned(facts, report)
@@ -67,14 +67,14 @@ def _follow_wish(facts: Facts, report: SigningReport) -> Step:
 def _withhold_ds(facts: Facts, report: SigningReport) -> SigningReport:
     """Offer no DS while another provider answers too. A published one stays: only a person gives up security."""
     state = State.FAILING if facts.published or facts.seen.parent_has_ds else State.SETTLING
-    return told(changed(report, ds=report.ds if facts.published else None, until=None), state, Cause.TOGETHER)
+    return with_state(changed(report, ds=report.ds if facts.published else None, until=None), state, Cause.TOGETHER)
 
 
 def _unsigned(facts: Facts, report: SigningReport) -> SigningReport:
     may_have_ds = facts.published or (facts.wanted and not report.ds_ttl)
     if report.ds and may_have_ds and facts.wanted is not False:
-        return told(report, State.FAILING, Cause.REPAIR, _KEY_GONE)
-    return told(changed(report, ds=None, until=None, ds_ttl=0 if facts.wanted else None), State.UNSIGNED)
+        return with_state(report, State.FAILING, Cause.REPAIR, _KEY_GONE)
+    return with_state(changed(report, ds=None, until=None, ds_ttl=0 if facts.wanted else None), State.UNSIGNED)
 
 
 def _signed(facts: Facts, report: SigningReport) -> SigningReport:
@@ -82,19 +82,21 @@ def _signed(facts: Facts, report: SigningReport) -> SigningReport:
     offered = canonical(facts.seen.ds)[:MAX_ENTRIES]
     ds = next((one for one in (offered, report.ds, at_parent) if facts.fits(one)), None)  # RFC 7344, section 4.1
     if ds is None and report.ds and facts.published:
-        return told(report, State.FAILING, Cause.REPAIR, _KEY_GONE)
+        return with_state(report, State.FAILING, Cause.REPAIR, _KEY_GONE)
     if not (at_parent or facts.fits(report.ds) or (report.ds and facts.published)):
         report = changed(report, ds=None)
-        if report.largest_ttl is None or facts.sight.change_id or facts.seen.switch is Switch.HALFWAY:
-            return told(report, State.SETTLING, Cause.PROVIDER)
+        if report.largest_ttl is None or facts.last_read.change_id or facts.seen.switch is Switch.HALFWAY:
+            return with_state(report, State.SETTLING, Cause.PROVIDER)
         expired_at = cached_until(facts.now + facts.propagation, report.largest_ttl)
         until = report.until or max(expired_at, report.lowered_until or facts.now)
         if facts.now < until:
             why = ", because an earlier TTL was higher or is unknown" if until == report.lowered_until else ""
-            return told(changed(report, until=until), State.SETTLING, Cause.CACHED_ANSWERS, shown_time(until) + why)
+            return with_state(
+                changed(report, until=until), State.SETTLING, Cause.CACHED_ANSWERS, shown_time(until) + why
+            )
     if ds is None:
-        return told(report, State.SETTLING, Cause.CDS)
-    return told(changed(report, ds=ds, until=None, ds_ttl=report.ds_ttl or None), State.READY)
+        return with_state(report, State.SETTLING, Cause.CDS)
+    return with_state(changed(report, ds=ds, until=None, ds_ttl=report.ds_ttl or None), State.READY)
 
 
 def _after_leaving(facts: Facts, report: SigningReport) -> SigningReport:
@@ -114,18 +116,18 @@ def _leaving(facts: Facts, report: SigningReport) -> Step:
     if facts.published:
         stuck_at = (report.leaving_since or now) + WITHDRAWAL_TIME
         cause = Cause.PARENT_DS if now < stuck_at else Cause.REMAINING_DS
-        return Step(told(changed(report, until=None, asked_at=None), State.LEAVING, cause))
+        return Step(with_state(changed(report, until=None, asked_at=None), State.LEAVING, cause))
     if facts.wanted is None:
-        return Step(told(changed(report, until=None, asked_at=None), State.LEAVING, Cause.PROVIDER))
+        return Step(with_state(changed(report, until=None, asked_at=None), State.LEAVING, Cause.PROVIDER))
     if report.withdraws and facts.seen.can_withdraw_ds:
-        report = told(changed(report, until=None, stopping=None), State.LEAVING, Cause.PROVIDER)
+        report = with_state(changed(report, until=None, stopping=None), State.LEAVING, Cause.PROVIDER)
         return _switching(facts, report)._replace(only_withdraws=True) if was_stored else Step(report)
     return _stop_signing(facts, _restart_after_refusal(facts, report))
 
 
 def _restart_after_refusal(facts: Facts, report: SigningReport) -> SigningReport:
     """Begin again, with a new token, if the provider found a DS after the wait. Nothing shows when that DS goes."""
-    refused_at = facts.sight.ds_found_at
+    refused_at = facts.last_read.ds_found_at
     if refused_at is None or report.until is None or refused_at < report.until:
         return report
     report = changed(report, until=None, stopping=None, asked_at=None, was_ready=None, ds_ttl=report.ds_ttl or None)
@@ -135,11 +137,11 @@ def _restart_after_refusal(facts: Facts, report: SigningReport) -> SigningReport
 def _stop_signing(facts: Facts, report: SigningReport) -> Step:
     report, wait = _cached_ds(facts, report)
     if wait is not None:
-        return Step(told(report, State.LEAVING, *wait))
+        return Step(with_state(report, State.LEAVING, *wait))
     if facts.paused:
-        return Step(told(report, State.LEAVING, Cause.RESUME))
+        return Step(with_state(report, State.LEAVING, Cause.RESUME))
     # Storing `stopping` first also shows whether the ledger still asks for it.
-    stopping = told(changed(report, stopping=True), State.LEAVING, Cause.PROVIDER)
+    stopping = with_state(changed(report, stopping=True), State.LEAVING, Cause.PROVIDER)
     return _switching(facts, stopping) if report.stopping else Step(stopping)
 
 
@@ -173,17 +175,17 @@ def _cached_ds(facts: Facts, report: SigningReport) -> tuple[SigningReport, tupl
 
 def _is_outdated(facts: Facts, asked_at: datetime, until: datetime | None) -> bool:
     """Return True if signing could stop now, but the parent's answer is too old for that."""
-    if until is None or facts.now < until or facts.paused or facts.sight.again_at:
+    if until is None or facts.now < until or facts.paused or facts.last_read.again_at:
         return False
     return asked_at < max(until, facts.now - FRESH)
 
 
 def _switching(facts: Facts, report: SigningReport) -> Step:
-    state, error = State(report.state), facts.sight.switch_error
+    state, error = State(report.state), facts.last_read.switch_error
     if facts.paused:
-        return Step(told(report, state, Cause.RESUME))
-    report = told(report, state, *(error_wait(error) if error else (Cause.PROVIDER, "")))
-    return Step(report, switches=facts.sight.again_at is None)
+        return Step(with_state(report, state, Cause.RESUME))
+    report = with_state(report, state, *(error_wait(error) if error else (Cause.PROVIDER, "")))
+    return Step(report, switches=facts.last_read.again_at is None)
 
 
 def error_wait(error: ServiceError) -> tuple[Cause, str]:

@@ -22,28 +22,30 @@ def wait_for_delegation(
 
     `busy` are the name's items with a pending change. The deletion of an NS never waits for a DS.
     """
-    signers = [each.item for each in free if each.item.type == "DS" and each.key in draft.creates]
-    if not signers or _stays_delegated(busy, draft):
+    ds_items = [state.item for state in free if state.item.type == "DS" and state.key in draft.creates]
+    if not ds_items or _stays_delegated(busy, draft):
         return
-    for item in signers:
+    for item in ds_items:
         draft.cancel(item, Wait(WaitCause.DELEGATION))
     wait_for_successors(free, draft, context)
 
 
 def _stays_delegated(busy: Iterable[RecordState], draft: NameDraft) -> bool:
     # Reads can still show an NS whose deletion was sent.
-    if any(each.item.type == "NS" and each.evidence.open and each.evidence.open.deletes for each in busy):
+    if any(state.item.type == "NS" and state.evidence.open and state.evidence.open.deletes for state in busy):
         return False
     return _has("NS", (*draft.remaining, *draft.creates.values()))
 
 
 def without_orphans(batch: Sequence[ChangeGroup]) -> tuple[ChangeGroup, ...]:
     """Return a part of a refused batch without each DS whose new NS is in another part, or was refused."""
-    signing = [group for group in batch if _has("DS", (each for each in group.after if not each.handles))]
-    if not signing:
+    with_new_ds = [
+        group for group in batch if _has("DS", (record_set for record_set in group.after if not record_set.handles))
+    ]
+    if not with_new_ds:
         return tuple(batch)
     delegated = {group.name for group in batch if _has("NS", (*group.after, *group.beside))}
-    orphans = {id(group) for group in signing if group.name not in delegated}
+    orphans = {id(group) for group in with_new_ds if group.name not in delegated}
     return tuple(group for group in batch if id(group) not in orphans)
 
 

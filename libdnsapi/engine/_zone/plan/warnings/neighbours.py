@@ -103,7 +103,7 @@ def _rival(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
     seen, dialect = records.get(item.name, ()), snapshot.dialect
     if item.desired is None or len(seen) <= 1:
         return ""
-    other = blocked_by(item.desired, (each for each in seen if each.foreign), dialect)
+    other = blocked_by(item.desired, (record_set for record_set in seen if record_set.foreign), dialect)
     if other is None:
         return ""
     found = shown(other, dialect, hidden=snapshot.tenancy.hides_from(item))

@@ -126,15 +126,15 @@ def _is_private(snapshot: ZoneSnapshot, work: ZoneWork) -> bool | None:
 
 def _is_shared(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> bool | None:
     """Return True if other clusters use the unit's zone. None until its tags are read."""
-    sight = observation.zone
-    if sight.missing:
+    observed = observation.zone
+    if observed.missing:
         return False
     if snapshot.group and work.state.zone_id:
         # Core withdraws a deleted Zone's delegation on this answer, so it needs the newest role.
         if observation.active_record.found is None:
             return None if snapshot.unit.metadata.deleting else True
-        return is_used_by_others(replace(snapshot, state=work.state), sight)
-    return is_shared(snapshot, sight) or (None if sight.tags is None else False)
+        return is_used_by_others(replace(snapshot, state=work.state), observed)
+    return is_shared(snapshot, observed) or (None if observed.tags is None else False)
 
 
 def _parameters_at(snapshot: ZoneSnapshot) -> datetime | None:

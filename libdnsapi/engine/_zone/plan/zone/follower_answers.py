@@ -22,14 +22,14 @@ def report_answers(
     """Return the report. What was not read stays as it is."""
     if not snapshot.unit.spec.zone.is_compared:
         return None
-    old, sight, news = snapshot.zone_status.answers or ZoneAnswers(), observation.apex, dict[str, object]()
+    old, observed, news = snapshot.zone_status.answers or ZoneAnswers(), observation.apex, dict[str, object]()
     if observation.reading is not None:
         return old
-    work.wake_at = earliest(work.wake_at, sight.again_at)
-    if sight.is_signed is not None:
-        news["signed"] = sight.is_signed
-    if sight.read is not None and observation.records is not None:
-        apex = sight.read.records
+    work.wake_at = earliest(work.wake_at, observed.again_at)
+    if observed.is_signed is not None:
+        news["signed"] = observed.is_signed
+    if observed.read is not None and observation.records is not None:
+        apex = observed.read.records
         listed = server_names(zone.name_servers if apex.foreign else apex.values)
         soas = (one for one in observation.records.get(zone.domain, ()) if one.key.type == "SOA")
         primary = min(

@@ -50,28 +50,28 @@ def work_on_apex(
     snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, zone: ProviderZone, *, serving: bool, ends: bool
 ) -> None:
     """Plan the change of the apex NS. Servers are stored before the call, and forgotten when they are surely gone."""
-    wanted, ours, sight = wanted_servers(snapshot, ends=ends), set(work.state.added_servers), observation.apex
+    wanted, ours, observed = wanted_servers(snapshot, ends=ends), set(work.state.added_servers), observation.apex
     if not (wanted or ours) or observation.reading is not None:
         return
-    old, read = snapshot.zone_status.apex_servers or ApexServers(), sight.read
-    work.wake_at = earliest(work.wake_at, sight.again_at)
-    failure = why_unsupported(snapshot, zone) or _lasting(sight.failure) or old.problem
+    old, read = snapshot.zone_status.apex_servers or ApexServers(), observed.read
+    work.wake_at = earliest(work.wake_at, observed.again_at)
+    failure = why_unsupported(snapshot, zone) or _lasting(observed.failure) or old.problem
     if read is None or read.wanted != wanted:
         work.apex = old.model_copy(update={"problem": failure})
         return
     listed, own = server_names(read.records.values), server_names(own_servers(snapshot, zone))
-    live, gone = own if read.records.foreign else own | listed, set() if sight.is_open else ours - wanted - listed
+    live, gone = own if read.records.foreign else own | listed, set() if observed.is_open else ours - wanted - listed
     problem = _why_no_additions(observation, read, listed - own - ours) if serving else wanted and _NOT_ACCEPTED
     adds, removes = frozenset() if problem else wanted - live, (ours - wanted) & listed
     if adds or removes:
         obstacle = _obstacle(snapshot, observation, listed - removes)
         problem = obstacle or problem or failure
-        if not obstacle and (sight.failure is None or sight.failure.until <= read.at):
+        if not obstacle and (observed.failure is None or observed.failure.until <= read.at):
             ours |= adds - listed
             work.actions.append(ChangeApex(zone.id, read.records, _edited(read.records, adds - listed, removes)))
     work.state = work.state.model_copy(update={"added_servers": tuple(sorted(ours - gone))})
     until = cached_until(snapshot.now, read.records.ttl or AUTOMATIC_TTL)
-    news = {"added": tuple(live.intersection(old.added) if sight.is_open else live), "problem": problem or None}
+    news = {"added": tuple(live.intersection(old.added) if observed.is_open else live), "problem": problem or None}
     work.apex = old.model_copy(update=news | ({"cached_until": max(until, old.cached_until or until)} if gone else {}))
 
 
@@ -82,7 +82,9 @@ def _why_no_additions(observation: Observation, read: ApexRead, of_others: froze
         return _SIGNED
     records, domain = observation.records or {}, read.records.key.name
     for server in sorted(read.wanted - server_names(read.records.values)):
-        if lacks_address(server, domain, lambda name: [one.key.type for one in records.get(fqdn(name, domain), ())]):
+        if lacks_address(
+            server, domain, lambda name: [record_set.key.type for record_set in records.get(fqdn(name, domain), ())]
+        ):
             return f"The name server {server} has no address in this zone. Create an A or AAAA RecordSet for it."
     return None
 
@@ -104,5 +106,5 @@ def _lasting(failure: RetryAfter | None) -> str | None:
     if failure is None or (consequence(failure.error).mends is Recovery.SOON and failure.failures < LASTING):
         return None
     error = failure.error
-    details = (each.message for each in error.refusals[:1] if each.message not in error.message)
+    details = (refusal.message for refusal in error.refusals[:1] if refusal.message not in error.message)
     return ": ".join((failure_message(error), *details)).removesuffix(".") + "."

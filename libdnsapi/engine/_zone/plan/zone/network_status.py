@@ -33,30 +33,32 @@ class Difference(NamedTuple):
     """Our networks that the class no longer lists. They stay until all listed ones are associated."""
 
 
-def network_condition(snapshot: ZoneSnapshot, sight: ObservedNetworks, found: Difference) -> ConditionValue | None:
+def network_condition(snapshot: ZoneSnapshot, observed: ObservedNetworks, found: Difference) -> ConditionValue | None:
     """Return Programmed=False with all remaining differences, or None if the zone matches its class."""
-    problems = list(_problems(snapshot, sight, found))
+    problems = list(_problems(snapshot, observed, found))
     return zone_unprogrammed(snapshot, problems[0][0], " ".join(text for _, text in problems)) if problems else None
 
 
 def named(snapshot: ZoneSnapshot, networks: Sequence[Network]) -> str:
     """Return some networks for a message, such as `VPC vpc-1 (eu-west-1)`."""
-    shown = ", ".join(f"{each.id} ({each.region})" if each.region else each.id for each in networks[:_SHOWN])
+    shown = ", ".join(
+        f"{network.id} ({network.region})" if network.region else network.id for network in networks[:_SHOWN]
+    )
     more = f" and {len(networks) - _SHOWN} more" if len(networks) > _SHOWN else ""
     return f"{snapshot.dialect.words.network}{'s' if len(networks) > 1 else ''} {shown}{more}"
 
 
-def _problems(snapshot: ZoneSnapshot, sight: ObservedNetworks, found: Difference) -> Iterator[tuple[Reason, str]]:
+def _problems(snapshot: ZoneSnapshot, observed: ObservedNetworks, found: Difference) -> Iterator[tuple[Reason, str]]:
     word = snapshot.dialect.words.network
-    failed = [change for change in found.changes if change.network in sight.failures]
+    failed = [change for change in found.changes if change.network in observed.failures]
     if failed:
         first, *others = failed
-        error = sight.failures[first.network].error
+        error = observed.failures[first.network].error
         text = f"The {named(snapshot, [first.network])} could not be {_DONE[first.action]}: {failure_message(error)}."
         also = f" Also failed: {named(snapshot, [change.network for change in others])}." if others else ""
         yield consequence(error).reason, text + also
-    elif found.changes and sight.reading is not None:
-        error = sight.reading.error
+    elif found.changes and observed.reading is not None:
+        error = observed.reading.error
         yield consequence(error).reason, f"The {word}s could not be read: {failure_message(error)}."
     elif found.changes:
         yield Reason.PROVIDER_CHANGE_PENDING, f"The {word}s of the {snapshot.dialect.words.zone} are being changed."

@@ -22,30 +22,30 @@ def work_on_networks(
     snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, zone: ProviderZone
 ) -> ConditionValue | None:
     """Plan the next change of a private zone's networks. Return Programmed=False if they differ from the class."""
-    policy, sight = snapshot.parameters, observation.networks
+    policy, observed = snapshot.parameters, observation.networks
     if not isinstance(policy, ZonePolicy) or not (policy.networks or policy.authorized) or previewed(snapshot):
         return None
-    is_known = not sight.in_doubt and observation.reading is None
+    is_known = not observed.in_doubt and observation.reading is None
     if is_shared(snapshot, observation.zone):
         _give_up_unlisted(snapshot, work, policy, zone)
-    elif is_known and sight.unanswered_until is None:
+    elif is_known and observed.unanswered_until is None:
         work.state = _without_absent(work.state, policy, zone)
-    found = difference(policy, zone, sight.authorized or frozenset(), work.state)
+    found = difference(policy, zone, observed.authorized or frozenset(), work.state)
     if found.changes and paused(snapshot):
         message = pause_message(snapshot, f"its {snapshot.dialect.words.network}s differ and are not changed")
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
-    holds = (sight.failures.get(change.network) for change in found.changes)
+    holds = (observed.failures.get(change.network) for change in found.changes)
     times = (
-        sight.look_at,
-        sight.unanswered_until,
-        *(hold.until for hold in (sight.reading, *holds) if hold is not None),
+        observed.look_at,
+        observed.unanswered_until,
+        *(hold.until for hold in (observed.reading, *holds) if hold is not None),
     )
     work.wake_at = earliest(work.wake_at, *(time for time in times if time is not None and time > snapshot.now))
-    due = next((change for change in found.changes if _is_due(change, sight, snapshot)), None)
+    due = next((change for change in found.changes if _is_due(change, observed, snapshot)), None)
     if due is not None and is_known:
         work.state = with_intent(work.state, due.action, due.network)
         work.actions.append(due)
-    return network_condition(snapshot, sight, found)
+    return network_condition(snapshot, observed, found)
 
 
 def difference(policy: ZonePolicy, zone: ProviderZone, authorized: frozenset[Network], state: UnitState) -> Difference:
@@ -98,12 +98,12 @@ def _give_up_unlisted(snapshot: ZoneSnapshot, work: ZoneWork, policy: ZonePolicy
     work.state = state.model_copy(update={"networks": networks, "authorizations": authorizations})
 
 
-def _is_due(change: ChangeNetwork, sight: ObservedNetworks, snapshot: ZoneSnapshot) -> bool:
-    if change.action is NetworkAction.AUTHORIZE and sight.authorized is None:
+def _is_due(change: ChangeNetwork, observed: ObservedNetworks, snapshot: ZoneSnapshot) -> bool:
+    if change.action is NetworkAction.AUTHORIZE and observed.authorized is None:
         return False  # somebody else may have authorized it
-    if change.action is NetworkAction.REVOKE and sight.unanswered_until is not None:
+    if change.action is NetworkAction.REVOKE and observed.unanswered_until is not None:
         return False  # the authorization could arrive after its removal
-    hold = sight.failures.get(change.network)
+    hold = observed.failures.get(change.network)
     return hold is None or hold.until <= snapshot.now
 
 

@@ -113,33 +113,33 @@ def zone_step(snapshot: ZoneSnapshot, sight: ObservedZone) -> Step:
     return _new(snapshot, sight)
 
 
-def _target(snapshot: ZoneSnapshot, sight: ObservedZone) -> str:
+def _target(snapshot: ZoneSnapshot, observed: ObservedZone) -> str:
     """Return the zone to adopt, or "". A name becomes an id when the zone has been read."""
     target = adopted_zone_id(snapshot.unit.spec.zone.adoption, snapshot.dialect)
-    zone, recorded = sight.zone, snapshot.state.zone_id
-    if not target or not snapshot.dialect.traits.names_zones or sight.lost:
+    zone, recorded = observed.zone, snapshot.state.zone_id
+    if not target or not snapshot.dialect.traits.names_zones or observed.lost:
         return target
     if zone is None or recorded not in {"", zone.id}:
         return recorded or target  # only the recorded zone itself can tell whether this is its name
     return zone.id if zone.name == target else target
 
 
-def _other_adoption(snapshot: ZoneSnapshot, sight: ObservedZone, target: str) -> Step:
+def _other_adoption(snapshot: ZoneSnapshot, observed: ObservedZone, target: str) -> Step:
     """Refuse to adopt another zone as long as the ZoneUnit's own zone may exist."""
     recorded, zone = snapshot.state.zone_id, snapshot.dialect.words.zone
-    if sight.zone is None and not sight.lost:
+    if observed.zone is None and not observed.lost:
         return GetZone(recorded)
     message = f"adoption names {zone} {target}, but {recorded} is managed for this Zone; it stays as it is."
     return Refused(refused(Reason.MANAGED_RESOURCE_MISMATCH, message), again=True)
 
 
-def _replacement(snapshot: ZoneSnapshot, sight: ObservedZone, target: str) -> Step:
+def _replacement(snapshot: ZoneSnapshot, observed: ObservedZone, target: str) -> Step:
     """Forget a zone that no longer exists, once the new zone in `spec.adoption` is found and matches.
 
     A name is not enough: it may be the old zone's, and then nobody has asked for the new one.
     """
-    zone = sight.zone
-    if zone is None and sight.missing != target:
+    zone = observed.zone
+    if zone is None and observed.missing != target:
         return GetZone(target)
     if zone is None:
         problem = f"{_named(snapshot, target)} of spec.adoption does not exist."
@@ -147,17 +147,17 @@ def _replacement(snapshot: ZoneSnapshot, sight: ObservedZone, target: str) -> St
         problem = f"To use the new one named {target}, put its id {zone.id} into spec.adoption."
     elif not (problem := _mismatch(snapshot, zone)):
         return ForgetZone("", "")
-    message = f"{_named(snapshot, sight.lost)} no longer exists in this account. {problem}"
+    message = f"{_named(snapshot, observed.lost)} no longer exists in this account. {problem}"
     return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True, vanished=True)
 
 
-def _known(snapshot: ZoneSnapshot, sight: ObservedZone, zone_id: str) -> Step:
+def _known(snapshot: ZoneSnapshot, observed: ObservedZone, zone_id: str) -> Step:
     if holder := snapshot.holder or snapshot.namesake_zones.get(zone_id):
         message = f"{_named(snapshot, zone_id)} is already managed for Zone {holder}."
         return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
-    if sight.missing == zone_id:
-        return _missing(snapshot, sight, zone_id)
-    zone = sight.zone
+    if observed.missing == zone_id:
+        return _missing(snapshot, observed, zone_id)
+    zone = observed.zone
     if zone is None or zone.id != zone_id:
         return GetZone(zone_id)
     if message := _mismatch(snapshot, zone):
@@ -186,13 +186,13 @@ def _type(*, private: bool) -> str:
     return "private" if private else "public"
 
 
-def _missing(snapshot: ZoneSnapshot, sight: ObservedZone, zone_id: str) -> Step:
+def _missing(snapshot: ZoneSnapshot, observed: ObservedZone, zone_id: str) -> Step:
     """Report a zone that does not exist. Create a new one only if the owner has confirmed it."""
     if not snapshot.state.zone_id:
         message = f"{_named(snapshot, zone_id)} does not exist in this account."
         return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
     deletes = isinstance(snapshot.parameters, ZonePolicy) and snapshot.parameters.deletes
-    if deletes and snapshot.unit.metadata.deleting and sight.looks < LOOKS_FOR_MISSING_ZONE:
+    if deletes and snapshot.unit.metadata.deleting and observed.looks < LOOKS_FOR_MISSING_ZONE:
         message = f"{_named(snapshot, zone_id)} seems to be gone. Deletion waits a few minutes to confirm that."
         return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True, waits=True)
     token = recreation_token(snapshot.unit.metadata.uid, zone_id)
@@ -224,18 +224,18 @@ def _first_network(snapshot: ZoneSnapshot) -> Network | None:
     return next(iter(policy.networks), None) if isinstance(policy, ZonePolicy) and policy.private else None
 
 
-def _referenced(snapshot: ZoneSnapshot, sight: ObservedZone, reference: str) -> Step:
+def _referenced(snapshot: ZoneSnapshot, observed: ObservedZone, reference: str) -> Step:
     """Find the zone that was created with the stored idempotency token, or create it."""
-    if sight.same_name is None:
+    if observed.same_name is None:
         return ListZones()
-    ours = next((zone for zone in sight.same_name if _is_ours(zone, snapshot)), None)
+    ours = next((zone for zone in observed.same_name if _is_ours(zone, snapshot)), None)
     if ours is not None:
         return TakeZone(ours, adopted=False)
-    refusal = _creation_refused(snapshot, sight)
+    refusal = _creation_refused(snapshot, observed)
     if refusal is not None:
-        return _unless_confirmed(snapshot, sight, refusal) if snapshot.group else refusal
-    burned_at = sight.used_tokens.get(reference)
-    return _used_up(snapshot, burned_at) if burned_at is not None else _unused(snapshot, reference)
+        return _unless_confirmed(snapshot, observed, refusal) if snapshot.group else refusal
+    used_at = observed.used_tokens.get(reference)
+    return _used_up(snapshot, used_at) if used_at is not None else _unused(snapshot, reference)
 
 
 def _is_ours(zone: ProviderZone, snapshot: ZoneSnapshot) -> bool:
@@ -256,53 +256,53 @@ def _unused(snapshot: ZoneSnapshot, reference: str) -> StoreReference | CreateZo
     return CreateZone(snapshot.unit.spec.zone.domain_name, reference, _first_network(snapshot))
 
 
-def _used_up(snapshot: ZoneSnapshot, burned_at: datetime) -> Refused | StoreReference:
+def _used_up(snapshot: ZoneSnapshot, used_at: datetime) -> Refused | StoreReference:
     """Wait until the provider lists the zone of a used idempotency token. If none appears, take the next token."""
-    if snapshot.now - burned_at >= snapshot.settings.unconfirmed_wait:
+    if snapshot.now - used_at >= snapshot.settings.unconfirmed_wait:
         return StoreReference(next_reference(snapshot))
     words = snapshot.dialect.words
     message = f"A {words.zone} was created for this Zone and is not listed by {words.provider} yet."
     return Refused(unprogrammed(Reason.PROVIDER_CHANGE_PENDING, message), again=True)
 
 
-def _new(snapshot: ZoneSnapshot, sight: ObservedZone) -> Step:
+def _new(snapshot: ZoneSnapshot, observed: ObservedZone) -> Step:
     if snapshot.dialect.traits.grants_zones:
-        return _granted(snapshot, sight)
+        return _granted(snapshot, observed)
     if not _may_create(snapshot):
         return _creation_denied(snapshot)
-    if sight.same_name is None:
+    if observed.same_name is None:
         return ListZones()
-    refusal = _creation_refused(snapshot, sight)
-    return _unless_confirmed(snapshot, sight, refusal) if refusal else StoreReference(next_reference(snapshot))
+    refusal = _creation_refused(snapshot, observed)
+    return _unless_confirmed(snapshot, observed, refusal) if refusal else StoreReference(next_reference(snapshot))
 
 
-def _unless_confirmed(snapshot: ZoneSnapshot, sight: ObservedZone, refusal: Refused) -> Step:
+def _unless_confirmed(snapshot: ZoneSnapshot, observed: ObservedZone, refusal: Refused) -> Step:
     """Offer the only zone of this name to the Zone's owner. The manifests that once created it do not have its id."""
-    metadata, twins = snapshot.unit.metadata, _twins(snapshot, sight)
-    if len(twins) != 1 or twins[0].id in snapshot.namesake_zones or metadata.deleting:
+    metadata, same_name_zones = snapshot.unit.metadata, _list_same_name_zones(snapshot, observed)
+    if len(same_name_zones) != 1 or same_name_zones[0].id in snapshot.namesake_zones or metadata.deleting:
         return refusal
-    zone = twins[0]
+    zone = same_name_zones[0]
     token = adoption_token(metadata.uid, zone.id)
     if token in snapshot.confirmed_adoptions or snapshot.group:  # a group says that another cluster has this zone
-        return _known(snapshot, replace(sight, zone=zone), zone.id)
+        return _known(snapshot, replace(observed, zone=zone), zone.id)
     message = f"{refusal.verdict.message} Or take it over with `kubectl dns restore`."
     adoptable = Adoptable(token=token, found=f"{snapshot.dialect.words.zone} {zone.id}")
     return replace(refusal, verdict=unprogrammed(Reason.PROVIDER_CONFLICT, message), adoptable=adoptable)
 
 
-def _twins(snapshot: ZoneSnapshot, sight: ObservedZone) -> list[ProviderZone]:
-    return [zone for zone in sight.same_name or () if not zone.unfit and zone.private == snapshot.wants_private]
+def _list_same_name_zones(snapshot: ZoneSnapshot, observed: ObservedZone) -> list[ProviderZone]:
+    return [zone for zone in observed.same_name or () if not zone.unfit and zone.private == snapshot.wants_private]
 
 
-def _granted(snapshot: ZoneSnapshot, sight: ObservedZone) -> Step:
+def _granted(snapshot: ZoneSnapshot, observed: ObservedZone) -> Step:
     """Take over the zone that the credentials were issued for."""
-    if sight.same_name is None:
+    if observed.same_name is None:
         return ListZones()
     if snapshot.rival is not None:
         message = f"The {snapshot.dialect.words.zone} of this name is already managed for Zone {snapshot.rival}."
         return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
-    if sight.same_name:
-        return _known(snapshot, replace(sight, zone=sight.same_name[0]), sight.same_name[0].id)
+    if observed.same_name:
+        return _known(snapshot, replace(observed, zone=observed.same_name[0]), observed.same_name[0].id)
     words = snapshot.dialect.words
     message = (
         f"{words.subject} has no {words.zone} {snapshot.unit.spec.zone.domain_name} that these credentials can access."
@@ -311,24 +311,24 @@ def _granted(snapshot: ZoneSnapshot, sight: ObservedZone) -> Step:
     return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
 
 
-def _creation_refused(snapshot: ZoneSnapshot, sight: ObservedZone) -> Refused | None:
+def _creation_refused(snapshot: ZoneSnapshot, observed: ObservedZone) -> Refused | None:
     if not _may_create(snapshot):
         return _creation_denied(snapshot)
     parameters = snapshot.parameters
     if isinstance(parameters, ZonePolicy) and parameters.twins and not snapshot.group:
         return None
-    twins = _twins(snapshot, sight)
-    if not twins and snapshot.rival is None:
+    same_name_zones = _list_same_name_zones(snapshot, observed)
+    if not same_name_zones and snapshot.rival is None:
         return None
-    if not twins:
+    if not same_name_zones:
         zone = snapshot.dialect.words.zone
         message = f"Zone {snapshot.rival} is about to create a {zone} of the same name in this account."
         return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
-    holder = snapshot.namesake_zones.get(twins[0].id)
+    holder = snapshot.namesake_zones.get(same_name_zones[0].id)
     advice = f"Zone {holder} manages it, so use another account." if holder else "Adopt it with spec.adoption."
     message = (
         f"A {_type(private=snapshot.wants_private)} {snapshot.dialect.words.zone} of the same name exists already: "
-        f"{twins[0].id}. {advice}"
+        f"{same_name_zones[0].id}. {advice}"
     )
     return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
 

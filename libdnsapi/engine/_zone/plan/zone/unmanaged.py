@@ -47,18 +47,18 @@ def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
     return replace(result, accepted=fact, deletion_completed=item.facts.deletion_completed)
 
 
-def uncompared(said: ConditionValue | None) -> ConditionValue | None:
+def uncompared(programmed: ConditionValue | None) -> ConditionValue | None:
     """Return the Programmed condition while the zone is not read. True becomes Unknown, and other values stay."""
-    if said is None or said.status != ConditionStatus.TRUE:
-        return said
-    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, _UNCOMPARED, said.generation)
+    if programmed is None or programmed.status != ConditionStatus.TRUE:
+        return programmed
+    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, _UNCOMPARED, programmed.generation)
 
 
 def _waiting(item: Item, zone: Verdict) -> ConditionValue:
     if not item.leaving:
         return unprogrammed(item, zone.reason, f"The zone: {zone.message}")
-    said = unprogrammed(item, zone.reason, WAITS[WaitCause.ZONE].message.format(zone.message))
-    return said if zone.reason == Reason.PROVIDER_CHANGE_PENDING else said.because(WaitCause.ZONE)
+    programmed = unprogrammed(item, zone.reason, WAITS[WaitCause.ZONE].message.format(zone.message))
+    return programmed if zone.reason == Reason.PROVIDER_CHANGE_PENDING else programmed.because(WaitCause.ZONE)
 
 
 def disowned(snapshot: ZoneSnapshot) -> dict[ObjectKey, RecordOutcome]:
