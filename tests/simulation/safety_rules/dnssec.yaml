@@ -47,9 +47,9 @@
   provider: dnssec
   story: test_a_watched_zone_that_stops_signing_keeps_its_ds_and_warns
 - rule: A Zone without a state never stops signing
-  function: engine.plan.dnssec.calls:with_signing
-  old: None if spec is None or
-  new: False if spec is None or
+  function: engine.plan.dnssec.calls:_wants_signing
+  old: "is None:\n        return None"
+  new: "is None:\n        return False"
   provider: dnssec
   story: test_a_rollback_that_removes_the_field_keeps_signing_and_the_ds
 - rule: Leaving waits while the parent has a DS
@@ -77,8 +77,8 @@
   provider: dnssec
   story: test_a_ds_that_a_stranger_puts_back_keeps_the_zone_signed
 - rule: Leaving begins again after a restore
-  function: engine.plan.dnssec.calls:_stored
-  old: 'until=None, '
+  function: engine.plan.dnssec.calls:_load_report
+  old: until=None,
   new: ''
   provider: dnssec
   story: test_leaving_begins_again_after_a_restore_of_etcd
@@ -203,21 +203,21 @@
   provider: dnssec
   story: test_a_delegation_moves_between_signed_zones
 - rule: A rollback releases no DS
-  function: engine.plan.dnssec.calls:_stored
+  function: engine.plan.dnssec.calls:_load_report
   old: had_spec=had_spec or None
   new: had_spec=None
   provider: dnssec
   story: test_a_rollback_of_the_field_releases_no_ds_that_waits
 - rule: Settling assumes a high TTL before the first read
-  function: engine.plan.dnssec.calls:_stored
+  function: engine.plan.dnssec.calls:_load_report
   old: _dnssec.UNSEEN_TTL
   new: '0'
   provider: dnssec
   story: test_settling_counts_a_ttl_that_was_lowered_before_the_zone_was_watched
 - rule: Settling counts each TTL that was sent
   function: engine.plan.dnssec.calls:_with_largest_ttl
-  old: if plan.waiting else
-  new: if False else
+  old: 'if plan.waiting:'
+  new: 'if False:'
   provider: dnssec
   story: test_settling_counts_a_ttl_that_was_published_between_two_comparisons
 - rule: Settling begins again after signing was interrupted

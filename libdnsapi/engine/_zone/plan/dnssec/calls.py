@@ -1,7 +1,7 @@
 """Decides when a zone's signing is read, and adds its new state to a plan. Pure."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import chain
 
 from libdnsapi.api import _dnssec
@@ -17,44 +17,112 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import circumstances_of, has_unclear_role, is_shared, paused
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, after_ttl, changed, with_state
 from libdnsapi.engine._zone.plan.dnssec.states import WITHDRAWAL_TIME, error_wait, next_step
-from libdnsapi.engine.adapter import ZonePolicy
+from libdnsapi.engine.adapter import RecordSet, ZonePolicy
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.failures import Recovery, consequence
 
 
 def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *, is_served: bool, ends: bool) -> Plan:
-    """Return the plan with the zone's signing, if that is watched. `ends`: the zone is about to be deleted."""
-    spec, state = snapshot.unit.spec.zone.dnssec, plan.status.state
-    if not (spec or (snapshot.parents and not state.private) or _signs_together(snapshot, observation)):
+    """Add the zone's DNSSEC status, and the next DNSSEC call, to a plan. `ends`: the zone is about to be deleted."""
+    if not _is_signing_watched(snapshot, observation, plan):
         return plan
-    if not state.zone_id or state.zone_id != snapshot.state.zone_id:
+
+    zone_id = plan.status.state.zone_id
+    if not zone_id or zone_id != snapshot.state.zone_id:
+        # The provider's zone is missing or new, so only the registrar's DS is still true.
         return _with_report(plan, _keep_registrar_ds(snapshot))
-    is_refused = plan.status.zone.accepted.status == ConditionStatus.FALSE and not ends
-    wanted = None if spec is None or spec.state is None or is_refused else spec.state == SIGNED and not ends
-    read, call = _read(snapshot, observation, wanted=wanted), None
+
+    read = _read(snapshot, observation, wanted=_wants_signing(snapshot, plan, ends=ends))
+    # A private zone cannot be signed, so the provider is not asked.
     last_read = ObservedSigning(read, Signing(Switch.OFF)) if snapshot.state.private else observation.signing
-    is_due = (
-        last_read is None
-        or last_read.call != read
-        or (last_read.again_at is not None and last_read.again_at <= snapshot.now)
-    )
-    stored, new = _with_largest_ttl(snapshot, observation, plan, is_due=is_due), None
-    if not is_served or observation.zone.lost or (observation.reading and observation.reading.failures >= LASTING):
-        new = with_state(stored, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
+    is_due = _is_read_due(last_read, read, snapshot.now)
+    stored = _with_largest_ttl(snapshot, observation, plan, is_due=is_due)
+
+    new_report: SigningReport | None = None
+    call: SigningCall | None = None
+    if not is_served or _is_unreachable(observation):
+        new_report = with_state(stored, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
     elif observation.records is not None and not plan.settles_role:
-        call = read if is_due else None
-        # A call that hangs can be outdated whenever it ends, so a failure counts until the next result.
-        if last_read is not None and last_read.signing is None and last_read.call.circumstances == read.circumstances:
-            new = _unreadable(stored, last_read)
-        elif last_read is not None and last_read.signing is not None and not is_due:
-            step = _step(snapshot, observation, stored, last_read, last_read.signing)
-            new = step.report
-            call = replace(read, switches=True, only_withdraws=step.only_withdraws) if step.switches else None
-    report = _answering(snapshot, new) if new else snapshot.zone_status.dnssec and stored
-    stuck_at = report.leaving_since + WITHDRAWAL_TIME if report and report.leaving_since else None
-    times = (report.until if report else None, stuck_at, last_read.again_at if last_read else None)
-    wake_at = earliest(plan.wake_at, *(time for time in times if time and time > snapshot.now))
+        # A round that settles the role decides nothing, because only the active cluster may switch signing.
+        new_report, call = _decide_from_read(snapshot, observation, stored, last_read, read)
+
+    report = None
+    if new_report is not None:
+        report = _answering(snapshot, new_report)
+    elif snapshot.zone_status.dnssec is not None:
+        report = stored
+    wake_at = earliest(plan.wake_at, _find_next_check(report, last_read, snapshot.now))
     return replace(_with_report(plan, report), signing=call, wake_at=wake_at)
+
+
+def _is_signing_watched(snapshot: ZoneSnapshot, observation: Observation, plan: Plan) -> bool:
+    if snapshot.unit.spec.zone.dnssec:
+        return True
+    if snapshot.parents and not plan.status.state.private:
+        return True  # a parent Zone needs the keys to check its DS
+    return _signs_together(snapshot, observation)
+
+
+def _wants_signing(snapshot: ZoneSnapshot, plan: Plan, *, ends: bool) -> bool | None:
+    """Return whether the zone should be signed, or None to leave its signing as it is."""
+    spec = snapshot.unit.spec.zone.dnssec
+    if spec is None or spec.state is None:
+        return None  # a rollback in Git that removes the field must not stop signing
+    if ends:
+        return False
+    if plan.status.zone.accepted.status == ConditionStatus.FALSE:
+        return None  # a Zone that its class refuses must not turn signing on or off
+    return spec.state == SIGNED
+
+
+def _is_read_due(last_read: ObservedSigning | None, read: SigningCall, now: datetime) -> bool:
+    if last_read is None or last_read.call != read:
+        return True
+    return last_read.again_at is not None and last_read.again_at <= now
+
+
+def _is_unreachable(observation: Observation) -> bool:
+    if observation.zone.lost:
+        return True
+    return observation.reading is not None and observation.reading.failures >= LASTING
+
+
+def _decide_from_read(
+    snapshot: ZoneSnapshot,
+    observation: Observation,
+    stored: SigningReport,
+    last_read: ObservedSigning | None,
+    read: SigningCall,
+) -> tuple[SigningReport | None, SigningCall | None]:
+    """Return the new report, or None to keep the stored one, and the next call to the provider."""
+    if last_read is None:
+        return None, read
+    due_read = read if _is_read_due(last_read, read, snapshot.now) else None
+
+    if last_read.signing is None:
+        # A call that hangs can be outdated whenever it ends, so a failure counts until the next result.
+        if last_read.call.circumstances == read.circumstances:
+            return _unreadable(stored, last_read), due_read
+        return None, due_read
+    if due_read is not None:
+        return None, due_read  # no step rests on an old read: somebody may have stopped signing since
+
+    step = _decide_step(snapshot, observation, stored, last_read, last_read.signing)
+    if not step.switches:
+        return step.report, None
+    return step.report, replace(read, switches=True, only_withdraws=step.only_withdraws)
+
+
+def _find_next_check(report: SigningReport | None, last_read: ObservedSigning | None, now: datetime) -> datetime | None:
+    """Return the next time at which a wait ends, a withdrawal of the DS counts as stuck, or a read is repeated."""
+    times = []
+    if report is not None:
+        times.append(report.until)
+        if report.leaving_since is not None:
+            times.append(report.leaving_since + WITHDRAWAL_TIME)
+    if last_read is not None:
+        times.append(last_read.again_at)
+    return min((time for time in times if time is not None and time > now), default=None)
 
 
 def _with_report(plan: Plan, report: SigningReport | None) -> Plan:
@@ -64,7 +132,10 @@ def _with_report(plan: Plan, report: SigningReport | None) -> Plan:
 def _keep_registrar_ds(snapshot: ZoneSnapshot) -> SigningReport | None:
     """Return all that outlasts a lost zone. The next zone may have other keys."""
     old = snapshot.zone_status.dnssec
-    if old is None or snapshot.parents or not (ds := old.registrar_ds or old.ds):
+    if old is None or snapshot.parents:
+        return None  # a parent Zone reports its DS itself
+    ds = old.registrar_ds or old.ds
+    if not ds:
         return None
     report = SigningReport(state=SigningState.UNKNOWN, registrarDS=ds)
     return with_state(report, SigningState.UNKNOWN, SigningCause.PROVIDER, "See the Zone's conditions.")
@@ -77,47 +148,85 @@ def _serves_together(snapshot: ZoneSnapshot) -> bool:
 
 def _signs_together(snapshot: ZoneSnapshot, observation: Observation) -> bool:
     """Return True if the zone needs a report even without `spec.dnssec`, for its warning."""
+    if not _serves_together(snapshot):
+        return False
     read = observation.apex.read
-    return _serves_together(snapshot) and (read.is_signed if read else snapshot.zone_status.dnssec is not None)
+    if read is None:
+        return snapshot.zone_status.dnssec is not None
+    return read.is_signed
 
 
 def must_unsign(snapshot: ZoneSnapshot, observation: Observation) -> bool:
     """Return True if signing must stop before the zone is deleted. Without `spec.dnssec.state`, it is not ours."""
-    spec, last_read = snapshot.unit.spec.zone.dnssec, observation.signing
+    spec = snapshot.unit.spec.zone.dnssec
     if spec is None or spec.state is None or snapshot.state.private:
         return False
+
+    last_read = observation.signing
     if last_read is None or last_read.call != _read(snapshot, observation, wanted=False):
-        return True
-    # Released IAM policies may not read the signing. Route 53's own refusal lets only their unsigned zones go.
-    is_guarded = snapshot.dialect.traits.keeps_signed_zones
-    if last_read.read_error is not None and (
-        not is_guarded or consequence(last_read.read_error).mends is Recovery.SOON
-    ):
-        return True
-    return (
-        last_read.signing.switch in {Switch.ON, Switch.HALFWAY} if last_read.signing else bool(_stored(snapshot).keys)
+        return True  # only a current read can show that the zone is unsigned
+
+    if last_read.read_error is not None:
+        # Released IAM policies may not read the signing. Route 53's own refusal lets only their unsigned zones go.
+        is_guarded = snapshot.dialect.traits.keeps_signed_zones
+        if not is_guarded:
+            return True
+        if consequence(last_read.read_error).mends is Recovery.SOON:
+            return True  # a throttled read must not count as proof that the zone is unsigned
+
+    if last_read.signing is None:
+        return bool(_load_report(snapshot).keys)
+    return last_read.signing.switch in {Switch.ON, Switch.HALFWAY}
+
+
+def _load_report(snapshot: ZoneSnapshot) -> SigningReport:
+    """Return the stored report. Before the first one and before a restore, there may have been any TTL or DS."""
+    stored = snapshot.zone_status.dnssec or SigningReport(state=SigningState.UNKNOWN)
+    had_spec = _has_had_spec(snapshot, stored)
+    stored = changed(stored, had_spec=had_spec or None)
+
+    basis = ledger_basis(snapshot.unit, snapshot.state.restored_at)
+    if stored.basis == basis:
+        return stored
+
+    # This is the first report, or it comes from a backup. Its waits and answers may be outdated, so all begin again.
+    if not _was_always_watched(snapshot, stored):
+        stored = after_ttl(stored, snapshot.now, _dnssec.UNSEEN_TTL)
+    return changed(
+        stored,
+        basis=basis,
+        until=None,
+        stopping=None,
+        asked_at=None,
+        answers=None,
+        was_ready=None,
+        ds_ttl=stored.ds_ttl or None,  # 0 says that no DS was ever offered, which a backup cannot know
+        leaving_since=snapshot.now if stored.leaving_since else None,
     )
 
 
-def _stored(snapshot: ZoneSnapshot) -> SigningReport:
-    """Return the stored report. Before the first one and before a restore, there may have been any TTL or DS."""
-    unit, stored = snapshot.unit, snapshot.zone_status.dnssec or SigningReport(state=SigningState.UNKNOWN)
-    has_ds = any(one.dnssec and one.dnssec.ds for one in snapshot.parents)
-    had_spec = stored.keys is not None if unit.spec.zone.dnssec else stored.had_spec and not has_ds
-    stored = changed(stored, had_spec=had_spec or None)
-    basis = ledger_basis(unit, snapshot.state.restored_at)
-    if stored.basis == basis:
-        return stored
-    is_created = snapshot.state.zone_token.startswith(unit.metadata.uid) and not stored.basis
-    if not (is_created and unit.spec.zone.dnssec and snapshot.zone_generation == 1):  # else it was always watched
-        stored = after_ttl(stored, snapshot.now, _dnssec.UNSEEN_TTL)
-    again = changed(stored, until=None, stopping=None, asked_at=None, answers=None, ds_ttl=stored.ds_ttl or None)
-    return changed(again, basis=basis, was_ready=None, leaving_since=stored.leaving_since and snapshot.now)
+def _has_had_spec(snapshot: ZoneSnapshot, stored: SigningReport) -> bool:
+    """Return True if the keys were read for `spec.dnssec`.
+
+    That outlasts the field until the parent has a DS. Otherwise a rollback would release a DS that waits.
+    """
+    if snapshot.unit.spec.zone.dnssec:
+        return stored.keys is not None
+    parent_has_ds = any(parent.dnssec and parent.dnssec.ds for parent in snapshot.parents)
+    return bool(stored.had_spec) and not parent_has_ds
+
+
+def _was_always_watched(snapshot: ZoneSnapshot, stored: SigningReport) -> bool:
+    """Return True if this ledger has created the zone with `spec.dnssec`. Then no TTL of the zone was unseen."""
+    unit = snapshot.unit
+    if stored.basis or not snapshot.state.zone_token.startswith(unit.metadata.uid):
+        return False
+    return unit.spec.zone.dnssec is not None and snapshot.zone_generation == 1
 
 
 def _read(snapshot: ZoneSnapshot, observation: Observation, *, wanted: bool | None) -> SigningCall:
     """Return the read that is due: with each comparison, when a wait ends, and when a parent asks or has another DS."""
-    until = _stored(snapshot).until
+    until = _load_report(snapshot).until
     has_waited = until is not None and until <= snapshot.now
     parents = ((parent.dnssec.asked_at, parent.dnssec.ds) for parent in snapshot.parents if parent.dnssec)
     key = snapshot.parameters.signing_key if isinstance(snapshot.parameters, ZonePolicy) else ""
@@ -132,16 +241,26 @@ def _read(snapshot: ZoneSnapshot, observation: Observation, *, wanted: bool | No
 
 def _with_largest_ttl(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *, is_due: bool) -> SigningReport:
     """Return the stored report with the zone's largest TTL. Between reads, only the next batch is searched for it."""
-    stored, seen = _stored(snapshot), observation.signing and observation.signing.signing
+    stored = _load_report(snapshot)
     if observation.records is None or observation.compared_at is None:
         return stored  # the SOA and NS of a new zone were not listed yet
-    record_sets = [one for group in plan.waiting.batch for one in group.record_sets] if plan.waiting else []
+
+    # A record can come and go between two comparisons, and resolvers still have it. So each batch counts.
+    record_sets: list[RecordSet] = []
+    if plan.waiting:
+        for group in plan.waiting.batch:
+            record_sets.extend(group.record_sets)
     if is_due or stored.largest_ttl is None:
         record_sets.extend(chain.from_iterable(observation.records.values()))
+    seen = observation.signing.signing if observation.signing else None
     ttl = max([seen.unlisted_ttl if seen else 0, *map(effective_ttl, record_sets)])
-    if ttl < (earlier := stored.largest_ttl or 0):
-        if not (is_due and seen) or snapshot.state.pending_record_set_changes:
-            return stored
+
+    earlier = stored.largest_ttl or 0
+    if ttl < earlier:
+        if not is_due or seen is None:
+            return stored  # only a part of the zone was searched
+        if snapshot.state.pending_record_set_changes:
+            return stored  # name servers may still answer with the higher TTL
         stored = after_ttl(stored, snapshot.now, earlier)
     return changed(stored, largest_ttl=ttl)
 
@@ -160,11 +279,12 @@ def _unreadable(stored: SigningReport, last_read: ObservedSigning) -> SigningRep
     return with_state(stored, SigningState.UNKNOWN, cause, text) if is_lasting else None
 
 
-def _step(
+def _decide_step(
     snapshot: ZoneSnapshot, observation: Observation, stored: SigningReport, last_read: ObservedSigning, seen: Signing
 ) -> Step:
     """Return what follows from a current read."""
-    wanted, spec = last_read.call.wanted, snapshot.unit.spec.zone.dnssec
+    wanted = last_read.call.wanted
+    spec = snapshot.unit.spec.zone.dnssec
     obstacle = "" if wanted is None else _obstacle(snapshot, observation, seen, signs=wanted)
     facts = Facts(
         now=snapshot.now,
@@ -182,11 +302,15 @@ def _step(
         retired_keys=(spec.retired_keys if spec else None) or (),
     )
     step = next_step(facts, stored)
-    if obstacle and step.report.state != SigningState.FAILING:
-        return Step(with_state(step.report, SigningState(step.report.state), SigningCause.UNSUPPORTED, obstacle))
-    cause = step.report.waits_for.cause if step.report.waits_for else None
-    if (snapshot.is_passive or has_unclear_role(snapshot)) and cause in {SigningCause.RESUME, SigningCause.REGISTRAR}:
-        return Step(with_state(step.report, SigningState(step.report.state), SigningCause.ROLE))
+
+    report = step.report
+    if obstacle and report.state != SigningState.FAILING:  # the message must not hide a failure
+        return Step(with_state(report, SigningState(report.state), SigningCause.UNSUPPORTED, obstacle))
+    if snapshot.is_passive or has_unclear_role(snapshot):
+        # This cluster will not switch signing, so it asks nobody to resume the Zone or to remove the registrar's DS.
+        cause = report.waits_for.cause if report.waits_for else None
+        if cause in {SigningCause.RESUME, SigningCause.REGISTRAR}:
+            return Step(with_state(report, SigningState(report.state), SigningCause.ROLE))
     return step
 
 
@@ -197,4 +321,6 @@ def _obstacle(snapshot: ZoneSnapshot, observation: Observation, seen: Signing, *
         return "several clusters share the zone"
     if signs and _serves_together(snapshot):
         return "another provider serves the domain too"
-    return "only the server's administrator can turn signing on and off" if seen.switch is Switch.MANUAL else ""
+    if seen.switch is Switch.MANUAL:
+        return "only the server's administrator can turn signing on and off"
+    return ""
