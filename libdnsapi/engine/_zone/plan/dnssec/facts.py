@@ -10,7 +10,7 @@ from libdnsapi.api._dnssec import CAUSES, STATES
 from libdnsapi.api._dnssec import SigningCause as Cause
 from libdnsapi.api._dnssec import SigningState as State
 from libdnsapi.api.dns._child_report import ChildReport
-from libdnsapi.api.dns._dnssec import MAX_TEXT, DSReport, SigningReport
+from libdnsapi.api.dns._dnssec import MAX_TEXT, DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.dns._dnssec import fits
 from libdnsapi.engine._zone.model.dnssec import ObservedSigning, cached_until
@@ -61,8 +61,21 @@ class Facts:
     @property
     def published(self) -> list[DSReport]:
         """The reports with a DS that is meant for this zone, and not for another one of its domain."""
-        with_ds = ((parent, parent.dnssec) for parent in self.parents if parent.dnssec and parent.dnssec.ds)
-        return [report for parent, report in with_ds if parent.reaches(self.servers) or self.fits(report.ds)]
+        reports = []
+        for parent in self.parents:
+            if parent.dnssec is None or not parent.dnssec.ds:
+                continue
+            if parent.reaches(self.servers) or self.fits(parent.dnssec.ds):
+                reports.append(parent.dnssec)
+        return reports
+
+    @property
+    def former_ds(self) -> list[FormerDS]:
+        """The DS record sets that the parent Zones no longer publish, and that resolvers may still have."""
+        former: list[FormerDS] = []
+        for report in self.reports:
+            former.extend(report.former or ())
+        return former
 
 
 class Step(NamedTuple):
