@@ -1,6 +1,6 @@
 # DNSSEC
 - rule: A DS is offered only after the zone's largest TTL
-  function: engine.plan.dnssec.states:_signed
+  function: engine.plan.dnssec.states:_await_unsigned_answers
   old: facts.now < until
   new: 'False'
   provider: dnssec
@@ -11,13 +11,13 @@
   provider: dnssec
   story: test_a_ttl_that_was_just_lowered_does_not_shorten_settling
 - rule: Settling allows for a change that nobody confirmed
-  function: engine.plan.dnssec.states:_signed
+  function: engine.plan.dnssec.states:_await_unsigned_answers
   old: facts.now + facts.propagation
   new: facts.now
   provider: dnssec
   story: test_a_crash_does_not_shorten_the_time_until_all_name_servers_sign
 - rule: Settling outlasts a late stop
-  function: engine.plan.dnssec.states:_after_leaving
+  function: engine.plan.dnssec.leaving:end_leaving
   old: report.stopping and facts.seen.keys
   new: 'False'
   provider: dnssec
@@ -29,19 +29,19 @@
   provider: dnssec
   story: test_no_ds_is_offered_for_signing_that_stopped_while_it_settled
 - rule: Only a zone that was Ready skips Settling after Leaving
-  function: engine.plan.dnssec.states:_after_leaving
+  function: engine.plan.dnssec.leaving:end_leaving
   old: report.was_ready and not report.stopping
   new: 'True'
   provider: dnssec
   story: test_leaving_is_no_shortcut_through_settling
 - rule: A DS is offered only for a published key
-  function: engine.plan.dnssec.states:_signed
-  old: if facts.fits(one))
-  new: if one)
+  function: engine.plan.dnssec.states:_report_signed
+  old: if facts.fits(values))
+  new: if values)
   provider: dnssec
   story: test_a_cds_of_an_unpublished_key_is_not_followed
 - rule: A DS stays when a stranger stops signing
-  function: engine.plan.dnssec.states:_unsigned
+  function: engine.plan.dnssec.states:_report_unsigned
   old: report.ds and may_have_ds
   new: 'False'
   provider: dnssec
@@ -53,13 +53,13 @@
   provider: dnssec
   story: test_a_rollback_that_removes_the_field_keeps_signing_and_the_ds
 - rule: Leaving waits while the parent has a DS
-  function: engine.plan.dnssec.states:_leaving
+  function: engine.plan.dnssec.leaving:decide_leaving
   old: 'if facts.published:'
   new: 'if False:'
   provider: dnssec
   story: test_leaving_waits_for_a_paused_parent
 - rule: Leaving waits for the TTL of the DS
-  function: engine.plan.dnssec.states:_cached_ds
+  function: engine.plan.dnssec.leaving:_await_cached_ds
   old: if now < until
   new: if False
   provider: dnssec
@@ -71,7 +71,7 @@
   provider: dnssec
   story: test_a_ds_ttl_that_was_just_lowered_does_not_shorten_leaving
 - rule: Leaving ends with a read of the parent
-  function: engine.plan.dnssec.states:_is_outdated
+  function: engine.plan.dnssec.leaving:_is_outdated
   old: asked_at < max(until, facts.now - FRESH)
   new: 'False'
   provider: dnssec
@@ -89,13 +89,13 @@
   provider: dnssec
   story: test_a_zone_that_is_half_turned_off_and_shows_no_key_still_waits
 - rule: An old confirmation does not remove a registry's DS
-  function: engine.plan.dnssec.states:_cached_ds
+  function: engine.plan.dnssec.leaving:_await_cached_ds
   old: facts.ds_removed == token
   new: facts.ds_removed
   provider: dnssec
   story: test_below_a_registry_signing_stops_two_days_after_the_confirmation
 - rule: A registry's DS counts as cached for two days
-  function: engine.plan.dnssec.states:_cached_ds
+  function: engine.plan.dnssec.leaving:_await_cached_ds
   old: + REGISTRY_TTL
   new: + REGISTRY_TTL / 2
   provider: dnssec
@@ -191,9 +191,9 @@
   provider: dnssec
   story: test_a_pasted_ds_that_begins_to_follow_a_failing_child_stays
 - rule: Leaving also waits for the TTL of the keys
-  function: engine.plan.dnssec.states:next_step
-  old: max(key_ttl, stored.key_ttl or 0) or None
-  new: None
+  function: engine.plan.dnssec.states:_note_ttls
+  old: key_ttl=key_ttl or None
+  new: key_ttl=None
   provider: dnssec
   seed: 1
 - rule: A delegation also waits for the TTL of the former keys
@@ -221,7 +221,7 @@
   provider: dnssec
   story: test_settling_counts_a_ttl_that_was_published_between_two_comparisons
 - rule: Settling begins again after signing was interrupted
-  function: engine.plan.dnssec.states:next_step
+  function: engine.plan.dnssec.states:_note_keys
   old: stored.keys == ()
   new: 'False'
   provider: dnssec
@@ -281,13 +281,13 @@
   provider: dnssec
   seed: 7
 - rule: Leaving waits while the provider sees the DS
-  function: engine.plan.dnssec.states:_cached_ds
+  function: engine.plan.dnssec.leaving:_await_cached_ds
   old: facts.seen.parent_has_ds
   new: 'False'
   provider: dnssec
   story: test_the_wait_begins_when_the_provider_no_longer_sees_the_ds
 - rule: Leaving begins again after a refused stop
-  function: engine.plan.dnssec.states:_restart_after_refusal
+  function: engine.plan.dnssec.leaving:_restart_after_refusal
   old: refused_at is None
   new: 'True'
   provider: dnssec

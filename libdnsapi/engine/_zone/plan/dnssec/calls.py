@@ -16,7 +16,9 @@ from libdnsapi.engine._zone.model.observation import LASTING, Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import circumstances_of, has_unclear_role, is_shared, paused
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, after_ttl, changed, with_state
-from libdnsapi.engine._zone.plan.dnssec.states import WITHDRAWAL_TIME, error_wait, next_step
+from libdnsapi.engine._zone.plan.dnssec.leaving import WITHDRAWAL_TIME
+from libdnsapi.engine._zone.plan.dnssec.states import decide_next_step
+from libdnsapi.engine._zone.plan.dnssec.switching import error_wait
 from libdnsapi.engine.adapter import RecordSet, ZonePolicy
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.failures import Recovery, consequence
@@ -301,7 +303,7 @@ def _decide_step(
         serves_together=_serves_together(snapshot),
         retired_keys=(spec.retired_keys if spec else None) or (),
     )
-    step = next_step(facts, stored)
+    step = decide_next_step(facts, stored)
 
     report = step.report
     if obstacle and report.state != SigningState.FAILING:  # the message must not hide a failure

@@ -18,7 +18,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.plan.dnssec.calls import must_unsign, with_signing
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step
-from libdnsapi.engine._zone.plan.dnssec.states import next_step
+from libdnsapi.engine._zone.plan.dnssec.states import decide_next_step
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -45,7 +45,9 @@ def to_be_signed(*, private: bool = False) -> ZoneSnapshot:
 def step(stored: SigningReport, wanted: bool | None, seen: Signing, parent: DSReport | None, token: str = "") -> Step:
     report = ChildReport(domain_name="example.net", delegated_at="example.net", name_servers=("ns",), dnssec=parent)
     sight = ObservedSigning(SigningCall("id", wanted, (), ()), seen)
-    return next_step(Facts(NOW, "example.net", ("ns",), wanted, seen, sight, [report], token, paused=False), stored)
+    return decide_next_step(
+        Facts(NOW, "example.net", ("ns",), wanted, seen, sight, [report], token, paused=False), stored
+    )
 
 
 @pytest.mark.parametrize(
@@ -159,7 +161,7 @@ def test_signing_stops_only_when_the_follower_of_the_parent_is_clear_too(followe
     sight = ObservedSigning(SigningCall("id", wanted=False, occasion=(), circumstances=()), ON)
     facts = Facts(NOW, "example.net", ("ns",), sight.call.wanted, ON, sight, parents, "", paused=False)
 
-    report, switches, _ = next_step(facts, DUE)
+    report, switches, _ = decide_next_step(facts, DUE)
 
     assert (report.waits_for.cause, switches) == (cause, follower is CLEARED)
 
@@ -197,6 +199,6 @@ def test_beside_another_provider_only_a_published_ds_stays(parent: DSReport | No
     sight = ObservedSigning(SigningCall("id", None, (), ()), ON)
     facts = Facts(NOW, "example.net", ("ns",), None, ON, sight, parents, "", paused=False, serves_together=True)
 
-    report = next_step(facts, READY).report
+    report = decide_next_step(facts, READY).report
 
     assert (report.state, report.ds) == (state, ds)
