@@ -107,37 +107,37 @@
   provider: dnssec
   story: test_a_deleted_zone_stays_signed_until_no_resolver_has_its_ds
 - rule: A delegation does not move away from its DS
-  function: engine.plan.names.dnssec_guard:_ns_wait
+  function: engine.plan.names.dnssec_guard:_check_delegation_to
   old: report.ds and not fits(domain, report.ds, keys)
   new: 'False'
   provider: dnssec
   story: test_a_delegation_does_not_move_away_from_its_ds
 - rule: A delegation waits for a cached DS
-  function: engine.plan.names.dnssec_guard:_ns_wait
+  function: engine.plan.names.dnssec_guard:_check_delegation_to
   old: report.former or ()
   new: ()
   provider: dnssec
   story: test_a_child_that_is_created_anew_does_not_meet_the_old_ds
 - rule: A DS must fit a key of the child
-  function: engine.plan.names.dnssec_guard:_ds_wait
-  old: not fits(domain, values, child.keys)
+  function: engine.plan.names.dnssec_guard:_find_ds_wait
+  old: not fits(name.draft.name, values, child.keys)
   new: 'False'
   provider: dnssec
   story: test_a_pasted_ds_that_fits_no_key_waits
 - rule: A pasted DS waits for Settling
-  function: engine.plan.names.dnssec_guard:_too_early
+  function: engine.plan.names.dnssec_guard:_find_wait_of_fitting_ds
   old: not has_settled
   new: 'False'
   provider: dnssec
   story: test_a_pasted_ds_waits_while_the_child_settles
 - rule: A DS waits for a child that cannot be read
-  function: engine.plan.names.dnssec_guard:_too_early
+  function: engine.plan.names.dnssec_guard:_find_wait_of_fitting_ds
   old: child.state == SigningState.UNKNOWN
   new: 'False'
   provider: dnssec
   story: test_keys_that_cannot_be_read_again_get_no_ds
 - rule: A DS waits for the child's answer
-  function: engine.plan.names.dnssec_guard:_Delegation._judged
+  function: engine.plan.names.dnssec_guard:_Delegation._check_zone
   old: asked_at in (signing.answers or ())
   new: 'True'
   provider: dnssec
@@ -149,8 +149,8 @@
   provider: dnssec
   story: test_the_keys_are_read_again_after_a_ds_has_waited
 - rule: A DS waits for the answers of the former name servers
-  function: engine.plan.names.dnssec_guard:_too_early
-  old: not is_still_cached
+  function: engine.plan.names.dnssec_guard:_find_wait_of_fitting_ds
+  old: not _is_still_cached(name, new)
   new: 'False'
   provider: dnssec
   story: test_a_zone_that_is_signed_half_an_hour_after_its_move_stays_valid
@@ -161,14 +161,14 @@
   provider: dnssec
   story: test_a_delegation_moves_between_signed_zones
 - rule: A DS waits for the delegation to its Zone
-  function: engine.plan.names.dnssec_guard:_delegated_elsewhere
+  function: engine.plan.names.dnssec_guard:_check_delegation_elsewhere
   old: if is_early
   new: if False
   provider: dnssec
   story: test_a_ds_waits_while_the_delegation_leads_to_servers_of_no_zone
 - rule: A rollover waits for a DS with a higher TTL
   function: engine.plan.names.dnssec_guard:_after_longer_ds
-  old: one.ds != canonical(new.values)
+  old: former.ds != canonical(new.values)
   new: 'False'
   provider: dnssec
   story: test_a_rollover_waits_for_a_ds_that_is_cached_with_a_higher_ttl
@@ -257,8 +257,8 @@
   provider: dnssec
   story: test_a_rollover_keeps_the_ttl_that_the_same_edit_lowers
 - rule: A lower TTL waits for the old values of the DS
-  function: engine.plan.names.dnssec_guard:_ds_wait
-  old: effective_ttl(new) < (report.ttl or 0)
+  function: engine.plan.names.dnssec_guard:_find_ds_wait
+  old: effective_ttl(new) < (name.report.ttl or 0)
   new: 'False'
   provider: dnssec
   story: test_the_ttl_of_a_ds_is_not_lowered_while_its_old_values_are_cached

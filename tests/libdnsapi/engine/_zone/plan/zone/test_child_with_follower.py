@@ -10,7 +10,7 @@ from libdnsapi.api.dns._followers import ApexServers
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus
 from libdnsapi.engine._history.recorder import _leads_to
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
-from libdnsapi.engine._zone.plan.names.dnssec_guard import _Delegation, _ds_wait
+from libdnsapi.engine._zone.plan.names.dnssec_guard import _Delegation, _find_ds_wait
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from tests.libdnsapi.dns.test_dnssec import DS, KEY
@@ -44,7 +44,7 @@ def test_a_ds_must_fit_the_leader_on_server_a_and_its_follower(
     ]
     name = _Delegation(NameDraft(DOMAIN, (delegation(delegated),)), DSReport(asked_at=NOW), zones, [], NOW)
 
-    wait = _ds_wait(name, RecordSet(RecordKey(DOMAIN, "DS"), 60, (DS,)))
+    wait = _find_ds_wait(name, RecordSet(RecordKey(DOMAIN, "DS"), 60, (DS,)))
 
     assert (wait and wait.cause) == (WaitCause.DS_MISMATCH if waits else None)
 
