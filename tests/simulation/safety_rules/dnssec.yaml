@@ -65,7 +65,7 @@
   provider: dnssec
   story: test_leaving_counts_from_when_no_name_server_has_the_ds
 - rule: Leaving counts a DS TTL that was lowered
-  function: engine.plan.zone.child_reports:_ds_report
+  function: engine.plan.zone.dnssec_reports:_report_ds
   old: (ttl or 0) < (old.ttl or 0)
   new: 'False'
   provider: dnssec
@@ -143,7 +143,7 @@
   provider: dnssec
   story: test_the_keys_are_read_again_after_a_ds_has_waited
 - rule: A DS that has waited needs a new answer
-  function: engine.plan.zone.child_reports:_pending
+  function: engine.plan.zone.dnssec_reports:_hash_pending
   old: ', str(waits)'
   new: ''
   provider: dnssec
@@ -155,7 +155,7 @@
   provider: dnssec
   story: test_a_zone_that_is_signed_half_an_hour_after_its_move_stays_valid
 - rule: A DS waits until a move has reached all name servers
-  function: engine.plan.zone.child_reports:_track_moves
+  function: engine.plan.zone.dnssec_reports:_track_moves
   old: ' + name.snapshot.propagation'
   new: ''
   provider: dnssec
@@ -197,7 +197,7 @@
   provider: dnssec
   seed: 1
 - rule: A delegation also waits for the TTL of the former keys
-  function: engine.plan.zone.child_reports:_former
+  function: engine.plan.zone.dnssec_reports:_list_former_ds
   old: ' + timedelta(seconds=key_ttl)'
   new: ''
   provider: dnssec
@@ -227,8 +227,8 @@
   provider: dnssec
   story: test_a_zone_settles_again_if_its_signing_was_interrupted_before_the_first_ds
 - rule: A DS waits for the unseen TTLs of the former zone
-  function: engine.plan.zone.child_reports:_track_moves
-  old: former_until, unseen
+  function: engine.plan.zone.dnssec_reports:_track_moves
+  old: former_until, _dnssec.UNSEEN_TTL
   new: former_until, 0
   provider: dnssec
   story: test_a_ds_waits_for_the_unknown_ttls_of_a_former_zone_that_was_deleted
@@ -239,13 +239,13 @@
   provider: dnssec
   story: test_a_ds_waits_for_the_unknown_ttls_of_a_former_zone_that_was_deleted
 - rule: A delegation that is seen for the first time has just moved
-  function: engine.plan.zone.child_reports:_track_moves
+  function: engine.plan.zone.dnssec_reports:_track_moves
   old: dropped or name.has_unknown_past
   new: dropped
   provider: dnssec
   story: test_a_ds_waits_for_a_delegation_that_moved_before_its_parent_was_a_zone
 - rule: A restore assumes a cached DS
-  function: engine.plan.zone.child_reports:_former
+  function: engine.plan.zone.dnssec_reports:_list_former_ds
   old: name.has_unknown_past
   new: 'False'
   provider: dnssec
