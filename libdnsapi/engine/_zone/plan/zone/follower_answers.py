@@ -1,5 +1,6 @@
 """Reports what a leader's or follower's zone answers apart from its items, so that core can compare the two. Pure."""
 
+from collections.abc import Iterable
 from heapq import nsmallest
 
 from libdnsapi.api._domains import relative_name
@@ -9,11 +10,11 @@ from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns._followers import MAX_SERVERS, ApexServers, ZoneAnswers
 from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
 from libdnsapi.api.printable import printable
-from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, cached_until
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork
-from libdnsapi.engine.adapter import ProviderZone
+from libdnsapi.engine._zone.plan.zone.follower_apex import with_removal
+from libdnsapi.engine.adapter import ProviderZone, RecordSet
 
 
 def report_answers(
@@ -22,30 +23,42 @@ def report_answers(
     """Return the report. What was not read stays as it is."""
     if not snapshot.unit.spec.zone.is_compared:
         return None
-    old, observed, news = snapshot.zone_status.answers or ZoneAnswers(), observation.apex, dict[str, object]()
+    old = snapshot.zone_status.answers or ZoneAnswers()
     if observation.reading is not None:
         return old
+
+    observed = observation.apex
     work.wake_at = earliest(work.wake_at, observed.again_at)
+    news: dict[str, object] = {}
     if observed.is_signed is not None:
         news["signed"] = observed.is_signed
+
     if observed.read is not None and observation.records is not None:
         apex = observed.read.records
         listed = server_names(zone.name_servers if apex.foreign else apex.values)
-        soas = (one for one in observation.records.get(zone.domain, ()) if one.key.type == "SOA")
-        primary = min(
-            listed & server_names(value.partition(" ")[0] for one in soas for value in one.values), default=None
-        )
-        news |= {"name_servers": tuple(sorted(listed))[:MAX_SERVERS], "primary": primary}
+        news["name_servers"] = tuple(sorted(listed))[:MAX_SERVERS]
+        news["primary"] = _find_primary(observation.records.get(zone.domain, ()), listed)
         if not listed.issuperset(old.name_servers or ()):
-            _note_removal(snapshot, work, apex.ttl or AUTOMATIC_TTL)
-    if (index := observation.hosts.uncovered) and not wildcards_cover_empty_names(snapshot.unit.spec.provider.name):
-        first = (relative_name(host, zone.domain) for host in nsmallest(MAX_EXAMPLES, index.hosts))
-        examples = tuple(printable(name)[:WARNING_MAX_LENGTH] for name in first)
-        news |= {"uncovered": len(index.hosts) or None, "uncovered_examples": examples or None}
+            # The wait for resolvers begins, whoever has removed the server.
+            report = work.apex or snapshot.zone_status.apex_servers or ApexServers()
+            work.apex = with_removal(report, snapshot.now, apex.ttl)
+
+    uncovered = observation.hosts.uncovered
+    if uncovered and not wildcards_cover_empty_names(snapshot.unit.spec.provider.name):
+        news["uncovered"] = len(uncovered.hosts) or None
+        news["uncovered_examples"] = _list_examples(uncovered.hosts, zone.domain) or None
     return old.model_copy(update=news)
 
 
-def _note_removal(snapshot: ZoneSnapshot, work: ZoneWork, ttl: int) -> None:
-    """Begin the wait for resolvers, whoever has removed the server."""
-    report, until = work.apex or snapshot.zone_status.apex_servers or ApexServers(), cached_until(snapshot.now, ttl)
-    work.apex = report.model_copy(update={"cached_until": max(until, report.cached_until or until)})
+def _find_primary(at_apex: Iterable[RecordSet], listed: frozenset[str]) -> str | None:
+    """Return the server that the SOA names, if the apex NS lists it."""
+    named: list[str] = []
+    for record_set in at_apex:
+        if record_set.key.type == "SOA":
+            named.extend(value.partition(" ")[0] for value in record_set.values)
+    return min(listed & server_names(named), default=None)
+
+
+def _list_examples(hosts: Iterable[str], domain: str) -> tuple[str, ...]:
+    names = (relative_name(host, domain) for host in nsmallest(MAX_EXAMPLES, hosts))
+    return tuple(printable(name)[:WARNING_MAX_LENGTH] for name in names)
