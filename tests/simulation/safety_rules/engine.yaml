@@ -557,21 +557,21 @@
 # Private zones
 - rule: Only stored VPCs are removed
   story: test_an_association_of_a_stranger_stays
-  function: engine.plan.zone.networks:difference
+  function: engine.plan.zone.networks:_compare_networks
   old: map(Network.of, state.networks)
   new: zone.networks
   provider: route53
 - rule: New VPCs are added first
   story: test_a_vpc_stays_while_its_replacement_is_refused
-  function: engine.plan.zone.networks:difference
-  old: '[] if additions or missing else '
-  new: '[] if False else '
+  function: engine.plan.zone.networks:_compare_networks
+  old: if has_all_listed
+  new: if True
   provider: route53
 - rule: An authorized VPC is not added yet
   story: test_a_vpc_stays_until_the_other_account_has_associated_its_replacement
-  function: engine.plan.zone.networks:difference
-  old: ' or missing else'
-  new: ' else'
+  function: engine.plan.zone.networks:_compare_networks
+  old: ' and not awaited'
+  new: ''
   provider: route53
 - rule: A VPC is stored before it is added
   seed: 4
