@@ -100,11 +100,14 @@ Step = Read | Write | Managed | Refused
 
 def zone_step(snapshot: ZoneSnapshot, sight: ObservedZone) -> Step:
     """Return the next step for the zone."""
-    target, recorded = _target(snapshot, sight), snapshot.state.zone_id
+    recorded = snapshot.state.zone_id
+    target = _target(snapshot, sight)
     if recorded and target and target != recorded:
+        # Another zone replaces ours only if ours is gone. In an account that is not known to be its own, it may only
+        # seem to be.
         if recorded == sight.lost and snapshot.state.account:
             return _replacement(snapshot, sight, target)
-        if not snapshot.unit.metadata.deleting:
+        if not snapshot.unit.metadata.deleting:  # a deletion cleans up the recorded zone, whatever the spec names
             return _other_adoption(snapshot, sight, target)
     if recorded or target:
         return _known(snapshot, sight, recorded or target)
@@ -116,7 +119,8 @@ def zone_step(snapshot: ZoneSnapshot, sight: ObservedZone) -> Step:
 def _target(snapshot: ZoneSnapshot, observed: ObservedZone) -> str:
     """Return the zone to adopt, or "". A name becomes an id when the zone has been read."""
     target = adopted_zone_id(snapshot.unit.spec.zone.adoption, snapshot.dialect)
-    zone, recorded = observed.zone, snapshot.state.zone_id
+    zone = observed.zone
+    recorded = snapshot.state.zone_id
     if not target or not snapshot.dialect.traits.names_zones or observed.lost:
         return target
     if zone is None or recorded not in {"", zone.id}:
@@ -191,14 +195,19 @@ def _missing(snapshot: ZoneSnapshot, observed: ObservedZone, zone_id: str) -> St
     if not snapshot.state.zone_id:
         message = f"{_named(snapshot, zone_id)} does not exist in this account."
         return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
+
+    # One answer can be wrong. If the Zone went because of it, nothing would ever delete its zone.
     deletes = isinstance(snapshot.parameters, ZonePolicy) and snapshot.parameters.deletes
     if deletes and snapshot.unit.metadata.deleting and observed.looks < LOOKS_FOR_MISSING_ZONE:
         message = f"{_named(snapshot, zone_id)} seems to be gone. Deletion waits a few minutes to confirm that."
         return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True, waits=True)
+
+    # The token is for this zone's id, so an annotation that stays behind does not confirm the next loss.
     token = recreation_token(snapshot.unit.metadata.uid, zone_id)
     confirmed = snapshot.unit.metadata.annotations.get(RECREATE_ZONE_ANNOTATION) == token
     if confirmed and _may_create(snapshot) and not snapshot.unit.metadata.deleting:
         return ForgetZone(token, next_reference(snapshot))
+
     message = f"{_named(snapshot, zone_id)} no longer exists in this account. It is not recreated automatically"
     if _may_create(snapshot):
         message += (
@@ -278,10 +287,16 @@ def _new(snapshot: ZoneSnapshot, observed: ObservedZone) -> Step:
 
 def _unless_confirmed(snapshot: ZoneSnapshot, observed: ObservedZone, refusal: Refused) -> Step:
     """Offer the only zone of this name to the Zone's owner. The manifests that once created it do not have its id."""
-    metadata, same_name_zones = snapshot.unit.metadata, _list_same_name_zones(snapshot, observed)
-    if len(same_name_zones) != 1 or same_name_zones[0].id in snapshot.namesake_zones or metadata.deleting:
-        return refusal
+    same_name_zones = _list_same_name_zones(snapshot, observed)
+    if len(same_name_zones) != 1:
+        return refusal  # of several zones, only `spec.adoption` can say which one is meant
     zone = same_name_zones[0]
+    if zone.id in snapshot.namesake_zones:
+        return refusal  # another Zone manages it, such as this follower's leader
+    metadata = snapshot.unit.metadata
+    if metadata.deleting:
+        return refusal  # a Zone that is being deleted takes nothing over
+
     token = adoption_token(metadata.uid, zone.id)
     if token in snapshot.confirmed_adoptions or snapshot.group:  # a group says that another cluster has this zone
         return _known(snapshot, replace(observed, zone=zone), zone.id)
