@@ -36,28 +36,51 @@ def note_neighbours(
 ) -> None:
     """Add warnings, including the dialect's, and conflicts to these items' statuses. Call this after all decisions."""
     records = observation.records or {}
-    advice = snapshot.dialect.advice if isinstance(snapshot.dialect, Advising) else lambda _: ()
+    advising = snapshot.dialect if isinstance(snapshot.dialect, Advising) else None
     for item in items:
         if item.leaving:
             continue
-        warnings, rival = _warnings(item, snapshot, records), _rival(item, snapshot, records)
-        warnings = warnings or wildcard_warnings(item, snapshot, observation)
-        texts = advice(item.desired) if item.desired is not None else ()
-        warnings += tuple(StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text) for text in texts)
         result = results.get(item.key)
-        warnings += _left_alias(item, result, snapshot, records)
-        warnings += (_REPAIRED_TWICE,) if item.key in observation.repaired_twice and not item.passive else ()
-        warnings += _only_standbys(item, snapshot, records)
-        mark = (result or item.facts).mark
-        warnings += target_warnings(item, mark, _get_dangling_targets(item, observation))
-        warnings += ttl_warnings(item, mark, snapshot.dialect)
-        if result is None and (rival or warnings != item.facts.warnings) and says_programmed(item):
-            result = outcome(item, item.facts.programmed)
+        warnings = _collect_warnings(item, result, snapshot, observation, advising)
+        conflict = _describe_conflict(item, snapshot, records)
+
         if result is None:
-            continue
-        if rival and result.programmed is not None and result.programmed.reason == Reason.PROGRAMMED:
-            result = replace(result, programmed=unprogrammed(item, Reason.PROVIDER_CONFLICT, rival))
-        results[item.key] = replace(result, warnings=warnings) if _may_differ(item, warnings) else result
+            # The decision had no news about this item. If it is Programmed, its neighbours can still change its status.
+            has_news = conflict or warnings != item.facts.warnings
+            if not (has_news and says_programmed(item)):
+                continue
+            result = outcome(item, item.facts.programmed)
+
+        if conflict and result.programmed is not None and result.programmed.reason == Reason.PROGRAMMED:
+            result = replace(result, programmed=unprogrammed(item, Reason.PROVIDER_CONFLICT, conflict))
+        if _may_differ(item, warnings):
+            result = replace(result, warnings=warnings)
+        results[item.key] = result
+
+
+def _collect_warnings(
+    item: Item,
+    result: RecordOutcome | None,
+    snapshot: ZoneSnapshot,
+    observation: Observation,
+    advising: Advising | None,
+) -> tuple[StatusWarning, ...]:
+    """Return all warnings of an item, in the order of its status. `result` is what the decision says about it."""
+    records = observation.records or {}
+    # A record that resolvers do not see takes no host from a wildcard.
+    warnings = _warn_if_hidden(item, snapshot, records) or wildcard_warnings(item, snapshot, observation)
+    if advising is not None and item.desired is not None:
+        for text in advising.advice(item.desired):
+            warnings += (StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text),)
+    warnings += _warn_of_left_alias(item, result, snapshot, records)
+    if item.key in observation.repaired_twice and not item.passive:
+        warnings += (_REPAIRED_TWICE,)
+    warnings += _only_standbys(item, snapshot, records)
+
+    mark = (result or item.facts).mark
+    warnings += target_warnings(item, mark, _get_dangling_targets(item, observation))
+    warnings += ttl_warnings(item, mark, snapshot.dialect)
+    return warnings
 
 
 def _get_dangling_targets(item: Item, observation: Observation) -> tuple[str, ...] | None:
@@ -79,26 +102,29 @@ def _only_standbys(item: Item, snapshot: ZoneSnapshot, records: Records) -> tupl
     return (StatusWarning(reason=WarningReason.ONLY_STANDBYS, message=message),) if message else ()
 
 
-def _left_alias(
+def _warn_of_left_alias(
     item: Item, result: RecordOutcome | None, snapshot: ZoneSnapshot, records: Records
 ) -> tuple[StatusWarning, ...]:
     """Return a warning if an adopted A alias has an AAAA alias beside it that no item asks for."""
     if not item.adopts or item.type != "A":
         return ()
-    mark, fact = (result.mark, result.programmed) if result is not None else (item.facts.mark, None)
-    is_taken = mark is not None or (fact is not None and fact.reason in COMPARED_REASONS)
-    for found in records.get(item.name, ()) if is_taken else ():
-        is_alias = (
-            found.key.set_key == ("AAAA", item.set_identifier) and not found.foreign and snapshot.dialect.targets(found)
-        )
-        if is_alias and not _is_in_ledger(found, snapshot):
+    mark = (result or item.facts).mark
+    programmed = result.programmed if result is not None else None
+    is_compared = programmed is not None and programmed.reason in COMPARED_REASONS
+    if mark is None and not is_compared:
+        return ()
+
+    for found in records.get(item.name, ()):
+        if found.key.set_key != ("AAAA", item.set_identifier) or found.foreign:
+            continue
+        if snapshot.dialect.targets(found) and not _is_in_ledger(found, snapshot):
             alias = shown(found, snapshot.dialect, hidden=snapshot.tenancy.hides_from(item))
             message = f"No RecordSet manages the {alias} at the same name, so it is not updated."
             return (StatusWarning(reason=WarningReason.ALIAS_LEFT_BEHIND, message=message),)
     return ()
 
 
-def _rival(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
+def _describe_conflict(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
     """Return a message if the provider has a record beside ours that excludes it, otherwise ""."""
     seen, dialect = records.get(item.name, ()), snapshot.dialect
     if item.desired is None or len(seen) <= 1:
@@ -113,7 +139,7 @@ def _rival(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
     )
 
 
-def _warnings(item: Item, snapshot: ZoneSnapshot, records: Records) -> tuple[StatusWarning, ...]:
+def _warn_if_hidden(item: Item, snapshot: ZoneSnapshot, records: Records) -> tuple[StatusWarning, ...]:
     cut = _cut_above(item, snapshot.unit.spec.zone.domain_name, records)
     if cut is None or _is_in_ledger(cut, snapshot):
         return ()

@@ -110,16 +110,14 @@ def look_up(target: Target, namespace: str, own: TargetZone, above: Sequence[Tar
 
     Anybody can ask DNS about a public name. Nothing is told of another private zone, except to its own namespace.
     """
-    others = [zone for zone in above if zone.domain != own.domain or zone.key == own.key]
-    private = [zone for zone in others if zone.private]
-    public = [zone for zone in others if not zone.private]
-    zones = private if own.private and private else public
-    zones = sorted(zones, key=lambda zone: (-len(zone.domain), not zone.is_followed))  # a follower only repeats
+    candidates = [zone for zone in above if zone.domain != own.domain or zone.key == own.key]
+    zones = _choose_zones(candidates, own)
     if not zones or not zones[0].is_served or _is_closed(zones[0], namespace, own):
         return Lookup(target, TargetState.FINE)
 
-    nearest = [zone for zone in zones if zone.domain == zones[0].domain]
-    if all(zone.records is None for zone in nearest):
+    nearest = zones[0]
+    unread = [zone.records is None for zone in zones if zone.domain == nearest.domain]
+    if all(unread):
         return Lookup(target, TargetState.UNREAD)
     if (answer := _find_answer(target, zones)) is not None:
         return answer
@@ -127,13 +125,26 @@ def look_up(target: Target, namespace: str, own: TargetZone, above: Sequence[Tar
         return Lookup(target, TargetState.DELETED, zones)
 
     # The name was never seen, so it may be meant for clients that ask another zone.
-    has_unknown_twin = not zones[0].is_followed and any(zone.records is None for zone in nearest)
-    if own.private:
-        may_answer_elsewhere = zones[0].private and zones[0].key != own.key and bool(public)
-    else:
-        may_answer_elsewhere = bool(private)
-    state = TargetState.UNSURE if has_unknown_twin or may_answer_elsewhere else TargetState.ABSENT
-    return Lookup(target, state, zones)
+    has_unread_namesake = any(unread) and not nearest.is_followed
+    if has_unread_namesake or _may_answer_elsewhere(nearest, own, candidates):
+        return Lookup(target, TargetState.UNSURE, zones)
+    return Lookup(target, TargetState.ABSENT, zones)
+
+
+def _choose_zones(candidates: Sequence[TargetZone], own: TargetZone) -> list[TargetZone]:
+    """Return the zones that the clients of `own` ask, nearest first. Those of a private zone prefer private ones."""
+    asks_private = own.private and any(zone.private for zone in candidates)
+    zones = [zone for zone in candidates if zone.private == asks_private]
+    return sorted(zones, key=lambda zone: (-len(zone.domain), not zone.is_followed))  # a follower only repeats
+
+
+def _may_answer_elsewhere(nearest: TargetZone, own: TargetZone, candidates: Sequence[TargetZone]) -> bool:
+    """Return True if the record's clients may ask a zone of the other type, private or public, for the target."""
+    if not own.private:
+        return any(zone.private for zone in candidates)
+    # Clients of `own` need not be in the networks of another private zone.
+    is_other_private_zone = nearest.private and nearest.key != own.key
+    return is_other_private_zone and any(not zone.private for zone in candidates)
 
 
 def _is_closed(zone: TargetZone, namespace: str, own: TargetZone) -> bool:

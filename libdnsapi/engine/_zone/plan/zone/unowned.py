@@ -16,25 +16,42 @@ def find_unowned(
     snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, names: Collection[str] | None, items: list[Item]
 ) -> Unowned | None:
     """Return the result after the decision about `names` (None: all) and their `items`."""
-    domain, known, records = snapshot.unit.spec.zone.domain_name, observation.unowned, observation.records or {}
+    known = observation.unowned
     if known is None and observation.fresh is not None:
-        return None
-    old, changed = known.by_name if known is not None else {}, dict[str, tuple[RecordSet, ...]]()
+        return None  # the first result needs a complete list
+
+    domain = snapshot.unit.spec.zone.domain_name
+    records = observation.records or {}
+    old = known.by_name if known is not None else {}
     owned = {*_owned(items, work), RecordKey(domain, "NS"), RecordKey(domain, "SOA")}
-    for name in {*records, *old} if names is None else names:
-        found = tuple(
-            each for each in records.get(name, ()) if each.key not in owned and not _is_bookkeeping(each, domain)
-        )
+    is_complete = names is None
+    if names is None:
+        names = {*records, *old}
+
+    changed: dict[str, tuple[RecordSet, ...]] = {}
+    for name in names:
+        found = _select_unowned(records.get(name, ()), owned, domain)
+        before = old.get(name, ())
         if found and known is not None and name in observation.stale_names:
-            before = {each.key for each in old.get(name, ())}
-            found = tuple(each for each in found if each.key in before)  # a slow list may show what we have deleted
+            # A slow list may show what we have deleted, so a stale name gains no record set.
+            known_keys = {record_set.key for record_set in before}
+            found = tuple(record_set for record_set in found if record_set.key in known_keys)
         # After a complete list, equal record sets are replaced too, or each would be in memory twice.
-        if found != old.get(name, ()) or (found and names is None):
+        if found != before or (found and is_complete):
             changed[name] = found
+
     if known is not None and not changed:
         return known
     by_name = {name: found for name, found in {**old, **changed}.items() if found}
     return Unowned(domain, by_name, ledger_uid=snapshot.unit.metadata.uid)
+
+
+def _select_unowned(record_sets: Iterable[RecordSet], owned: set[RecordKey], domain: str) -> tuple[RecordSet, ...]:
+    unowned = []
+    for record_set in record_sets:
+        if record_set.key not in owned and not _is_bookkeeping(record_set, domain):
+            unowned.append(record_set)
+    return tuple(unowned)
 
 
 def _is_bookkeeping(found: RecordSet, domain: str) -> bool:
