@@ -18,17 +18,16 @@ def with_choices(
 ) -> Outcome:
     """Return an outcome that says whether somebody has chosen to leave its name out."""
     candidates = table.candidates(outcome.source.namespace)
-    covering = [pipeline for pipeline in candidates if pipeline.covers(outcome.name)]
     if not endpoints:  # its name is not valid, or it has no target
+        covering = [pipeline for pipeline in candidates if pipeline.covers(outcome.name)]
         return replace(outcome, has_opted_out=any(_contradicts(metadata, pipeline) for pipeline in covering))
 
-    is_tls_only = all(endpoint.through is not None and endpoint.through.tls_only for endpoint in endpoints)
     outcome = replace(
         outcome,
-        is_tls_wildcard=is_tls_only and outcome.name.startswith(WILDCARD),
+        is_tls_wildcard=outcome.name.startswith(WILDCARD) and all(map(_is_tls_only, endpoints)),
         is_asked=bool(outcome.entries) or endpoints[0].options.asked,
     )
-    if all(endpoint.withheld is not None and endpoint.withheld.reason in DELIBERATE for endpoint in endpoints):
+    if all(map(_is_withheld_on_purpose, endpoints)):
         return replace(outcome, has_opted_out=True)
 
     routings = [route(endpoint, table) for endpoint in endpoints]
@@ -42,6 +41,14 @@ def with_choices(
     else:  # a pipeline takes it, and refuses it
         return outcome
     return replace(outcome, has_opted_out=has_opted_out, lacks_pipeline=not has_opted_out, passed_by=passed_by)
+
+
+def _is_tls_only(endpoint: SourceEndpoint) -> bool:
+    return endpoint.through is not None and endpoint.through.tls_only
+
+
+def _is_withheld_on_purpose(endpoint: SourceEndpoint) -> bool:
+    return endpoint.withheld is not None and endpoint.withheld.reason in DELIBERATE
 
 
 def _is_left_by_choice(endpoint: SourceEndpoint, pipeline: Pipeline) -> bool:

@@ -102,30 +102,47 @@ class _Run:
                     self._published.setdefault(contributor, set()).add(host)
 
     def add_source(self, source: SourceKey) -> None:
+        # The names that the object has published are planned too, because it may no longer ask for them.
         for host in self._published.get(str(source), ()):
             self._plan(host)
-        evaluation = self._objects.evaluations.get(source)
         if source in self._objects.dismissed:
-            cause = SourceFinding(OTHER_CONTROLLER, "its annotation `controller` assigns it to another controller")
-            for request, _ in group_requests([self._objects.dismissed[source]]):
-                dismissed = replace(request, fate=RequestOutcome.NOT_OURS, cause=cause, fault=cause, has_opted_out=True)
-                self.result.outcomes.append(dismissed)
+            self._add_dismissed(self._objects.dismissed[source])
             return
-        if evaluation is not None and evaluation.hold == UNREADABLE:
+
+        evaluation = self._objects.evaluations.get(source)
+        if evaluation is None:
+            return
+        if evaluation.hold == UNREADABLE:
             cause = SourceFinding(UNREADABLE.reason, UNREADABLE.note)
             self.result.outcomes.append(Outcome(source, cause=cause, fault=cause))
-        if evaluation is None or not (evaluation.names or evaluation.findings):
-            return
+        if evaluation.names or evaluation.findings:
+            self._add_requests(source, evaluation)
+
+    def _add_dismissed(self, evaluation: SourceEvaluation) -> None:
+        """Add the requests of an object that is meant for another controller."""
+        cause = SourceFinding(OTHER_CONTROLLER, "its annotation `controller` assigns it to another controller")
+        for request, _ in group_requests([evaluation]):
+            outcome = replace(request, fate=RequestOutcome.NOT_OURS, cause=cause, fault=cause, has_opted_out=True)
+            self.result.outcomes.append(outcome)
+
+    def _add_requests(self, source: SourceKey, evaluation: SourceEvaluation) -> None:
+        """Add the outcome of each request of an object, and the remarks about the whole object."""
         table = self._pipelines.table(source.namespace)
         versions = table.in_use(evaluation)
         is_ignored = evaluation.metadata is not None and table.ignores(source, evaluation.metadata)
+        metadata = evaluation.metadata or SourceMetadata()
+
         for request, endpoints in group_requests([self._with_addresses(version) for version in versions]):
             outcome = self._judge(request, endpoints, versions) if endpoints else request
-            outcome = with_choices(outcome, endpoints, evaluation.metadata or SourceMetadata(), table)
-            is_ours = not is_ignored and (endpoints or table.candidates(source.namespace))
-            self.result.outcomes.append(outcome if is_ours else replace(outcome, fate=RequestOutcome.NOT_OURS))
+            outcome = with_choices(outcome, endpoints, metadata, table)
+            # A request without endpoints was not routed, so nothing has noticed yet if there is no pipeline at all.
+            has_no_reader = not endpoints and not table.candidates(source.namespace)
+            if is_ignored or has_no_reader:
+                outcome = replace(outcome, fate=RequestOutcome.NOT_OURS)
+            self.result.outcomes.append(outcome)
+
         if not is_ignored:
-            self.result.remarks[source] = [*_find_remarks(versions[0], table)]
+            self.result.remarks[source] = list(_find_remarks(versions[0], table))
 
     def _judge(
         self, request: Outcome, endpoints: Sequence[SourceEndpoint], versions: Sequence[SourceEvaluation]
@@ -146,18 +163,21 @@ class _Run:
         return replace(evaluation, withheld=tuple(map(self._with_address, evaluation.withheld)))
 
     def _with_address(self, endpoint: SourceEndpoint) -> SourceEndpoint:
-        source, cause = endpoint.source, endpoint.withheld
-        if source not in self._assuming or cause is None:
+        """Return an endpoint with `UNKNOWN_ADDRESS` if it only lacks an address, and unchanged otherwise."""
+        source = endpoint.source
+        if source not in self._assuming or endpoint.withheld is None:
             return endpoint
-        is_unread = source in self._objects.unread_inputs and _needs_unread_input(cause.reason)
+        is_unread = source in self._objects.unread_inputs and _needs_unread_input(endpoint.withheld.reason)
+        if endpoint.lack is not MissingValue.ADDRESS and not is_unread:
+            return endpoint
+
         host = HostKey(source.namespace, endpoint.name)
-        has_record = any(comes_from(one, source) for one in self._stored.get(host, ()))
-        # The placeholder must not mix with the values of other objects, or displace them.
-        has_values = any(
-            one.values and not one.withheld for one in self._find_endpoints(host) if one.type in ADDRESS_TYPES
-        )
-        if not (endpoint.lack is MissingValue.ADDRESS or is_unread) or has_record or has_values:
+        if any(comes_from(record_set, source) for record_set in self._stored.get(host, ())):
             return endpoint
+        # The placeholder must not mix with the values of other objects, or displace them.
+        for other in self._find_endpoints(host):
+            if other.type in ADDRESS_TYPES and other.values and not other.withheld:
+                return endpoint
         return replace(endpoint, type=RecordType.A, values=(UNKNOWN_ADDRESS,), withheld=None, lack=None, written=False)
 
     def _plan(self, host: HostKey) -> PlannedHost:

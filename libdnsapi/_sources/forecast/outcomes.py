@@ -3,8 +3,10 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
+from itertools import chain, product
+from typing import NamedTuple
 
-from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import (
     ALREADY_REPORTED,
     INVALID_HOSTNAME,
@@ -119,13 +121,19 @@ class Outcome:
     @property
     def is_stale(self) -> bool:
         """True if its RecordSets still show an earlier version of the object, which may have had another type."""
-        wanted = [one for one in self.wanted if one.pipeline.policy != "create-only"]
-        pairs = [(old, new) for old in self.stored for new in wanted if old.key == new.key]
-        pairs = pairs or [(old, new) for old in self.stored for new in wanted if old.spec.type is not new.type]
-        pairs = [(old, new) for old, new in pairs if old.spec.to_json() != new.spec]
+        # A create-only pipeline never updates a RecordSet, so nobody may wait for that.
+        wanted = [new for new in self.wanted if new.pipeline.policy != "create-only"]
+        pairs = [(old, new) for old, new in product(self.stored, wanted) if old.key == new.key]
+        if not pairs:
+            pairs = [(old, new) for old, new in product(self.stored, wanted) if old.spec.type is not new.type]
+        return any(self._is_earlier_version(old, new) for old, new in pairs)
+
+    def _is_earlier_version(self, old: RecordSet, new: DesiredRecordSet) -> bool:
+        if old.spec.to_json() == new.spec:
+            return False
         if self.entries:
-            return any(not self.is_followed_by(old) for old, _ in pairs)
-        return any(targets_of(old).isdisjoint(targets_of(RecordSet.model_validate(new.body()))) for old, new in pairs)
+            return not self.is_followed_by(old)
+        return targets_of(old).isdisjoint(targets_of(RecordSet.model_validate(new.body())))
 
     def is_followed_by(self, record_set: RecordSet) -> bool:
         """Return True if a RecordSet was made from the present entries. Other kinds leave no such mark."""
@@ -142,27 +150,47 @@ class PlannedHost:
     findings: list[tuple[SourceKey, SourceFinding]] = field(default_factory=list)
 
 
+class _RequestKey(NamedTuple):
+    """What the endpoints of one request share. An entry without values is a request of its own."""
+
+    name: str
+    type: str
+    identifier: str
+    refused_entry: int | None = None
+
+
 def group_requests(versions: Sequence[SourceEvaluation]) -> Iterator[tuple[Outcome, list[SourceEndpoint]]]:
     """Yield the requests of an object with their endpoints, not judged yet. One with an invalid name has none."""
-    source, asked = versions[0].source, versions[0].entries
-    groups: dict[tuple[str, str, str, int | None], list[SourceEndpoint]] = {}
+    groups: dict[_RequestKey, list[SourceEndpoint]] = {}
     for version in versions:
         for endpoint in (*version.endpoints, *version.withheld):
-            name, identifier = endpoint.name, endpoint.options.routing.identifier
-            if not asked:
-                groups.setdefault((name, "", identifier, None), []).append(endpoint)
-            elif endpoint.values:
-                groups.setdefault((name, endpoint.type.value, identifier, None), []).append(endpoint)
-            elif endpoint.entry is not None:
-                groups.setdefault((name, asked[endpoint.entry].type, identifier, endpoint.entry), []).append(endpoint)
+            if (key := _find_request_key(endpoint, versions[0].entries)) is not None:
+                groups.setdefault(key, []).append(endpoint)
+
+    source = versions[0].source
     named: set[int] = set()
-    for (name, type_, identifier, _), endpoints in groups.items():
-        entries = tuple(sorted({one.entry for one in endpoints if one.entry is not None}))
-        values = tuple(dict.fromkeys(value for one in endpoints for value in one.values))
+    for key, endpoints in groups.items():
+        entries = tuple(sorted({endpoint.entry for endpoint in endpoints if endpoint.entry is not None}))
+        values = tuple(dict.fromkeys(chain.from_iterable(endpoint.values for endpoint in endpoints)))
         named.update(entries)
-        yield Outcome(source, name, type_, identifier, entries, values, endpoints[0].entry_digest), endpoints
-    for outcome in (*_find_invalid_names(versions, named), *_find_lacking(versions[0], {key[0] for key in groups})):
+        yield Outcome(source, key.name, key.type, key.identifier, entries, values, endpoints[0].entry_digest), endpoints
+
+    for outcome in _find_invalid_names(versions, named):
         yield outcome, []
+    for outcome in _find_lacking(versions[0], {key.name for key in groups}):
+        yield outcome, []
+
+
+def _find_request_key(endpoint: SourceEndpoint, entries: Sequence[Subject]) -> _RequestKey | None:
+    """Return an endpoint's request, or None if it only keeps records. `entries` are a DNSEndpoint's."""
+    identifier = endpoint.options.routing.identifier
+    if not entries:
+        return _RequestKey(endpoint.name, "", identifier)
+    if endpoint.values:
+        return _RequestKey(endpoint.name, endpoint.type.value, identifier)
+    if endpoint.entry is not None:
+        return _RequestKey(endpoint.name, entries[endpoint.entry].type, identifier, refused_entry=endpoint.entry)
+    return None
 
 
 def _find_lacking(evaluation: SourceEvaluation, names: set[str]) -> Iterator[Outcome]:
@@ -175,12 +203,16 @@ def _find_lacking(evaluation: SourceEvaluation, names: set[str]) -> Iterator[Out
 
 def _find_invalid_names(versions: Sequence[SourceEvaluation], named: set[int]) -> Iterator[Outcome]:
     """Yield a request for each name that is not valid. `named` are the entries that have a valid one."""
-    for finding in dict.fromkeys(finding for version in versions for finding in version.findings):
-        if finding.reason == INVALID_HOSTNAME and finding.entry not in named:
-            others = [one for one in versions[0].findings if one.entry == finding.entry is not None and one != finding]
-            cause = next((one for one in others if one.reason == "Unreadable"), finding)
-            entries = () if finding.entry is None else (finding.entry,)
-            yield Outcome(versions[0].source, entries=entries, cause=cause, fault=cause)
+    source = versions[0].source
+    for finding in dict.fromkeys(chain.from_iterable(version.findings for version in versions)):
+        if finding.reason != INVALID_HOSTNAME or finding.entry in named:
+            continue
+        if finding.entry is None:
+            yield Outcome(source, cause=finding, fault=finding)
+            continue
+        of_entry = [other for other in versions[0].findings if other.entry == finding.entry]
+        cause = next((other for other in of_entry if other.reason == "Unreadable"), finding)
+        yield Outcome(source, entries=(finding.entry,), cause=cause, fault=cause)
 
 
 def judge_request(
@@ -193,29 +225,71 @@ def judge_request(
 ) -> Outcome:
     """Return a request with its fate. With `is_assumed`, the pipelines are not the real ones."""
     findings = list(dict.fromkeys(_find_findings(request, versions, host)))
-    is_replaced = any(one.replaces_targets(endpoints[0]) for one in host.table.candidates(request.source.namespace))
-    wanted = [one for one in host.wanted if request.source in one.contributors]
-    wanted = [one for one in wanted if _fits(request, one.spec, any_address=is_replaced)]
-    stored = [one for one in host.stored if comes_from(one, request.source) and not one.metadata.deleting]
-    stored = [one for one in stored if _fits(request, one.spec.to_json(), any_address=is_replaced or is_assumed)]
-    judged = replace(request, stored=tuple(one for one in stored if ORPHANED_LABEL not in one.metadata.labels))
-    refusals = [one.refusal for one in wanted if one.refusal is not None]
-    refusals += [one for one in findings if one.reason == "WaitsForHeldObject"]
-    if wanted and not refusals and (request.values or is_replaced):
-        fate = RequestOutcome.NO_ADDRESS if UNKNOWN_ADDRESS in request.values else RequestOutcome.WRITTEN
-        remarks = tuple(one for one in findings if not (one.quiet or one.lacks_targets))
-        return replace(judged, fate=fate, wanted=tuple(wanted), remarks=remarks)
+    pipelines = host.table.candidates(request.source.namespace)
+    gets_default_targets = any(pipeline.replaces_targets(endpoints[0]) for pipeline in pipelines)
+    wanted = _select_wanted(request, host, any_address=gets_default_targets)
+    stored = _select_stored(request, host, any_address=gets_default_targets or is_assumed)
+    request = replace(request, stored=stored)
+
+    refusals = _list_refusals(wanted, findings)
+    has_values = bool(request.values) or gets_default_targets
+    if wanted and has_values and not refusals:
+        return _accept_request(request, wanted, findings)
+
     causes = _find_causes([*refusals, *findings], endpoints, versions, host.table)
-    cause, fault = causes[0], next((one for one in causes if one.reason in _ANY_PIPELINE), None)
+    cause = causes[0]
     fate = _fate_of(cause, endpoints[0], host.table)
-    rests_on_pipeline = cause.reason not in _ANY_PIPELINE or endpoints[0].lack is MissingValue.TARGET
-    if is_assumed and rests_on_pipeline and fate is RequestOutcome.REFUSED:
-        if any(map(request.is_followed_by, judged.stored)):  # the sources have shown what the real pipeline does
-            return replace(judged, fate=RequestOutcome.WRITTEN)
+    if fate is RequestOutcome.REFUSED and is_assumed and _depends_on_pipeline(cause, endpoints[0]):
+        if any(map(request.is_followed_by, stored)):  # the sources have shown what the real pipeline does
+            return replace(request, fate=RequestOutcome.WRITTEN)
         fate = RequestOutcome.UNKNOWN
-    remarks = tuple(one for one in findings if not one.refuses and one != cause)
-    has_same_target = cause.reason == "TargetOfAnotherObject" and _has_all_values(host.wanted, request)
-    return replace(judged, fate=fate, cause=cause, fault=fault, remarks=remarks, has_same_target=has_same_target)
+
+    return replace(
+        request,
+        fate=fate,
+        cause=cause,
+        fault=next((finding for finding in causes if finding.reason in _ANY_PIPELINE), None),
+        remarks=tuple(finding for finding in findings if not finding.refuses and finding != cause),
+        has_same_target=cause.reason == "TargetOfAnotherObject" and _has_all_values(host.wanted, request),
+    )
+
+
+def _select_wanted(request: Outcome, host: PlannedHost, *, any_address: bool) -> tuple[DesiredRecordSet, ...]:
+    """Return the RecordSets that the plan of a name has for a request."""
+    of_source = [record_set for record_set in host.wanted if request.source in record_set.contributors]
+    return tuple(record_set for record_set in of_source if _fits(request, record_set.spec, any_address=any_address))
+
+
+def _select_stored(request: Outcome, host: PlannedHost, *, any_address: bool) -> tuple[RecordSet, ...]:
+    """Return the RecordSets that exist for a request, without deleted and orphaned ones."""
+    stored = []
+    for record_set in host.stored:
+        if record_set.metadata.deleting or ORPHANED_LABEL in record_set.metadata.labels:
+            continue
+        if not comes_from(record_set, request.source):
+            continue
+        if _fits(request, record_set.spec.to_json(), any_address=any_address):
+            stored.append(record_set)
+    return tuple(stored)
+
+
+def _list_refusals(wanted: Sequence[DesiredRecordSet], findings: Sequence[SourceFinding]) -> list[SourceFinding]:
+    """Return why the sources do not write RecordSets that they want."""
+    refusals = [record_set.refusal for record_set in wanted if record_set.refusal is not None]
+    return refusals + [finding for finding in findings if finding.reason == "WaitsForHeldObject"]
+
+
+def _accept_request(
+    request: Outcome, wanted: tuple[DesiredRecordSet, ...], findings: Sequence[SourceFinding]
+) -> Outcome:
+    fate = RequestOutcome.NO_ADDRESS if UNKNOWN_ADDRESS in request.values else RequestOutcome.WRITTEN
+    remarks = tuple(finding for finding in findings if not finding.quiet and not finding.lacks_targets)
+    return replace(request, fate=fate, wanted=wanted, remarks=remarks)
+
+
+def _depends_on_pipeline(cause: SourceFinding, endpoint: SourceEndpoint) -> bool:
+    """Return True if another pipeline might publish a refused request, for example with its default targets."""
+    return cause.reason not in _ANY_PIPELINE or endpoint.lack is MissingValue.TARGET
 
 
 def _has_all_values(wanted: Sequence[DesiredRecordSet], request: Outcome) -> bool:
@@ -258,15 +332,30 @@ def _find_causes(
     table: PipelineTable,
 ) -> list[SourceFinding]:
     """Return the reasons in their order: that no pipeline takes the name, a refusal, what holds the whole object."""
-    routing = route(endpoints[0], table)
-    if not (routing.placements or versions[0].entries):
-        left_out = [unselected(endpoints[0], pipeline).withheld for pipeline in routing.unselected]
-        findings = [*routing.findings, *(SourceFinding(one.reason, one.note) for one in left_out if one), *findings]
-    holds = [SourceFinding(one.hold.reason, one.hold.note) for one in versions if one.hold and not one.hold.lost_names]
-    causes = [one.withheld for one in endpoints if one.withheld is not None]
-    withheld = [SourceFinding(cause.reason, cause.note) for cause in causes if cause != ALREADY_REPORTED]
-    fallback = SourceFinding("NoTarget", f"{endpoints[0].name} gets no record from this object")
-    return [*(one for one in findings if one.refuses), *withheld, *holds, *findings] or [fallback]
+    if not versions[0].entries:
+        findings = [*_explain_no_placement(endpoints[0], table), *findings]
+
+    causes = [finding for finding in findings if finding.refuses]
+    for endpoint in endpoints:
+        if endpoint.withheld is not None and endpoint.withheld != ALREADY_REPORTED:
+            causes.append(SourceFinding(endpoint.withheld.reason, endpoint.withheld.note))
+    for version in versions:
+        if version.hold is not None and not version.hold.lost_names:
+            causes.append(SourceFinding(version.hold.reason, version.hold.note))
+    causes += findings  # a mere remark is the cause only if there is no other
+    return causes or [SourceFinding("NoTarget", f"{endpoints[0].name} gets no record from this object")]
+
+
+def _explain_no_placement(endpoint: SourceEndpoint, table: PipelineTable) -> list[SourceFinding]:
+    """Return why no pipeline publishes an endpoint, or nothing if one does."""
+    routing = route(endpoint, table)
+    if routing.placements:
+        return []
+    findings = list(routing.findings)
+    for pipeline in routing.unselected:
+        if (cause := unselected(endpoint, pipeline).withheld) is not None:
+            findings.append(SourceFinding(cause.reason, cause.note))
+    return findings
 
 
 def _fate_of(cause: SourceFinding, endpoint: SourceEndpoint, table: PipelineTable) -> RequestOutcome:
