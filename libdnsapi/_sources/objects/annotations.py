@@ -76,8 +76,8 @@ class Subject(NamedTuple):
 class SourceFinding:
     """Something to report about a source object. `reason` is the Event's reason, and `note` is its message.
 
-    `pipelines` are the affected pipelines, for the metric. A quiet finding is only counted there. A patient one is
-    reported only if it still applies some seconds later.
+    `pipelines` are the affected pipelines, for the metric. A quiet finding is only counted there. With
+    `report_after_delay`, it is reported only if it still applies some seconds later.
     """
 
     reason: str

@@ -288,17 +288,23 @@ def concerned_entries(finding: SourceFinding, entries: Sequence[Subject]) -> lis
     if finding.entry is not None:
         return [finding.entry]
     subject = finding.subject
-    if not subject.name or not (finding.warning or finding.reason == NOT_SELECTED):
+    is_problem = finding.warning or finding.reason == NOT_SELECTED
+    if not subject.name or not is_problem:
         return []
-    found = {index: one for index, one in enumerate(entries) if one.name == subject.name}
-    narrowing: tuple[Callable[[Subject], bool], ...] = (
-        lambda one: bool(subject.type) and family(one.type) == family(subject.type),
-        lambda one: bool(subject.identifier) and one.identifier == subject.identifier,
-        lambda one: bool(subject.type) and one.type == subject.type,
-    )
-    for fits in narrowing:
-        found = {index: one for index, one in found.items() if fits(one)} or found
+
+    found = {index: entry for index, entry in enumerate(entries) if entry.name == subject.name}
+    if subject.type:
+        found = _narrow_entries(found, lambda entry: family(entry.type) == family(subject.type))
+    if subject.identifier:
+        found = _narrow_entries(found, lambda entry: entry.identifier == subject.identifier)
+    if subject.type:
+        found = _narrow_entries(found, lambda entry: entry.type == subject.type)
     return list(found)
+
+
+def _narrow_entries(entries: dict[int, Subject], fits: Callable[[Subject], bool]) -> dict[int, Subject]:
+    """Return the entries that fit, or all of them if none does."""
+    return {index: entry for index, entry in entries.items() if fits(entry)} or entries
 
 
 def interchangeable(type_: RecordType) -> tuple[RecordType, ...]:

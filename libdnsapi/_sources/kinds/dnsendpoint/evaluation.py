@@ -61,29 +61,43 @@ PROPERTIES = frozenset(
 
 def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of all entries, with findings for those that cannot be published."""
+    entries = source.spec.endpoints
     if (dismissed := claimant.dismissed) is not None:
-        names, _ = legal_hostnames((entry.dns_name for entry in source.spec.endpoints), allows_any_name=True)
+        names, _ = legal_hostnames((entry.dns_name for entry in entries), allows_any_name=True)
         return dismissed.omitting(names, Difference.ENDPOINT_CONTROLLER)
     if claimant.annotations.ask_for_dns:
         claimant = claimant.differing(Difference.ENDPOINT_ANNOTATIONS)
+
     options, findings = claimant.options()
     endpoints: list[SourceEndpoint] = []
-    bad: set[Subject] = set()
-    asked = tuple(
-        Subject(canonical(one.dns_name), one.record_type, one.set_identifier) for one in source.spec.endpoints
-    )
-    for index, (entry, digest) in enumerate(zip(source.spec.endpoints, digests(source), strict=True)):
-        made, problems = _entry(entry, claimant, options, rules)
-        endpoints += (replace(one, entry_digest=digest, entry=index) for one in made)
-        findings += tuple(replace(one, entry=index) for one in problems)
-        for one in made:
-            if not (one.values or one.lack) and entry.record_type.strip().upper() in ("", one.type):
-                bad.add(_subject(one))
-    endpoints = [replace(one, incomplete=True) if _subject(one) in bad else one for one in endpoints]
+    incomplete: set[Subject] = set()
+    for index, (entry, digest) in enumerate(zip(entries, digests(source), strict=True)):
+        of_entry, problems = _entry(entry, claimant, options, rules)
+        findings += tuple(replace(problem, entry=index) for problem in problems)
+        for endpoint in of_entry:
+            endpoints.append(replace(endpoint, entry_digest=digest, entry=index))
+            if _may_have_lost_values(endpoint, entry):
+                incomplete.add(_subject(endpoint))
+
+    # Several entries can make one record set. The good ones alone must not withdraw the values of a bad one.
+    for position, endpoint in enumerate(endpoints):
+        if _subject(endpoint) in incomplete:
+            endpoints[position] = replace(endpoint, incomplete=True)
     endpoints += _untold(claimant, source, endpoints, options)
-    found = claimant.evaluation(tuple(endpoints), findings=findings, withheld=_left_out(claimant, source, rules))
-    found = replace(found, entries=asked)
-    return replace(found, varies_for=(COMPATIBLE,)) if any(map(_newer, source.spec.endpoints)) else found
+
+    evaluation = claimant.evaluation(tuple(endpoints), findings=findings, withheld=_left_out(claimant, source, rules))
+    asked = tuple(Subject(canonical(entry.dns_name), entry.record_type, entry.set_identifier) for entry in entries)
+    evaluation = replace(evaluation, entries=asked)
+    if any(map(_newer, entries)):
+        return replace(evaluation, varies_for=(COMPATIBLE,))
+    return evaluation
+
+
+def _may_have_lost_values(endpoint: SourceEndpoint, entry: EndpointEntry) -> bool:
+    """Return True if an entry is refused for a mistake, and its targets may be meant for the endpoint's type."""
+    if endpoint.values or endpoint.lack is not None:
+        return False
+    return entry.record_type.strip().upper() in ("", endpoint.type)
 
 
 def _subject(endpoint: SourceEndpoint) -> Subject:
@@ -100,32 +114,47 @@ def _newer(entry: EndpointEntry) -> dict[str, str]:
 def _entry(
     entry: EndpointEntry, claimant: Claimant, options: EndpointOptions, rules: Rules
 ) -> tuple[list[SourceEndpoint], tuple[SourceFinding, ...]]:
+    """Return the endpoints and findings of one entry. A refused entry has endpoints without values, so records stay."""
     names, findings = claimant.legal((entry.dns_name,))
     if claimant.reading.is_compatible:
-        full = (one.model_copy(update={"value": spelled_out(one.name, one.value)}) for one in entry.provider_specific)
-        entry = entry.model_copy(update={"provider_specific": tuple(full)})
-    own = _options(entry, options, claimant.reading)
+        entry = _spell_out_properties(entry)
+    options = _options(entry, options, claimant.reading)
+
+    endpoints: list[SourceEndpoint] = []
     refused = refusal(entry)
     if refused is not None:
-        kept = (one for name in names for one in unpublished(name, _types(entry), claimant.key, claimant.created, own))
         lack = MissingValue.TARGET if refused.lacks_targets else None
-        finding = SourceFinding(refused.reason, refused.note, lacks_targets=refused.lacks_targets)
-        return [replace(one, lack=lack) for one in kept], (*findings, finding)
+        for name in names:
+            kept = unpublished(name, _types(entry), claimant.key, claimant.created, options)
+            endpoints += [replace(endpoint, lack=lack) for endpoint in kept]
+        return endpoints, (*findings, SourceFinding(refused.reason, refused.note, lacks_targets=refused.lacks_targets))
+
     findings += _remarks(entry, claimant.reading)
-    made: list[SourceEndpoint] = []
     for name in names:
         if entry.record_type not in ADDRESS_TYPES:
             type_ = RecordType(entry.record_type)
-            made.append(SourceEndpoint(name, type_, texts(type_, entry.targets), claimant.key, claimant.created, own))
+            values = texts(type_, entry.targets)
+            endpoints.append(SourceEndpoint(name, type_, values, claimant.key, claimant.created, options))
             continue
         targets, problems = claimant.targets(entry.targets)
-        like = SourceEndpoint(name, RecordType.A, (), claimant.key, claimant.created, own)
-        fitting = endpoints_of(like, rules.nets.only(targets))
-        problems += _misfits(entry, [one for one in fitting if not _fits(one, entry)])
-        # One bad target refuses the entry, as with all other types: the good ones alone would withdraw what it was.
-        made += unpublished(name, _types(entry), claimant.key, claimant.created, own) if problems else fitting
-        findings += problems
-    return made, findings
+        like = SourceEndpoint(name, RecordType.A, (), claimant.key, claimant.created, options)
+        by_type = endpoints_of(like, rules.nets.only(targets))
+        problems += _misfits(entry, [endpoint for endpoint in by_type if not _fits(endpoint, entry)])
+        if problems:
+            # One bad target refuses the entry, as with all other types: the good ones alone would withdraw what it was.
+            endpoints += unpublished(name, _types(entry), claimant.key, claimant.created, options)
+            findings += problems
+        else:
+            endpoints += by_type
+    return endpoints, findings
+
+
+def _spell_out_properties(entry: EndpointEntry) -> EndpointEntry:
+    properties = tuple(
+        setting.model_copy(update={"value": spelled_out(setting.name, setting.value)})
+        for setting in entry.provider_specific
+    )
+    return entry.model_copy(update={"provider_specific": properties})
 
 
 def _left_out(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> tuple[SourceEndpoint, ...]:
@@ -141,15 +170,24 @@ def _left_out(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> tuple[So
 def _untold(
     claimant: Claimant, source: DNSEndpoint, endpoints: list[SourceEndpoint], options: EndpointOptions
 ) -> list[SourceEndpoint]:
-    """Return endpoints that keep the existing records of entries whose names are invalid."""
-    nameless = [entry for entry in source.spec.endpoints if not claimant.legal((entry.dns_name,))[0]]
-    lost = {type_ for entry in nameless for type_ in _types(entry)}
-    covered = {(one.name, one.type) for one in endpoints}
-    key, created = claimant.key, claimant.created
-    missing = (
-        (name, type_) for name in {name for name, _ in covered} for type_ in lost if (name, type_) not in covered
-    )
-    return [one for name, type_ in sorted(missing) for one in unpublished(name, (type_,), key, created, options)]
+    """Return endpoints that keep the existing records of entries whose names are invalid.
+
+    Such an entry may have had any of the object's names, so its types stay at all of them.
+    """
+    lost_types: set[RecordType] = set()
+    for entry in source.spec.endpoints:
+        names, _ = claimant.legal((entry.dns_name,))
+        if not names:
+            lost_types.update(_types(entry))
+    if not lost_types:
+        return []
+
+    covered = {(endpoint.name, endpoint.type) for endpoint in endpoints}
+    keeping: list[SourceEndpoint] = []
+    for name in sorted({endpoint.name for endpoint in endpoints}):
+        missing = [type_ for type_ in sorted(lost_types) if (name, type_) not in covered]
+        keeping += unpublished(name, missing, claimant.key, claimant.created, options)
+    return keeping
 
 
 def _types(entry: EndpointEntry) -> tuple[RecordType, ...]:

@@ -61,28 +61,48 @@ class Attached:
     withheld: tuple[Attachment, ...] = ()
 
 
-def attached(route: GatewayRoute, kind: str, around: RouteParents) -> Attached:
+def attached(route: GatewayRoute, kind: str, parents: RouteParents) -> Attached:
     """Return a route's attachments, and the reasons to keep its published records for now."""
-    relevant = _judgements(route, around)
-    stale = [parent.parent_ref for parent in relevant if _is_outdated(parent, route, around)]
-    current = [parent for parent in relevant if not _is_outdated(parent, route, around)]
-    accepted = [parent.parent_ref for parent in current if _is_accepted(parent)]
-    if not around.sets.seen and any(is_listener_set(ref) for ref in accepted):
+    outdated: list[ParentRef] = []
+    accepted: list[ParentRef] = []
+    for status in _judgements(route, parents):
+        if _is_outdated(status, route, parents):
+            outdated.append(status.parent_ref)
+        elif _is_accepted(status):
+            accepted.append(status.parent_ref)
+
+    # A ListenerSet that cannot be read would count as missing, and the records would go after the grace time.
+    if not parents.sets.seen and any(map(is_listener_set, accepted)):
         note = "ListenerSets cannot be read; published records are kept"
         return Attached(holds=(SourceHold("ListenerSetsNotRead", note, quiet=True),))
-    parents = [(ref, find_parent(ref, route, around)) for ref in accepted]
-    hidden = [ref for ref in route.spec.parent_refs if not is_selected(ref, route, around)]
-    looked_at = (*parents, *((ref, find_parent(ref, route, around)) for ref in hidden if is_parent(ref)))
-    found = [
-        one for ref, parent in looked_at if parent is not None for one in _attach(ref, parent, route, kind, around)
-    ]
-    holds = (
-        *(_outdated(ref, route) for ref in stale),
-        *(one for ref, parent in parents for one in _missing(ref, parent, route)),
-        *_refused(route, [*accepted, *stale], around),
+
+    # The order of the holds matters, because the first one that is not over is reported.
+    holds = [_outdated(ref, route) for ref in outdated]
+    attachments: list[Attachment] = []
+    for ref in accepted:
+        parent = find_parent(ref, route, parents)
+        holds += _missing(ref, parent, route)
+        if parent is not None:
+            attachments += _attach(ref, parent, route, kind, parents)
+    holds += _refused(route, [*accepted, *outdated], parents)
+    attachments += _attach_filtered_out(route, kind, parents)
+
+    return Attached(
+        attachments=tuple(attachment for attachment in attachments if attachment.cause is None),
+        holds=tuple(holds),
+        withheld=tuple(attachment for attachment in attachments if attachment.cause is not None),
     )
-    serving = tuple(one for one in found if one.cause is None)
-    return Attached(serving, holds, tuple(one for one in found if one.cause is not None))
+
+
+def _attach_filtered_out(route: GatewayRoute, kind: str, parents: RouteParents) -> list[Attachment]:
+    """Return the attachments at Gateways that the filters leave out. Each has that as its cause."""
+    attachments: list[Attachment] = []
+    for ref in route.spec.parent_refs:
+        if not is_parent(ref) or is_selected(ref, route, parents):
+            continue
+        if (parent := find_parent(ref, route, parents)) is not None:
+            attachments += _attach(ref, parent, route, kind, parents)
+    return attachments
 
 
 def _missing(ref: ParentRef, parent: Parent | None, route: GatewayRoute) -> tuple[SourceHold, ...]:

@@ -1,6 +1,6 @@
 """Derives the DNS names and targets of a Gateway API route. Pure."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from libdnsapi._sources.kinds.gateway.attachment import Attached, Attachment, attached, is_tcp_at_tls
@@ -8,6 +8,7 @@ from libdnsapi._sources.kinds.gateway.model import ROUTES_WITH_HOSTNAMES
 from libdnsapi._sources.kinds.gateway.names import names_by_attachment
 from libdnsapi._sources.kinds.gateway.targets import Reached, RouteView, targets_at, through
 from libdnsapi._sources.kinds.gateway.withheld import withheld
+from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.claimant import PICKED, UNNAMED, Claimant, Rules
 from libdnsapi._sources.objects.endpoints import ServedBy, SourceEndpoint, SourceEvaluation, SourceHold, Targets
 from libdnsapi._sources.objects.readings import COMPATIBLE
@@ -39,23 +40,39 @@ def _differences(view: RouteView, found: Attached) -> Iterator[Difference]:
 
 
 def _evaluate(view: RouteView, found: Attached, rules: Rules) -> SourceEvaluation:
-    claimant, kind = view.claimant, view.claimant.key.kind
-    hold = next((one for one in found.holds if not claimant.is_over(one)), None)
-    own = view.route.spec.hostnames if kind in ROUTES_WITH_HOSTNAMES else ()
-    names, findings = claimant.picked_names(HOSTNAME_SOURCE, own, rules)
+    claimant = view.claimant
+    hold = next((hold for hold in found.holds if not claimant.is_over(hold)), None)
+    hostnames = view.route.spec.hostnames if claimant.key.kind in ROUTES_WITH_HOSTNAMES else ()
+    names, findings = claimant.picked_names(HOSTNAME_SOURCE, hostnames, rules)
     if hold is not None and not found.attachments:
         return claimant.evaluation(hold=hold, withheld=withheld(view, names, found, rules))
-    findings += claimant.options()[1]
-    if not names and (_picks(claimant) or any(finding.reason in UNNAMED for finding in findings)):
+
+    _, option_findings = claimant.options()
+    findings += option_findings
+    if not names and not _may_borrow_names(claimant, findings):
         return claimant.evaluation(hold=hold, findings=findings)
+
     endpoints, lacking = _given(view, names_by_attachment(names, found.attachments), rules)
     evaluation = claimant.evaluation(endpoints, hold or lacking, findings, withheld(view, names, found, rules))
-    if names and not own and not _picks(claimant):
-        of_listeners = {name for _, some in names_by_attachment((), found.attachments) for name in some}
-        evaluation = evaluation.omitting(of_listeners - {one.name for one in endpoints}, Difference.LISTENER_NAME)
+    if names and not hostnames and not _picks(claimant):
+        # ExternalDNS gives such a route the names of its listeners and of the templates too.
+        omitted = _collect_listener_names(found) - {endpoint.name for endpoint in endpoints}
+        evaluation = evaluation.omitting(omitted, Difference.LISTENER_NAME)
         templated, _ = claimant.names((), replace(rules, ignore_hostname_annotation=True))
         evaluation = evaluation.omitting(set(templated) - set(names), Difference.TEMPLATE_NAMES)
     return replace(evaluation, borrows_names=not names)
+
+
+def _may_borrow_names(claimant: Claimant, findings: Iterable[SourceFinding]) -> bool:
+    """Return True if a route without names gets those of its listeners. A mistake in its own must not lead to that."""
+    return not _picks(claimant) and not any(finding.reason in UNNAMED for finding in findings)
+
+
+def _collect_listener_names(found: Attached) -> set[str]:
+    listener_names: set[str] = set()
+    for _, names in names_by_attachment((), found.attachments):
+        listener_names.update(names)
+    return listener_names
 
 
 def _picks(claimant: Claimant) -> bool:
@@ -81,5 +98,8 @@ def _given(
         wanted = given.setdefault((through(attachment.gateway), found.written), {})
         for name in names:
             wanted[name] = wanted.get(name, Targets()) | targets
-    endpoints = (view.claimant.publish(wanted, rules, by, written=written) for (by, written), wanted in given.items())
-    return tuple(one for some in endpoints for one in some), next(iter(lacking), None)
+
+    endpoints: list[SourceEndpoint] = []
+    for (served_by, written), wanted in given.items():
+        endpoints += view.claimant.publish(wanted, rules, served_by, written=written)
+    return tuple(endpoints), next(iter(lacking), None)

@@ -7,6 +7,7 @@ from libdnsapi._sources.kinds.gateway.names import names_by_attachment
 from libdnsapi._sources.kinds.gateway.targets import RouteView, targets_at, through
 from libdnsapi._sources.objects.claimant import Rules
 from libdnsapi._sources.objects.endpoints import SourceEndpoint, SourceHold, WithheldCause
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._hostnames import intersection
 
 NO_GATEWAY = WithheldCause("NoGateway", "the route names no Gateway", over=True)
@@ -16,18 +17,25 @@ Named = list[tuple[Attachment, tuple[str, ...]]]
 
 def withheld(view: RouteView, names: tuple[str, ...], found: Attached, rules: Rules) -> tuple[SourceEndpoint, ...]:
     """Return the names that the route requests but does not get, by Gateway, with their targets if known."""
-    served, refused = names_by_attachment(names, found.attachments), names_by_attachment(names, found.withheld)
-    given = {(one.gateway.key, name) for one, some in served for name in some}
-    made = [each for one, some in served for each in _without_targets(view, one, some, rules)]
-    for one, some in refused:
-        lost = [name for name in some if (one.gateway.key, name) not in given]
-        made += _at(view, one, lost, one.cause or NO_GATEWAY, rules)
+    served = names_by_attachment(names, found.attachments)
+    refused = names_by_attachment(names, found.withheld)
+
+    endpoints: list[SourceEndpoint] = []
+    given = set[tuple[ObjectKey, str]]()
+    for attachment, served_names in served:
+        given.update((attachment.gateway.key, name) for name in served_names)
+        endpoints += _without_targets(view, attachment, served_names, rules)
+    for attachment, refused_names in refused:
+        lost = [name for name in refused_names if (attachment.gateway.key, name) not in given]
+        endpoints += _at(view, attachment, lost, attachment.cause or NO_GATEWAY, rules)
+
     is_judged = all(hold.expires for hold in found.holds)  # a Gateway that is behind may serve what others do not
     for name in names:
-        made += _not_served(view, name, served, refused, rules) if is_judged else ()
+        if is_judged:
+            endpoints += _not_served(view, name, served, refused, rules)
         if not served and not _of(name, refused):
-            made += _by_holds(view, name, found)
-    return tuple(made)
+            endpoints += _by_holds(view, name, found)
+    return tuple(endpoints)
 
 
 def _without_targets(

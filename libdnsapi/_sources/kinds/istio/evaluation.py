@@ -14,6 +14,7 @@ from libdnsapi._sources.kinds.service.model import KubernetesService
 from libdnsapi._sources.objects.claimant import CLUSTER_DOMAIN, Claimant, Rules
 from libdnsapi._sources.objects.endpoints import (
     MissingValue,
+    SourceEndpoint,
     SourceEvaluation,
     SourceHold,
     Targets,
@@ -124,12 +125,13 @@ def evaluate_virtual_service(view: VirtualServiceView, rules: Rules) -> SourceEv
         wanted[name], name_holds = _targets(view, name)
         lacking += name_holds
     hold = lost or next(iter(lacking), None)
-    empty = (name for name in names if not wanted[name])
-    without = tuple(
-        one for name in empty for one in claimant.withheld((name,), _cause(view, name), lack=_lack(view, name))
-    )
-    without += claimant.left_out(wanted, rules)
-    return claimant.evaluation(claimant.publish(wanted, rules), hold, findings, without)
+
+    withheld: list[SourceEndpoint] = []
+    for name in names:
+        if not wanted[name]:
+            withheld += claimant.withheld((name,), _cause(view, name), lack=_lack(view, name))
+    withheld += claimant.left_out(wanted, rules)
+    return claimant.evaluation(claimant.publish(wanted, rules), hold, findings, tuple(withheld))
 
 
 def selects(gateway: IstioGateway, service: KubernetesService) -> bool:
