@@ -38,14 +38,22 @@ class WantedZones:
 
     def served_by(self, zone: Zone) -> FoundZone | None:
         """Return the wanted zone for which a pipeline of the same tenant has made this Zone."""
-        spec, label = zone.spec, label_of(zone)
+        label = label_of(zone)
+        if not label:  # a person made this Zone, so no pipeline may take it over
+            return None
         # Without an id, only the identity tells two servers with the same domain apart.
-        if not label or not self.same_account.get(label, spec.adoption is not None) or not self._is_of_tenant(zone):
+        has_id = zone.spec.adoption is not None
+        if not self.same_account.get(label, has_id):
             return None
-        if zone.metadata.deleting or spec.provider.name != PROVIDERS[self.source.spec.type]:
+        if not self._is_of_tenant(zone):  # a team's pipeline must not get the Zone of the cluster or of another team
             return None
-        found = self.by_domain.get(spec.domain_name, ())
-        return next((one for one in found if (one.adoption, one.visibility) == _identity(zone)), None)
+        if zone.metadata.deleting or zone.spec.provider.name != PROVIDERS[self.source.spec.type]:
+            return None
+
+        for found in self.by_domain.get(zone.spec.domain_name, ()):
+            if (found.adoption, found.visibility) == _identity(zone):
+                return found
+        return None
 
     def inherit(self, zone: Zone) -> Zone:
         """Return an orphaned Zone with this pipeline's label, or unchanged. A preview takes only a preview's Zone."""
@@ -68,10 +76,15 @@ class WantedZones:
 
 def duplicates(zones: Iterable[Zone]) -> frozenset[ObjectKey]:
     """Return a pipeline's Zones that are refused because another of its Zones manages the same provider zone."""
-    first: dict[str, Zone] = {}
-    ranked = sorted(zones, key=lambda one: (has_conflict(one), seniority(one.metadata.creation_timestamp, one.key)))
-    later = (one for one in ranked if first.setdefault(repr((one.spec.domain_name, _identity(one))), one) is not one)
-    return frozenset(one.key for one in later if has_conflict(one))
+    ranked = sorted(zones, key=lambda zone: (has_conflict(zone), seniority(zone.metadata.creation_timestamp, zone.key)))
+    managed: set[str] = set()
+    refused = []
+    for zone in ranked:
+        provider_zone = repr((zone.spec.domain_name, _identity(zone)))  # an adoption is a dict, which has no hash
+        if provider_zone in managed and has_conflict(zone):
+            refused.append(zone.key)
+        managed.add(provider_zone)
+    return frozenset(refused)
 
 
 def _identity(zone: Zone) -> tuple[object, ...]:

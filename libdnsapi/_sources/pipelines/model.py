@@ -38,6 +38,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import (
     DEFAULT_TTL,
+    DomainFilter,
     PipelineDefaults,
     pipeline_resource,
 )
@@ -323,28 +324,33 @@ def pipeline_of(
     cluster-scoped one. Elsewhere anybody could set that label. `namespaces` maps names to labels.
     """
     spec = source.spec
-    filters, config = spec.domain_filter, spec.config or {}
+    filters = spec.domain_filter or DomainFilter()
+    config = spec.config or {}
     defaults = spec.defaults or PipelineDefaults()
+    default_targets, _ = sort_targets(defaults.targets or (), allows_any_name=True)
+
     problem = next(map(str, pipeline_filter_problems(spec, source.metadata.namespace)), None)
-    ids = ZoneIDFilter(spec.zone_id_filter or ())
-    every, visibilities = _sorted(zones), wanted_visibilities(spec)
-    servers = _shared_servers(every)
-    taken = (zone for zone in every if _takes(source, zone, namespaces, home))
-    targets = (_target(source, zone, servers) for zone in taken if ids.admits(zone.spec.adoption, _provider_data(zone)))
-    fitting = [zone for zone in targets if zone.visibility in (*visibilities, None)]
-    skipped = {zone.key for zone in fitting if zone.leader is not None} - find_named_zones(source)
-    foreign = (zone for zone in every if not fits_type(source, zone) and zone.key in find_named_zones(source))
+    if problem:
+        selection = PipelineSelection()
+    else:
+        selection = selection_of(spec, source.metadata.namespace, running or {})
+
+    all_zones = _sorted(zones)
+    zone_ids = ZoneIDFilter(spec.zone_id_filter or ())
+    selected = _select_zones(source, all_zones, zone_ids, namespaces, home)
+    skipped_followers = _find_unnamed_followers(source, selected)
+
     return Pipeline(
         key=source.key,
         owner_id=spec.owner_id(source.key),
-        zones=tuple(zone for zone in fitting if zone.key not in skipped),
-        skipped_followers=tuple(sorted(skipped)),
-        of_other_providers=tuple(zone.key for zone in foreign if _may_use(source, zone, namespaces)),
-        include=tuple(map(_suffix, (filters.include if filters is not None else None) or ())),
-        exclude=tuple(map(_suffix, (filters.exclude if filters is not None else None) or ())),
+        zones=tuple(zone for zone in selected if zone.key not in skipped_followers),
+        skipped_followers=tuple(sorted(skipped_followers)),
+        of_other_providers=_find_zones_of_other_providers(source, all_zones, namespaces),
+        include=_normalize_suffixes(filters.include),
+        exclude=_normalize_suffixes(filters.exclude),
         policy=spec.policy or "sync",
         ttl=defaults.ttl or DEFAULT_TTL,
-        default_targets=sort_targets(defaults.targets or (), allows_any_name=True)[0],
+        default_targets=default_targets,
         forces_targets=bool(defaults.force_targets),
         labels=tuple(sorted((defaults.labels or {}).items())),
         copied_labels=defaults.copy_labels or (),
@@ -354,17 +360,49 @@ def pipeline_of(
         prefer_cname=config.get("aws-prefer-cname") == "true",
         evaluate_target_health=config.get("aws-evaluate-target-health", "true") == "true",
         cloudflare=CloudflareOptions.read(config.get),
-        selection=PipelineSelection() if problem else selection_of(spec, source.metadata.namespace, running or {}),
+        selection=selection,
         rdata_types=frozenset((*(spec.rdata_types or ()), *(spec.managed_record_types or ()))),
-        regex=RegexFilter(filters.regex_include, filters.regex_exclude) if filters is not None else RegexFilter(),
-        zone_ids=ids,
+        regex=RegexFilter(filters.regex_include, filters.regex_exclude),
+        zone_ids=zone_ids,
         problem=problem,
         namespace_handover=bool(spec.namespace_handover),
         reading=Reading.of(spec.compatibility),
         level=spec.compatibility.level if spec.compatibility is not None else 0,
-        visibilities=visibilities,
+        visibilities=wanted_visibilities(spec),
         routing_policies=config.get(ROUTING_POLICIES) == "true",
     )
+
+
+def _select_zones(
+    source: PipelineObject, zones: Collection[Zone], zone_ids: ZoneIDFilter, namespaces: Mapping[str, Labels], home: str
+) -> list[TargetZone]:
+    """Return the Zones that pass all filters of a pipeline. An unknown visibility counts as a wanted one."""
+    visibilities = wanted_visibilities(source.spec)
+    servers = _shared_servers(zones)
+    selected = []
+    for zone in zones:
+        if not _takes(source, zone, namespaces, home):
+            continue
+        if not zone_ids.admits(zone.spec.adoption, _provider_data(zone)):
+            continue
+        target = _target(source, zone, servers)
+        if target.visibility is None or target.visibility in visibilities:
+            selected.append(target)
+    return selected
+
+
+def _find_unnamed_followers(source: PipelineObject, zones: Iterable[TargetZone]) -> set[ObjectKey]:
+    """Return the followers that `spec.zones.refs` does not name. They get their records from their leaders."""
+    return {zone.key for zone in zones if zone.leader is not None} - find_named_zones(source)
+
+
+def _find_zones_of_other_providers(
+    source: PipelineObject, zones: Iterable[Zone], namespaces: Mapping[str, Labels]
+) -> tuple[ObjectKey, ...]:
+    """Return the Zones in `spec.zones.refs` that only the pipeline's type excludes."""
+    named = find_named_zones(source)
+    excluded = [zone for zone in zones if not fits_type(source, zone) and zone.key in named]
+    return tuple(zone.key for zone in excluded if _may_use(source, zone, namespaces))
 
 
 def _takes(source: PipelineObject, zone: Zone, namespaces: Mapping[str, Labels], home: str) -> bool:
@@ -387,31 +425,33 @@ def _provider_data(zone: Zone) -> JsonObject | None:
 def _shared_servers(zones: Collection[Zone]) -> dict[ObjectKey, list[str]]:
     """Return for each public leader and follower the name servers of those among them that have its domain."""
     leaders = {zone.leader_key for zone in zones if zone.leader_key is not None}
+    if not leaders:
+        return {}
+
     groups: dict[tuple[ObjectKey, str], list[str]] = {}
     shared = {}
-    for zone in zones if leaders else ():
-        if (leader := zone.leader_key or zone.key) in leaders and zone.status.visibility is None:
+    for zone in zones:
+        leader = zone.leader_key or zone.key
+        if leader in leaders and zone.status.visibility is None:
+            # The Zones of a group have the same list, so each also gets the servers of those that come later.
             shared[zone.key] = groups.setdefault((leader, zone.spec.domain_name), [])
             shared[zone.key].extend(zone.status.name_servers or ())
     return shared
 
 
 def _target(source: PipelineObject, zone: Zone, shared: Mapping[ObjectKey, list[str]]) -> TargetZone:
-    hosted_zone_id = str((_provider_data(zone) or {}).get("hostedZoneID") or "")
-    visibility = managed_visibility(zone) if source.spec.is_managed else reported_visibility(zone)
-    servers, children = tuple(shared.get(zone.key, zone.status.name_servers or ())), zone.status.child_zones or ()
-    spec, delay = zone.spec, timedelta() if zone.spec.protection is None else zone.spec.protection.delay
+    protection = zone.spec.protection
     return TargetZone(
-        zone.key,
-        spec.domain_name,
-        spec.provider,
-        hosted_zone_id,
-        visibility,
-        servers,
-        children,
-        delay,
-        spec.protection is not None,
-        zone.leader_key,
+        key=zone.key,
+        domain=zone.spec.domain_name,
+        provider=zone.spec.provider,
+        hosted_zone_id=str((_provider_data(zone) or {}).get("hostedZoneID") or ""),
+        visibility=managed_visibility(zone) if source.spec.is_managed else reported_visibility(zone),
+        name_servers=tuple(shared.get(zone.key, zone.status.name_servers or ())),
+        children=zone.status.child_zones or (),
+        deletion_delay=timedelta() if protection is None else protection.delay,
+        is_protected=protection is not None,
+        leader=zone.leader_key,
     )
 
 
@@ -419,8 +459,8 @@ def _sorted(zones: Iterable[Zone]) -> list[Zone]:
     return sorted(zones, key=lambda zone: zone.key)
 
 
-def _suffix(text: str) -> str:
-    return canonical(text).removeprefix(WILDCARD).removeprefix(".")
+def _normalize_suffixes(domains: Iterable[str] | None) -> tuple[str, ...]:
+    return tuple(canonical(domain).removeprefix(WILDCARD).removeprefix(".") for domain in domains or ())
 
 
 def _below_any(name: str, suffixes: Iterable[str]) -> bool:

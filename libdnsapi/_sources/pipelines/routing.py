@@ -72,11 +72,17 @@ def published_as(endpoint: SourceEndpoint, pipeline: Pipeline) -> tuple[SourceEn
 def _pinned(endpoint: SourceEndpoint, found: Routing) -> Routing:
     """Narrow a routing to the pinned hosted zone. A pin never adds a Zone, so it cannot publish anything by itself."""
     pin = endpoint.options.pinned_zone_id
-    if pin is None or not (excluded := tuple(one for one in found.placements if not one.zone.passes(pin))):
+    if pin is None:
         return found
-    found = replace(found, placements=tuple(one for one in found.placements if one not in excluded), excluded=excluded)
-    if found.placements:
+    excluded = tuple(placement for placement in found.placements if not placement.zone.passes(pin))
+    if not excluded:
         return found
+    remaining = tuple(placement for placement in found.placements if placement not in excluded)
+    found = replace(found, placements=remaining, excluded=excluded)
+    if remaining:
+        return found
+
+    # The pin fits no Zone. The excluded Zones are frozen, so that a mistyped id deletes nothing.
     pipelines = list({one.pipeline.key: one.pipeline for one in excluded}.values())
     note = (
         f"{endpoint.name} is pinned to the hosted zone {pin[:64]!r}, but no Zone for this name has that id. Nothing new"
@@ -141,23 +147,39 @@ def _named(endpoint: SourceEndpoint, key: ObjectKey, table: PipelineTable) -> Ro
 
 
 def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
+    """Route an endpoint that names no pipeline to those whose domain filters cover its name."""
     name = endpoint.name
-    matches = [one for one in table.candidates(endpoint.source.namespace) if one.covers(name)]
-    if not matches:
+    covering = [pipeline for pipeline in table.candidates(endpoint.source.namespace) if pipeline.covers(name)]
+    if not covering:
         return _unrouted(endpoint, table)
-    takers = [(one, taken) for one in matches if (taken := _taken(endpoint, one)) is not None]
-    unselected = tuple(one for one in matches if one not in [taker for taker, _ in takers])
-    if _meet([set(taken.values) for _, taken in takers]) and not _are_separate([one for one, _ in takers], name):
-        contenders = ", ".join(f"{one.kind} {one.key.name}" for one, _ in takers)
-        note = (
-            f"{name} matches {contenders}: nothing new is published. Name one or more in the annotation"
-            " external-dns.kubernetes.io/cluster-provider or external-dns.kubernetes.io/provider"
-        )
-        return Routing(
-            held=True, findings=(SourceFinding(AMBIGUOUS, note, pipelines=_listed([one for one, _ in takers])),)
-        )
-    found = [_placed(endpoint, one) for one, _ in takers]
-    return replace(found[0] if len(found) == 1 else _joined(found), unselected=unselected)
+
+    takers: list[Pipeline] = []
+    taken_values: list[set[str]] = []
+    unselected: list[Pipeline] = []
+    for pipeline in covering:
+        taken = _taken(endpoint, pipeline)
+        if taken is None:
+            unselected.append(pipeline)
+        else:
+            takers.append(pipeline)
+            taken_values.append(set(taken.values))
+
+    if _meet(taken_values) and not _are_separate(takers, name):
+        # The records are held, so that a second pipeline does not take down what the first has published.
+        return Routing(held=True, findings=(_report_ambiguity(name, takers),))
+
+    routings = [_placed(endpoint, pipeline) for pipeline in takers]
+    routing = routings[0] if len(routings) == 1 else _joined(routings)
+    return replace(routing, unselected=tuple(unselected))
+
+
+def _report_ambiguity(name: str, pipelines: list[Pipeline]) -> SourceFinding:
+    contenders = ", ".join(f"{pipeline.kind} {pipeline.key.name}" for pipeline in pipelines)
+    note = (
+        f"{name} matches {contenders}: nothing new is published. Name one or more in the annotation"
+        " external-dns.kubernetes.io/cluster-provider or external-dns.kubernetes.io/provider"
+    )
+    return SourceFinding(AMBIGUOUS, note, pipelines=_listed(pipelines))
 
 
 def _unrouted(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
@@ -207,7 +229,7 @@ def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
     if not choice.chosen and not choice.undecided:
         only = "" if pipeline.visibilities != (Visibility.PRIVATE,) else "private "
         note = f"{name}: {shown} has no {only}Zone for it"
-        # Patient, because a pipeline and its Zone are often applied together.
+        # The report is delayed, because a pipeline and its Zone are often applied together.
         finding = SourceFinding(
             "ZoneNotFound", note, pipelines=pipeline.full_name, quiet=pipeline.is_starting, report_after_delay=True
         )
@@ -226,20 +248,31 @@ def _listed(pipelines: list[Pipeline]) -> str:
     return ",".join(one.full_name for one in pipelines)
 
 
-def _joined(routes: list[Routing]) -> Routing:
+def _joined(routings: list[Routing]) -> Routing:
     """Merge an endpoint's routing results from several pipelines.
 
     A pipeline that cannot take the name keeps its own records and does not block the others.
     """
-    placements = tuple(placement for one in routes for placement in one.placements)
-    is_held = any(one.held for one in routes)
+    placements: list[ZonePlacement] = []
+    findings: list[SourceFinding] = []
+    unselected: list[Pipeline] = []
+    frozen: list[TargetZone] = []
+    other_readers: list[ObjectKey] = []
+    for routing in routings:
+        placements += routing.placements
+        findings += routing.findings
+        unselected += routing.unselected
+        frozen += routing.frozen
+        other_readers += routing.other_readers
+
+    is_any_held = any(routing.held for routing in routings)
     return Routing(
-        placements,
-        is_held and not placements,
-        is_held or any(one.kept for one in routes),
-        tuple(finding for one in routes for finding in one.findings),
-        tuple(pipeline for one in routes for pipeline in one.unselected),
-        any(one.unlisted for one in routes),
-        tuple(zone for one in routes for zone in one.frozen),
-        tuple(key for one in routes for key in one.other_readers),
+        placements=tuple(placements),
+        held=is_any_held and not placements,
+        kept=is_any_held or any(routing.kept for routing in routings),
+        findings=tuple(findings),
+        unselected=tuple(unselected),
+        unlisted=any(routing.unlisted for routing in routings),
+        frozen=tuple(frozen),
+        other_readers=tuple(other_readers),
     )

@@ -104,7 +104,6 @@ def owner_conflicts(sources: Iterable[PipelineObject], owners: Mapping[ObjectKey
 
 
 def _verdict(state: PipelineState) -> Verdict:
-    source = state.source
     if state.unreachable_webhook:  # first, because the API server stores no other status now
         message = (
             f"the API server cannot call the webhook {state.unreachable_webhook}, so changes and deletions wait and DNS"
@@ -112,21 +111,45 @@ def _verdict(state: PipelineState) -> Verdict:
             " kubectl dns check"
         )
         return _ready(ConditionStatus.FALSE, WEBHOOK_UNREACHABLE, message)
-    problem = owner_problem(source) or (spec_problem(source) if source.spec.is_managed else None)
-    if state.pipeline.problem is not None:
-        problem = f"{state.pipeline.problem}. The pipeline publishes and deletes nothing until this is corrected"
-    if state.older_owner is not None:
-        problem = f"registry.txtOwnerId {state.pipeline.owner_id} is the owner id of an older pipeline; choose another"
-    if problem is not None or state.refusal is not None:
-        return _ready(ConditionStatus.FALSE, INVALID_SPEC, problem or state.refusal or "")
+    if (problem := _find_spec_problem(state)) is not None:
+        return _ready(ConditionStatus.FALSE, INVALID_SPEC, problem)
+
     verdict = _identity_verdict(state) or _zone_verdict(state)
-    notes = [*refused(state.pipeline, state.refused), *held(state.zones), *left_out(state.pipeline, state.private)]
-    notes += [*without_address(state.kept_names), *skipped(state.skipped)]
-    if state.pipeline.zones and (failed := _failed_listing(state)):
-        notes.append(f"new zones are not found. {failed.message}")
-    if verdict.is_true and not state.records and (causes := [*without_records(state.pipeline)]):
-        notes += ["it has no records", *causes]
+    notes = _list_notes(state, is_ready=verdict.is_true)
     return _ready(verdict.status, verdict.reason, "; ".join((verdict.message, *notes)))
+
+
+def _find_spec_problem(state: PipelineState) -> str | None:
+    """Return the first reason why a pipeline's spec cannot be used."""
+    if state.older_owner is not None:
+        return f"registry.txtOwnerId {state.pipeline.owner_id} is the owner id of an older pipeline; choose another"
+    if state.pipeline.problem is not None:
+        return f"{state.pipeline.problem}. The pipeline publishes and deletes nothing until this is corrected"
+    if problem := owner_problem(state.source):
+        return problem
+    if state.source.spec.is_managed:
+        if problem := spec_problem(state.source):
+            return problem
+    return state.refusal
+
+
+def _list_notes(state: PipelineState, *, is_ready: bool) -> list[str]:
+    """Return the notes that follow the message of the Ready condition."""
+    notes = [
+        *refused(state.pipeline, state.refused),
+        *held(state.zones),
+        *left_out(state.pipeline, state.private),
+        *without_address(state.kept_names),
+        *skipped(state.skipped),
+    ]
+    # Without any Zone, a failed listing is the verdict itself.
+    if state.pipeline.zones:
+        if failed := _failed_listing(state):
+            notes.append(f"new zones are not found. {failed.message}")
+    if is_ready and not state.records:
+        if causes := list(without_records(state.pipeline)):
+            notes += ["it has no records", *causes]
+    return notes
 
 
 def _identity_verdict(state: PipelineState) -> Verdict | None:

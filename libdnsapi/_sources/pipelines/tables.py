@@ -6,6 +6,7 @@ from itertools import groupby
 from operator import attrgetter
 
 from libdnsapi._sources.objects.watches import Objects
+from libdnsapi._sources.pipelines.accounts.account import FoundZone
 from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi._sources.pipelines.followers import without_followers
 from libdnsapi._sources.pipelines.inheritance import WantedZones, duplicates, label_of
@@ -139,26 +140,42 @@ class PipelineTables:
 
     def _made(self, source: PipelineObject, zones: list[Zone], labels: Mapping[str, Labels]) -> Pipeline:
         """Build a pipeline. A managed one loses the Zones whose zone at the provider was replaced by another."""
-        made = pipeline_of(source, zones, labels, self._home, self._running())
+        pipeline = pipeline_of(source, zones, labels, self._home, self._running())
         if not source.spec.is_managed:
-            return made
-        identity = self.identity(source, made)
+            return pipeline
+        identity = self.identity(source, pipeline)
         found = found_zones(source, identity)
-        own = {zone.key for zone in made.zones if admits_domain(source, made, zone.domain)}
-        left = {zone.key for zone in without_lost((zone for zone in zones if zone.key in own), found)}
-        spare = duplicates(zone for zone in zones if zone.key in left)
-        matching, lost = matching_zones(source, made, found), own - left
-        free = without_followers(matching, zones, made.label, source.metadata.namespace or self._home)
-        lacking = {(zone.domain, zone.visibility) for zone in free}
-        lacking -= {(zone.domain, zone.visibility) for zone in made.zones}
-        can_start = made.problem is None and spec_problem(source) is None and source.key not in self.refused
+        matching = matching_zones(source, pipeline, found)
+
+        own_keys = {zone.key for zone in pipeline.zones if admits_domain(source, pipeline, zone.domain)}
+        own = [zone for zone in zones if zone.key in own_keys]
+        current = without_lost(own, found)
+        current_keys = {zone.key for zone in current}
+        lost = [zone for zone in own if zone.key not in current_keys]
+        duplicate_keys = duplicates(current)
+        usable_keys = current_keys - duplicate_keys
+
+        awaits_zones = is_listing(identity) or self._lacks_zones(source, pipeline, matching, zones)
         return replace(
-            made,
-            zones=tuple(zone for zone in made.zones if zone.key in left and zone.key not in spare),
-            duplicates=spare,
-            replaced=tuple(replacements((zone for zone in zones if zone.key in lost), matching)),
-            is_starting=can_start and (is_listing(identity) or bool(lacking)),
+            pipeline,
+            zones=tuple(zone for zone in pipeline.zones if zone.key in usable_keys),
+            duplicates=duplicate_keys,
+            replaced=tuple(replacements(lost, matching)),
+            is_starting=awaits_zones and self._can_make_zones(source, pipeline),
         )
+
+    def _lacks_zones(
+        self, source: PipelineObject, pipeline: Pipeline, matching: list[FoundZone], zones: list[Zone]
+    ) -> bool:
+        """Return True if a managed pipeline has found a zone at the provider for which it has yet to make a Zone."""
+        home = source.metadata.namespace or self._home
+        wanted = without_followers(matching, zones, pipeline.label, home)
+        existing = {(zone.domain, zone.visibility) for zone in pipeline.zones}
+        return any((zone.domain, zone.visibility) not in existing for zone in wanted)
+
+    def _can_make_zones(self, source: PipelineObject, pipeline: Pipeline) -> bool:
+        """Return False if no Zone will come. A pipeline that stayed in its start would keep its findings quiet."""
+        return pipeline.problem is None and spec_problem(source) is None and source.key not in self.refused
 
     def _labels(self, namespace: str) -> Labels:
         found = self._stores.namespaces.get(ObjectKey("", namespace)) if namespace else None

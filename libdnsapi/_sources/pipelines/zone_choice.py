@@ -20,15 +20,27 @@ def choose_zones(pipeline: Pipeline, name: str) -> ZoneChoice:
 
     A Zone of unknown visibility is chosen only if it would be with either visibility.
     """
-    longest = pipeline.longest_zones(name)
-    single = [one for zones in longest.values() if is_one_choice(zones) for one in zones]
-    chosen = tuple(dict.fromkeys(one for one in single if one.visibility is not None or single.count(one) > 1))
-    unclear = {key: zones for key, zones in longest.items() if not is_one_choice(zones) or zones[0].visibility is None}
+    winners: list[TargetZone] = []  # a Zone that wins for both visibilities is in it twice
+    unclear = {}
+    for visibility, zones in pipeline.longest_zones(name).items():
+        if not is_one_choice(zones):
+            unclear[visibility] = zones
+            continue
+        winners += zones
+        if zones[0].visibility is None:
+            unclear[visibility] = zones
+
+    chosen = tuple(dict.fromkeys(zone for zone in winners if zone.visibility is not None or winners.count(zone) > 1))
     if not unclear:
         return ZoneChoice(chosen)
-    undecided = (zone for key in unclear for zone in pipeline.zones_around(name, key) if zone not in chosen)
-    worst = max((zones for zones in unclear.values() if zones[0] not in chosen), key=len, default=None)
-    return ZoneChoice(chosen, tuple(dict.fromkeys(undecided)), (_finding(pipeline, name, worst),) if worst else ())
+
+    # Any Zone around the name may turn out to be the right one, so none of them may lose its records.
+    undecided: list[TargetZone] = []
+    for visibility in unclear:
+        undecided += [zone for zone in pipeline.zones_around(name, visibility) if zone not in chosen]
+    unresolved = [zones for zones in unclear.values() if zones[0] not in chosen]
+    findings = (_finding(pipeline, name, max(unresolved, key=len)),) if unresolved else ()
+    return ZoneChoice(chosen, tuple(dict.fromkeys(undecided)), findings)
 
 
 def _finding(pipeline: Pipeline, name: str, zones: tuple[TargetZone, ...]) -> SourceFinding:
