@@ -119,25 +119,42 @@ def place_record(
 
     `labels` are those of the record's namespace. `named` is the Zone of `zoneRef`, whatever its domain.
     """
-    meant = [zone for zone in zones if (zone.key == record.zone_key if record.zone else zone.leader_key is None)]
+    if record.zone is None:
+        meant = [zone for zone in zones if zone.leader_key is None]
+    else:
+        meant = [zone for zone in zones if zone.key == record.zone_key]
     places = [PlacedRecord(record, zone) for zone in meant if not zone_problem(zone)]
-    if not places and record.zone is None:
+    if places:
+        return _choose_place(record, places, labels)
+
+    if record.zone is None:
+        # Any Zone that could answer is a follower, or it would be among the places.
         return _without_zone(record, has_follower=not all(map(zone_problem, zones)))
-    if not places:
-        fitting = place_record(replace(record, zone=None), zones, labels)
-        return _wrong_zone_ref(record, meant[0] if meant else named, fitting, contains=bool(meant))
+    without_ref = place_record(replace(record, zone=None), zones, labels)
+    return _wrong_zone_ref(record, meant[0] if meant else named, without_ref, contains=bool(meant))
+
+
+def _choose_place(
+    record: ChallengeRecord, places: Sequence[PlacedRecord], labels: Mapping[str, str]
+) -> PlacedRecord | Unsolvable:
+    """Choose the Zone with the longest domain. Zones that admit the namespace come before all others."""
     refusals = {
-        one.zone.key: zone_refusal(one.zone, record.namespace, labels, one.name, RecordType.TXT) for one in places
+        place.zone.key: zone_refusal(place.zone, record.namespace, labels, place.name, RecordType.TXT)
+        for place in places
     }
-    admitting = [one for one in places if admits_namespace(refusals[one.zone.key])]
-    best = max(admitting or places, key=lambda one: len(one.zone.spec.domain_name))
-    equal = [str(one.zone.key) for one in admitting if one.zone.spec.domain_name == best.zone.spec.domain_name]
-    if len(equal) > 1:
-        names = " and ".join(sorted(equal))
+    admitting = [place for place in places if admits_namespace(refusals[place.zone.key])]
+    best = max(admitting or places, key=lambda place: len(place.zone.spec.domain_name))
+
+    domain = best.zone.spec.domain_name
+    tied = [str(place.zone.key) for place in admitting if place.zone.spec.domain_name == domain]
+    if len(tied) > 1:
+        names = " and ".join(sorted(tied))
         return Unsolvable(
             f"Zones {names} contain {record.fqdn}. Choose one with config.zoneRef in the issuer's solver."
         )
-    return _not_allowed(best) if refusals[best.zone.key] else best
+    if refusals[best.zone.key]:
+        return _not_allowed(best)
+    return best
 
 
 def zone_problem(zone: Zone) -> str:
