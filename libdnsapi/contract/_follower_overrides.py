@@ -31,7 +31,9 @@ def can_replace(override: str, original: str) -> bool:
 def describe_removal(type_: str, records: Iterable[tuple[str, ObjectKey]]) -> str:
     """Return the refusal of an override that excludes these types and RecordSets, and cannot replace them."""
     found = [f"{other} (RecordSet {key})" for other, key in sorted(set(records))]
-    named = ", ".join(found[:_NAMED]) + " and more" * bool(found[_NAMED:])
+    named = ", ".join(found[:_NAMED])
+    if len(found) > _NAMED:
+        named += " and more"
     way = "Use A and AAAA records instead" if type_ == RecordType.CNAME else "Override those first"
     return f"This {type_} would remove records from the follower: {named}. {way}, or remove them at the leader."
 
@@ -40,30 +42,67 @@ def find_mismatch(
     pair: ZonePair, original: Original, at_name: Sequence[Original], overrides: Sequence[Original], accepted: set[str]
 ) -> Mismatch | None:
     """Compare overrides with an original that cannot be copied. `accepted` has the tokens in their annotations."""
-    theirs = _targets(pair.written_for.name, [one for one in at_name if one.type is original.type])
+    theirs = _targets(pair.written_for.name, _select_type(at_name, original.type))
     ours = _targets(pair.provider.name, overrides)
-    replaced = {one.type for one in at_name} & HOST_TYPES if original.type in HOST_TYPES else {original.type}
-    groups = ([one for one in at_name if one.type is type_] for type_ in replaced)
-    targets = sorted({each for group in groups for each in _targets(pair.written_for.name, group)})
-    token = "t" + sha256(repr(targets).encode()).hexdigest()[:11]  # YAML must not read it as a number
-    if original.type is RecordType.A:  # this prefix of AWS's load balancers only adds IPv6
-        ours, theirs = ({(kind, one.removeprefix("dualstack.")) for kind, one in side} for side in (ours, theirs))
+    if original.type is RecordType.A:
+        theirs = _strip_dualstack(theirs)
+        ours = _strip_dualstack(ours)
+
+    # A client of a routing group gets only some of its values, so the overrides need not have all.
     is_same = ours <= theirs if original.set_identifier else ours == theirs
-    if is_same or token in accepted or visibility_of(pair.follower) is ZoneVisibility.PRIVATE:
+    if is_same:
         return None
-    is_comparable = {kind for kind, _ in ours} == {kind for kind, _ in theirs} != {"resource"}
-    return Mismatch(token, (is_comparable or bool(accepted)) and not (original.options or {}).get("proxied"))
+    token = _compute_token(pair, original, at_name)
+    if token in accepted:
+        return None
+    if visibility_of(pair.follower) is ZoneVisibility.PRIVATE:
+        return None
+
+    if (original.options or {}).get("proxied"):  # clients get the proxy's addresses, which the override may have
+        return Mismatch(token, is_certain=False)
+    # An annotation with another token means that the original's targets have changed since somebody accepted them.
+    return Mismatch(token, is_certain=bool(accepted) or _are_comparable(ours, theirs))
+
+
+def _select_type(originals: Sequence[Original], type_: RecordType) -> list[Original]:
+    return [original for original in originals if original.type is type_]
+
+
+def _strip_dualstack(targets: set[tuple[str, str]]) -> set[tuple[str, str]]:
+    """Remove the prefix of AWS's load balancers that only adds IPv6."""
+    return {(kind, value.removeprefix("dualstack.")) for kind, value in targets}
+
+
+def _compute_token(pair: ZonePair, original: Original, at_name: Sequence[Original]) -> str:
+    """Return a hash of the targets of all originals that the same overrides replace."""
+    if original.type in HOST_TYPES:
+        replaced_types = {other.type for other in at_name} & HOST_TYPES
+    else:
+        replaced_types = {original.type}
+    targets: set[tuple[str, str]] = set()
+    for type_ in replaced_types:
+        targets |= _targets(pair.written_for.name, _select_type(at_name, type_))
+    return "t" + sha256(repr(sorted(targets)).encode()).hexdigest()[:11]  # YAML must not read it as a number
+
+
+def _are_comparable(ours: set[tuple[str, str]], theirs: set[tuple[str, str]]) -> bool:
+    """Return True if other targets mean other answers. No host is resolved, and Azure's resources are not read."""
+    our_kinds = {kind for kind, _ in ours}
+    their_kinds = {kind for kind, _ in theirs}
+    return our_kinds == their_kinds and their_kinds != {"resource"}
 
 
 def _targets(provider: str, group: Sequence[Original]) -> set[tuple[str, str]]:
     """Return the kinds and values that clients get while all members of a group are healthy."""
+    serving = [member for member in group if not is_standby(provider, member.options)]
     found = set[tuple[str, str]]()
-    for one in [one for one in group if not is_standby(provider, one.options)] or group:
-        alias = (one.options or {}).get("alias")
-        if host := one.cname.target if one.cname else alias_target(one):
+    for member in serving or group:
+        host = member.cname.target if member.cname else alias_target(member)
+        alias = (member.options or {}).get("alias")
+        if host:
             found.add(("host", host))
         elif isinstance(alias, dict):
             found.add(("resource", str(alias.get("resourceID")).lower()))
         else:
-            found.update(("value", str(value)) for value in canonical_values(one.type, one))
+            found.update(("value", str(value)) for value in canonical_values(member.type, member))
     return found

@@ -77,17 +77,31 @@ def relation_problems(zone: Zone, others: Sequence[Zone], classes: Classes = _NO
 
     Refuse an edit only for those that the stored Zone does not have, so that a Zone can be repaired step by step.
     """
-    leader = next((one for one in others if one.key == zone.leader_key and one.key != zone.key), None)
-    followers = [one for one in others if one.leader_key == zone.key and one.key != zone.key]
+    others = [other for other in others if other.key != zone.key]
+    leader = next((other for other in others if other.key == zone.leader_key), None)
+    followers = [other for other in others if other.leader_key == zone.key]
+
     if leader is not None:
         yield from leader_problems(zone, leader, classes)
-    if zone.spec.follows is not None and (chained := next((one for one in followers if one is not leader), None)):
-        text = f"Zone {chained.key} follows this Zone, and a leader must not follow another Zone"
-        yield Problem("spec.follows.name", text)
+    if zone.spec.follows is not None:
+        # If two Zones follow each other, `leader_problems` has said so already.
+        chained = [follower for follower in followers if follower is not leader]
+        if chained:
+            text = f"Zone {chained[0].key} follows this Zone, and a leader must not follow another Zone"
+            yield Problem("spec.follows.name", text)
     if zone.spec.active_passive is not None and followers:
         yield Problem(FIELD, f"cannot be set in a leader, and Zone {followers[0].key} follows this Zone")
+
     yield from together_problems(zone, leader, classes)
-    if asks_signing(zone) and (serving := next(filter(_may_serve, (zone, *followers)), None)):
+    yield from _check_signing(zone, followers)
+
+
+def _check_signing(zone: Zone, followers: Sequence[Zone]) -> Iterator[Problem]:
+    """Refuse to sign while two providers may serve the domain. They would need shared keys (RFC 8901)."""
+    if not asks_signing(zone):
+        return
+    serving = next(filter(_may_serve, (zone, *followers)), None)
+    if serving is not None:
         steps = f"set {_SERVE} of Zone {serving.key} to Standby, and wait until Leaving is over"
         yield Problem("spec.dnssec.state", f"a Zone that serves Together cannot be signed; {steps}")
 
