@@ -41,6 +41,7 @@ class AdoptionFacts:
 
 def find_obstacle(facts: AdoptionFacts) -> Obstacle | None:
     """Return the first reason to leave the record alone, or None if the RecordSet takes it over."""
+    # In a shared zone the record may be another cluster's, and both clusters would then edit and delete it.
     if not facts.may_adopt_in_shared_zone or (facts.is_shared and not facts.is_asked):
         return Obstacle.SHARED_ZONE
     if facts.is_empty:
@@ -48,12 +49,16 @@ def find_obstacle(facts: AdoptionFacts) -> Obstacle | None:
     # This comes before any look at the content, so that a team learns nothing by guessing values.
     if not facts.may_adopt_in_protected_zone:
         return Obstacle.PROTECTED_ZONE
+    # A RecordSet that only happens to have the same name must not get somebody else's record, and delete it later.
     if not facts.is_asked:
         return Obstacle.NOT_ASKED
+    # The record may belong to a person, or to another deployment of ExternalDNS that is still running.
     if not facts.is_proven:
         return Obstacle.NOT_PROVEN
+    # The takeover would change what DNS answers, and nobody has asked for that.
     if not facts.overwrites and not facts.is_same:
         return Obstacle.DIFFERS
+    # These are other records than the author meant, even if they have the same values.
     if not facts.has_named_ids:
         return Obstacle.OTHER_IDS
     return None
