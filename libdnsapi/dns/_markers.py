@@ -41,7 +41,9 @@ def marker_names(name: str, type_: str, settings: MarkerSettings, *, alias: bool
         middle = f"{word}-{label}" if word and not has_template else label
         return f"{prefix}{middle}{suffix}{dot}{rest}".replace(TYPE_TEMPLATE, word)
 
-    words = [type_.lower(), *(["cname"] if alias and type_ in {"A", "AAAA"} else [])]
+    words = [type_.lower()]
+    if alias and type_ in {"A", "AAAA"}:
+        words.append("cname")
     # Without a type, the marker of "a-team" would be the one that belongs to the A record of "team".
     if (alias or type_ != "AAAA") and not label.startswith(_TYPE_PREFIXES):
         words.append("")
@@ -53,13 +55,22 @@ def marked_names(marker: str, names: Container[str]) -> list[str]:
 
     The record's first label is a part of the marker's first labels, and the other labels are the same in both.
     """
-    labels = marker.split(".")
+    # Without a prefix or suffix, the marker has the record's name, or that name after the record's type.
     is_typed = marker.startswith(_TYPE_PREFIXES)
-    if plain := [name for name in (marker, *[marker.partition("-")[2]] * is_typed) if name in names]:
-        return plain
-    for count in range(1, 2 if is_typed else len(labels)):
-        parts = {part for label in labels[:count] for part in _parts(label)}
-        if found := [name for part in sorted(parts) if (name := ".".join([part, *labels[count:]])) in names]:
+    candidates = [marker]
+    if is_typed:
+        _, _, untyped = marker.partition("-")
+        candidates.append(untyped)
+    if found := [name for name in candidates if name in names]:
+        return found
+
+    labels = marker.split(".")
+    most_labels = 1 if is_typed else len(labels) - 1
+    parts: set[str] = set()
+    for count in range(1, most_labels + 1):
+        parts.update(_parts(labels[count - 1]))
+        candidates = [".".join([part, *labels[count:]]) for part in sorted(parts)]
+        if found := [name for name in candidates if name in names]:
             return found
     return []
 

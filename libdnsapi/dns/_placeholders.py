@@ -51,28 +51,54 @@ class ParsedPattern:
     advice: tuple[str, ...] = ()
 
 
+class _Outline:
+    """The signs of a pattern, as far as it has been read. For `(www|api)[.]{namespace}`, they are `c.P`."""
+
+    def __init__(self) -> None:
+        self.groups = [""]
+        """The signs of the whole pattern, then those of each group that is still open."""
+        self.last = ""
+        """The signs of the last token or group. A quantifier would repeat them."""
+
+    def add(self, sign: str) -> None:
+        if not sign:
+            return
+        if sign == "(":
+            self.groups.append("")
+            self.last = ""
+            return
+        closes_group = sign == ")" and len(self.groups) > 1
+        self.last = _outline_group(self.groups.pop()) if closes_group else sign
+        self.groups[-1] = (self.groups[-1] + self.last).replace("(.*", "o")
+
+
 @lru_cache(maxsize=CACHED_PATTERNS)
 def parse_pattern(pattern: str) -> ParsedPattern:
     """Find the placeholders of a pattern. The texts of the result follow the path of its field."""
-    found, unknown, outlines, last = list[re.Match[str]](), "", [""], ""
-    for token in _TOKEN.finditer(pattern) if "{" in pattern else ():
+    placeholders: list[re.Match[str]] = []
+    unknown = ""
+    outline = _Outline()
+    tokens = _TOKEN.finditer(pattern) if "{" in pattern else ()
+    for token in tokens:
         sign = _read_sign(token)
-        if (sign == "*" and "P" in last) or (sign == "[" and _PLACEHOLDER.search(token[0])):
+        is_under_quantifier = sign == "*" and "P" in outline.last
+        is_in_brackets = sign == "[" and _PLACEHOLDER.search(token[0]) is not None
+        if is_under_quantifier or is_in_brackets:
             return _refuse_pattern("must not have a placeholder in [...] or under a quantifier such as ?, * or +")
         if sign == "{":
-            if (one := _PLACEHOLDER.match(pattern, token.start())) and not (one[1] and key_problem(one[1])):
-                found.append(one)
-                sign = "P"
-            else:
+            placeholder = _match_placeholder(token)
+            if placeholder is None:
                 unknown = token[0]
-        if sign == "(":
-            outlines.append(last := "")
-        elif sign:
-            last = _outline_group(outlines.pop()) if sign == ")" and outlines[1:] else sign
-            outlines[-1] = (outlines[-1] + last).replace("(.*", "o")
-    if len(pattern) + sum(max(0, _LONGEST_VALUE - len(one[0])) for one in found) > _MAX_LENGTH:
+            else:
+                placeholders.append(placeholder)
+                sign = "P"
+        outline.add(sign)
+
+    growth = sum(max(0, _LONGEST_VALUE - len(placeholder[0])) for placeholder in placeholders)
+    if len(pattern) + growth > _MAX_LENGTH:
         return _refuse_pattern(f"must have at most {_MAX_LENGTH} characters; a placeholder counts as {_LONGEST_VALUE}")
-    return ParsedPattern(tuple(found), advice=tuple(_list_advice(outlines[0], unknown, len(found))))
+    advice = _list_advice(outline.groups[0], unknown, len(placeholders))
+    return ParsedPattern(tuple(placeholders), advice=tuple(advice))
 
 
 def fill_entry(entry: AllowedRecords, find_value: Callable[[str | None], str | None]) -> AllowedRecords:
@@ -105,6 +131,17 @@ def find_parent_pattern(placeholder: re.Match[str]) -> str:
 
 def _read_sign(token: re.Match[str]) -> str:
     return _TOKENS[(token.lastindex or 0) - 1][0]
+
+
+def _match_placeholder(token: re.Match[str]) -> re.Match[str] | None:
+    """Return the placeholder that a token in braces is, or None if it is unknown or its label's key is not valid."""
+    placeholder = _PLACEHOLDER.match(token.string, token.start())
+    if placeholder is None:
+        return None
+    label_key = placeholder[1]
+    if label_key and key_problem(label_key):
+        return None
+    return placeholder
 
 
 def _refuse_pattern(problem: str) -> ParsedPattern:

@@ -142,10 +142,15 @@ def visibility(mine: Published, zone: ZoneView) -> Visibility:
         outside = past is not None and bool(past.name_servers) and not served
         hidden = zone.count_below(mine.name) + len(_beside(mine, zone)) - sum(1 for _ in _glue(mine, zone))
         shown = tuple(islice(_hidden(mine, zone), LISTED)) if hidden else ()
+        delegation = None
+        if served:
+            delegation = Delegation.SERVED
+        elif not zone.has_zone(domain):
+            delegation = Delegation.ABANDONED
         return Visibility(
             belongs_to=other,
             delegates_past=past if outside else None,
-            delegation=Delegation.SERVED if served else None if zone.has_zone(domain) else Delegation.ABANDONED,
+            delegation=delegation,
             hides=shown,
             hidden=hidden,
             ends=_ends(mine, zone),

@@ -58,20 +58,28 @@ def _replace(
     Each new value goes to the record that already has it, or else to an unused record.
     """
     spare = dict(old)
-    others = []
+    added = []
     if after is not None:
         holders = {dialect.digest(replace(after, values=record.values)): handle for handle, record in old.items()}
+        # With only deletions, the call would leave the name empty if somebody has just deleted the values that stay.
         updates_all = updates_kept and all(dialect.digest(record) in holders for record in _records(after))
         for record in _records(after):
-            if (handle := holders.pop(dialect.digest(record), None)) is None:
-                others.append(record)
-            elif not dialect.matches(record, spare.pop(handle)) or updates_all:
-                yield RecordChange(RecordOperation.UPDATE, record, handle)
-    handles = iter(spare)
-    for record in others:
-        handle = next(handles, "")
-        yield RecordChange(RecordOperation.UPDATE if handle else RecordOperation.CREATE, record, handle)
-    yield from (RecordChange(RecordOperation.DELETE, spare[handle], handle) for handle in handles)
+            holder = holders.pop(dialect.digest(record), None)
+            if holder is None:
+                added.append(record)
+                continue
+            existing = spare.pop(holder)
+            if not dialect.matches(record, existing) or updates_all:
+                yield RecordChange(RecordOperation.UPDATE, record, holder)
+
+    spare_handles = iter(spare)
+    for record in added:
+        if handle := next(spare_handles, ""):
+            yield RecordChange(RecordOperation.UPDATE, record, handle)
+        else:
+            yield RecordChange(RecordOperation.CREATE, record)
+    for handle in spare_handles:
+        yield RecordChange(RecordOperation.DELETE, spare[handle], handle)
 
 
 def _records(record_set: RecordSet) -> Iterator[RecordSet]:
