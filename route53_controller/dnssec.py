@@ -22,16 +22,26 @@ _FAILURES = {
 
 def signing_of(found: Dnssec) -> Signing:
     """Return the signing as the engine sees it."""
-    if found.status in {"NOT_SIGNING", "DELETING"}:
-        is_halfway = found.status == "DELETING" or any(key.name == OUR_KEY for key in found.keys)
-        return Signing(Switch.HALFWAY if is_halfway else Switch.OFF)
+    if found.status == "DELETING":
+        return Signing(Switch.HALFWAY)
+    if found.status == "NOT_SIGNING":
+        # Our key is left from a switch that has not finished. The key of another tool stays for good.
+        has_our_key = any(key.name == OUR_KEY for key in found.keys)
+        return Signing(Switch.HALFWAY if has_our_key else Switch.OFF)
+
     used = [key for key in found.keys if key.status not in {"INACTIVE", "DELETING"}]
+    dnskeys = tuple(key.dnskey for key in used if key.dnskey)
+    ds = tuple(key.ds for key in used if key.ds)
     statuses = {found.status, *(key.status for key in used)}
-    failure = next((text for status, text in _FAILURES.items() if status in statuses), "")
-    keys = tuple(key.dnskey for key in used if key.dnskey)
-    if not failure and (not keys or statuses != {"SIGNING", "ACTIVE"}):
+
+    # A zone with a failing key still counts as signed, so that its DS stays.
+    for status, failure in _FAILURES.items():
+        if status in statuses:
+            return Signing(Switch.ON, dnskeys, ds, failure=failure)
+    # An unclear status must never count as unsigned, so the read fails.
+    if not dnskeys or statuses != {"SIGNING", "ACTIVE"}:
         raise ServiceError(Failure.UNAVAILABLE, "Route 53 reports a DNSSEC status that dnsapi does not know")
-    return Signing(Switch.ON, keys, tuple(key.ds for key in used if key.ds), failure=failure)
+    return Signing(Switch.ON, dnskeys, ds)
 
 
 def step_on(found: Dnssec, kms_arn: str) -> DnssecChange | None:
@@ -49,10 +59,14 @@ def step_on(found: Dnssec, kms_arn: str) -> DnssecChange | None:
 
 
 def step_off(found: Dnssec) -> DnssecChange | None:
-    """Return the next call that turns signing off."""
+    """Return the next call that turns signing off: disable it, deactivate our key, and delete that."""
+    if found.status == "DELETING":
+        return None
     if found.status != "NOT_SIGNING":
-        return None if found.status == "DELETING" else DnssecChange(DnssecAction.DISABLE)
+        return DnssecChange(DnssecAction.DISABLE)
     ours = next((key for key in found.keys if key.name == OUR_KEY and key.status != "DELETING"), None)
     if ours is None:
         return None
-    return DnssecChange(DnssecAction.DELETE if ours.status == "INACTIVE" else DnssecAction.DEACTIVATE, OUR_KEY)
+    if ours.status == "INACTIVE":
+        return DnssecChange(DnssecAction.DELETE, OUR_KEY)
+    return DnssecChange(DnssecAction.DEACTIVATE, OUR_KEY)

@@ -29,16 +29,31 @@ class ApiKey(msgspec.Struct, frozen=True, rename="camel"):
 
 def signing_of(state: str, listed: Sequence[ApiKey]) -> Signing:
     """Return the signing of a zone whose state is not `off`."""
-    used = [key for key in listed if key.is_active and key.type == "keySigning"]
+    # A zone without an active key is failing. It must not count as unsigned, because its parent may have a DS.
     for type_ in ("keySigning", "zoneSigning"):
-        if {key.is_active for key in listed if key.type == type_} == {False}:
+        if _has_only_inactive_keys(listed, type_):
             failure = f"Cloud DNS has no active key of the type {type_}. Remove the DS, and ask Google's support."
             return Signing(Switch.ON if state == "on" else Switch.MANUAL, failure=failure)
+
+    used = [key for key in listed if key.is_active and key.type == "keySigning"]
     if not used or any(key.algorithm not in _ALGORITHMS for key in used):
         raise ServiceError(Failure.UNAVAILABLE, "Cloud DNS shows no active key-signing key that dnsapi can read")
-    keys = tuple(f"257 3 {_ALGORITHMS[key.algorithm]} {key.public_key}" for key in used)
+    dnskeys = tuple(f"257 3 {_ALGORITHMS[key.algorithm]} {key.public_key}" for key in used)
     if state != "on":  # during a transfer, the parent also needs the DS of the other provider
-        return Signing(Switch.MANUAL, keys)
-    digests = ((key, one) for key in used for one in key.digests if one.type in _DIGESTS)
-    ds = (f"{key.key_tag} {_ALGORITHMS[key.algorithm]} {_DIGESTS[one.type]} {one.digest}" for key, one in digests)
-    return Signing(Switch.ON, keys, tuple(ds))
+        return Signing(Switch.MANUAL, dnskeys)
+    return Signing(Switch.ON, dnskeys, _format_ds(used))
+
+
+def _has_only_inactive_keys(listed: Sequence[ApiKey], type_: str) -> bool:
+    keys = [key for key in listed if key.type == type_]
+    return bool(keys) and not any(key.is_active for key in keys)
+
+
+def _format_ds(keys: Sequence[ApiKey]) -> tuple[str, ...]:
+    """Return the DS values of these keys, for the types of digest that dnsapi knows."""
+    values = []
+    for key in keys:
+        for digest in key.digests:
+            if digest.type in _DIGESTS:
+                values.append(f"{key.key_tag} {_ALGORITHMS[key.algorithm]} {_DIGESTS[digest.type]} {digest.digest}")
+    return tuple(values)

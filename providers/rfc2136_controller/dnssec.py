@@ -49,8 +49,12 @@ def _find_failure(dnskey: Answer, soa: Answer, now: int) -> str:
     """Return why a validator can use no signature of the keys, or none of the SOA (RFC 4035, section 5.3.1)."""
     published = {(key.algorithm, key.key_id()) for key in dnskey.records}
     for answer in (dnskey, soa):
-        known = [one for one in answer.signatures if (one.algorithm, one.key_tag) in published]
-        unexpired = [one for one in known if Serial(one.expiration) >= now]
-        if all(Serial(one.inception) > now + _CLOCK_SKEW for one in unexpired):
-            return _EARLY if unexpired else _EXPIRED if known else _UNPUBLISHED
+        known = [signature for signature in answer.signatures if (signature.algorithm, signature.key_tag) in published]
+        if not known:
+            return _UNPUBLISHED
+        unexpired = [signature for signature in known if Serial(signature.expiration) >= now]
+        if not unexpired:
+            return _EXPIRED
+        if all(Serial(signature.inception) > now + _CLOCK_SKEW for signature in unexpired):
+            return _EARLY
     return ""
