@@ -71,32 +71,48 @@ def call_error(
 ) -> ServiceError:
     """Return the error for a refused call. `change` is the batch, if the call sent one. `project` is hidden."""
     code = problems[0].code if problems else str(status)
+    is_batch = change is not None
+
+    # The reasons come before the status, because 403 can mean any of them.
     if is_throttled(status, problems):
         return ServiceError(Failure.THROTTLED, "Cloud DNS refused the request: there were too many", code)
-    if known := next((each.reason for each in problems if each.reason in _BY_REASON), None):
-        failure, message, advice = _BY_REASON[known]
-        return ServiceError(failure, f"{message} ({known})", code, advice=advice)
-    if quotas := [each for each in problems if each.reason == "quotaExceeded"]:
+    for problem in problems:
+        if problem.reason in _BY_REASON:
+            failure, message, advice = _BY_REASON[problem.reason]
+            return ServiceError(failure, f"{message} ({problem.reason})", code, advice=advice)
+    if quotas := [problem for problem in problems if problem.reason == "quotaExceeded"]:
         message = with_cause("a quota of Cloud DNS is used up", quotas, project)
-        is_full = any("zone" in each.message.lower() for each in quotas)  # the others are per change or per record set
-        return ServiceError(Failure.LIMIT_EXCEEDED, message, code, zone_is_full=is_full and change is not None)
+        # The other quotas are per change or per record set.
+        is_full = any("zone" in quota.message.lower() for quota in quotas)
+        return ServiceError(Failure.LIMIT_EXCEEDED, message, code, zone_is_full=is_full and is_batch)
+
     if status == HTTPStatus.UNAUTHORIZED:
         message = with_cause("Cloud DNS does not accept the credentials", problems, project)
         advice = "check that the service account and its key still exist and are enabled"
         return ServiceError(Failure.ACCESS_DENIED, message, code, advice=advice)
     if status == HTTPStatus.FORBIDDEN:
-        message = with_cause(f"Cloud DNS denied {action}", problems, project)
-        by_iam = all(each.reason in _NO_ROLE for each in problems)
-        advice = "check spec.projectID of the GoogleIdentity, and the IAM roles of its service account"
+        return _describe_denial(action, problems, code, project, is_batch=is_batch)
+    if (error := _request_error(action, status, problems, change, project)) is not None:
+        return error
+    return ServiceError(Failure.INVALID_REQUEST, with_cause(f"Cloud DNS refused {action}", problems, project), code)
+
+
+def _describe_denial(
+    action: str, problems: Sequence[Problem], code: str, project: str, *, is_batch: bool
+) -> ServiceError:
+    """Return the error for a call that IAM or another policy has denied."""
+    message = with_cause(f"Cloud DNS denied {action}", problems, project)
+    if action in _DNSSEC_RIGHTS:
+        failure = Failure.INVALID_REQUEST
+        advice = f"grant {_DNSSEC_RIGHTS[action]} to the identity's service account"
+    else:
         failure = Failure.ACCESS_DENIED
-        if right := _DNSSEC_RIGHTS.get(action):
-            failure, advice = Failure.INVALID_REQUEST, f"grant {right} to the identity's service account"
-        # Any policy may deny a batch for one of its record sets.
-        forbidden = by_iam or change is not None
-        return ServiceError(failure, message, code, forbidden=forbidden, advice=advice if by_iam else "")
-    return _request_error(action, status, problems, change, project) or ServiceError(
-        Failure.INVALID_REQUEST, with_cause(f"Cloud DNS refused {action}", problems, project), code
-    )
+        advice = "check spec.projectID of the GoogleIdentity, and the IAM roles of its service account"
+
+    if all(problem.reason in _NO_ROLE for problem in problems):
+        return ServiceError(failure, message, code, forbidden=True, advice=advice)
+    # Any policy may deny a batch for one of its record sets.
+    return ServiceError(failure, message, code, forbidden=is_batch, advice="")
 
 
 def _request_error(

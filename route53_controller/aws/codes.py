@@ -201,18 +201,29 @@ def error_from_response(
     """
     error = response.get("Error")
     details: Mapping[str, object] = error if isinstance(error, dict) else {}
-    code, text = str(details.get("Code") or ""), str(details.get("Message") or "")
-    listed = listed_messages(response.get("Messages"), own_names)
-    if code == "InvalidChangeBatch" or (not code and "Messages" in response):
+    code = str(details.get("Code") or "")
+    text = str(details.get("Message") or "")
+
+    has_reference_form = not code and "Messages" in response
+    if code == "InvalidChangeBatch" or has_reference_form:
+        listed = listed_messages(response.get("Messages"), own_names)
         return _invalid_change_batch(listed or split_messages(text, own_names))
-    failure, message = _CODES.get(code, (_unknown_failure(response), ""))
-    message = next((cause for known, words, cause in _CAUSES if known == code and words in text), message)
-    if message == _ANY_QUOTA and text:
-        message = sanitised(f"{message}: {text}", own_names)
+
+    failure, usual_message = _CODES.get(code, (_unknown_failure(response), ""))
     if failure is Failure.ACCESS_DENIED:
         return denial(code, text, operation)
-    message = message or sanitised(text, own_names) or f"{operation} was refused"
+    message = _choose_message(code, text, usual_message, own_names) or f"{operation} was refused"
     return ServiceError(failure, message, code, advice=_ADVICE.get(code))
+
+
+def _choose_message(code: str, text: str, usual_message: str, own_names: Collection[str]) -> str:
+    """Return our message for an error if we have one, and else AWS's `text` without secrets."""
+    for known_code, words, cause in _CAUSES:
+        if known_code == code and words in text:
+            return cause
+    if usual_message == _ANY_QUOTA and text:  # only AWS's text says which quota it is
+        return sanitised(f"{usual_message}: {text}", own_names)
+    return usual_message or sanitised(text, own_names)
 
 
 def listed_messages(messages: object, own_names: Collection[str] = ()) -> tuple[str, ...]:

@@ -76,21 +76,35 @@ def desired_routing(set_identifier: str, options: RecordSetOptions) -> Routing |
     return found[0]
 
 
-def clash(one: RecordSet, other: RecordSet) -> str:
+def clash(first: RecordSet, second: RecordSet) -> str:
     """Return why two record sets with different keys cannot both exist at one name, or ""."""
-    if one.key.type != other.key.type:
-        return "a name with a CNAME can have no other type" if dns_excludes(one.key.type, other.key.type) else ""
-    if not (one.key.set_identifier and other.key.set_identifier):
+    if first.key.type != second.key.type:
+        return "a name with a CNAME can have no other type" if dns_excludes(first.key.type, second.key.type) else ""
+    if not first.key.set_identifier or not second.key.set_identifier:
         return "record sets with and without a set identifier cannot have the same name and type"
-    first, second = routing_of(one), routing_of(other)
-    if (first and first.policy) != (second and second.policy):
-        return "all record sets of one name and type must have the same routing policy"
-    if first is None or second is None or first.policy is Policy.MULTIVALUE:
+
+    routing = routing_of(first)
+    other_routing = routing_of(second)
+    if routing is None and other_routing is None:  # dnsapi knows neither policy, so it knows no rule for them
         return ""
-    if first.policy is Policy.WEIGHTED:
-        differ = one.ttl is not None and other.ttl is not None and one.ttl != other.ttl  # an alias has no TTL
-        return "weighted record sets of one name and type must have the same TTL" if differ else ""
-    return f"only one record set of a name and type can have {first}" if first.value == second.value else ""
+    if routing is None or other_routing is None or routing.policy != other_routing.policy:
+        return "all record sets of one name and type must have the same routing policy"
+
+    if routing.policy is Policy.MULTIVALUE:
+        return ""
+    if routing.policy is Policy.WEIGHTED:
+        if _have_different_ttls(first, second):
+            return "weighted record sets of one name and type must have the same TTL"
+        return ""
+    if routing.value == other_routing.value:
+        return f"only one record set of a name and type can have {routing}"
+    return ""
+
+
+def _have_different_ttls(first: RecordSet, second: RecordSet) -> bool:
+    if first.ttl is None or second.ttl is None:  # an alias has no TTL
+        return False
+    return first.ttl != second.ttl
 
 
 def only_standbys(members: Iterable[RecordSet]) -> str:
