@@ -46,19 +46,30 @@ class ZoneWriter:
 
     async def _in_order(self, change: NameChange) -> None:
         """Delete conflicting types, write, then delete the rest. Only a change to or from CNAME leaves a gap."""
-        old = {each.key: _listed(each) for each in change.before}
-        going = [each for key, each in old.items() if all(key != new.key for new in change.after)]
-        in_the_way = [each for each in going if any(dns_excludes(each.key.type, new.key.type) for new in change.after)]
-        for record_set in in_the_way:
-            await self._delete(record_set)
-            self.known.displaced[record_set.key] = record_set
-        displaces = any(each.values or alias_of(each) for each in in_the_way)
+        old = {record_set.key: _listed(record_set) for record_set in change.before}
+        new_keys = [record_set.key for record_set in change.after]
+        in_the_way: list[ListedSet] = []
+        others: list[ListedSet] = []
+        for key, listed in old.items():
+            if key in new_keys:
+                continue
+            if any(dns_excludes(key.type, new_key.type) for new_key in new_keys):
+                in_the_way.append(listed)
+            else:
+                others.append(listed)
+
+        for listed in in_the_way:
+            await self._delete(listed)
+            self.known.displaced[listed.key] = listed
+
+        # The name has no answer only until the first write, and only if the deleted record sets gave one.
+        displaces = any(listed.values or alias_of(listed) for listed in in_the_way)
         for new in change.after:
             await self._put(new, old.get(new.key), displaces=displaces)
             displaces = False
-        for record_set in going:
-            if record_set not in in_the_way:
-                await self._delete(record_set)
+
+        for listed in others:
+            await self._delete(listed)
 
     async def _put(self, record_set: RecordSet, old: ListedSet | None, *, displaces: bool) -> None:
         key, displaced = record_set.key, self.known.displaced

@@ -99,12 +99,14 @@ def calls(batch: Batch, view: ZoneView, adjusted: Entries) -> tuple[Body, list[R
     """Split a batch into one request body for all plain creations and deletions, and a list of replacements."""
     together: Body = {}
     replacements = []
-    for planned in (each for change in batch for each in _parts(change, view, adjusted)):
-        if planned.old:
-            replacements.append(planned)
-        for body in () if planned.old else planned.calls:
-            for verb, entries in body.items():
-                together.setdefault(verb, []).extend(entries)
+    for change in batch:
+        for part in _parts(change, view, adjusted):
+            if part.old:
+                replacements.append(part)
+                continue
+            for body in part.calls:
+                for verb, entries in body.items():
+                    together.setdefault(verb, []).extend(entries)
     return together, replacements
 
 
@@ -123,13 +125,17 @@ def replacement(name: str, old: Entries, new: Entries) -> Replacement:
     Providers pair `updateOld` and `updateNew` by position, so only single entries are updated.
     """
     in_the_way = {key: old[key] for key in old if any(displaces(other, key) for other in new)}
-    going, coming = _with_labels(in_the_way), _with_labels(new)
+    going = _with_labels(in_the_way)
+    coming = _with_labels(new)
     if old.keys() == new.keys() and len(going) == len(coming) == 1:
         return Replacement(name, old, new, [{"updateOld": going, "updateNew": coming}])
-    others = _with_labels({key: old[key] for key in old if key not in in_the_way})
-    bodies = {"delete": going}, {"create": coming, "delete": others}
-    filled = ({verb: entries for verb, entries in body.items() if entries} for body in bodies)
-    return Replacement(name, in_the_way, new, [body for body in filled if body])
+
+    # Only what is in the way is deleted first. The rest goes in the call that creates the new record sets.
+    first: Body = {"delete": going} if going else {}
+    second: Body = {"create": coming} if coming else {}
+    if others := _with_labels({key: old[key] for key in old if key not in in_the_way}):
+        second["delete"] = others
+    return Replacement(name, in_the_way, new, [body for body in (first, second) if body])
 
 
 def displaces(new: RecordKey, old: RecordKey) -> bool:

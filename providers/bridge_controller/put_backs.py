@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 
 from bridge_controller.changes import Body, Replacement, as_written, displaces, replacement
-from bridge_controller.entries import Entries, record_set_of
+from bridge_controller.entries import Entries, Entry, record_set_of
 from bridge_controller.zones import ZoneView
 from libdnsapi.dns.presentation import meaning
 from libdnsapi.engine.adapter import RecordKey
@@ -11,15 +11,19 @@ from libdnsapi.engine.adapter import RecordKey
 
 def put_back(change: Replacement, view: ZoneView, *, failed: bool) -> list[Body]:
     """Return the calls that restore old record sets that were removed but not replaced, or left half written."""
-    there = [key for key in view.entries if key.name == change.name]
-    # Labels can hold old ids.
-    old = {key: [replace(entry, labels={}) for entry in entries] for key, entries in change.old.items()}
-    gone = [entry for key in old if not any(displaces(other, key) for other in there) for entry in old[key]]
-    calls: list[Body] = [{"create": gone}] if gone else []
-    for key, entries in old.items():
-        if failed and key in there and _is_cut_short(key, change, view):
-            calls += replacement(key.name, {key: as_written(key, view)}, {key: entries}).calls
-    return calls
+    listed = [key for key in view.entries if key.name == change.name]
+    gone: list[Entry] = []
+    repairs: list[Body] = []
+    for key, old_entries in change.old.items():
+        entries = [replace(entry, labels={}) for entry in old_entries]  # labels can hold old ids
+        # An old record set must not push out what has taken its place, be it the new one or somebody else's.
+        if not any(displaces(other, key) for other in listed):
+            gone += entries
+        elif failed and key in listed and _is_cut_short(key, change, view):
+            repairs += replacement(key.name, {key: as_written(key, view)}, {key: entries}).calls
+
+    creations: list[Body] = [{"create": gone}] if gone else []
+    return creations + repairs
 
 
 def _is_cut_short(key: RecordKey, change: Replacement, view: ZoneView) -> bool:
@@ -27,8 +31,16 @@ def _is_cut_short(key: RecordKey, change: Replacement, view: ZoneView) -> bool:
 
     A value that is neither old nor new belongs to somebody else, so the result is then False.
     """
-    old, new, listed = (_values(key, each) for each in (change.old, change.new, {key: as_written(key, view)}))
-    return listed <= old | new and listed != new and not old <= listed and not view.record_set(key).foreign
+    old = _values(key, change.old)
+    new = _values(key, change.new)
+    listed = _values(key, {key: as_written(key, view)})
+    if not listed <= old | new:
+        return False
+    if listed == new:  # the call has worked, although it failed
+        return False
+    if old <= listed:  # nothing is lost
+        return False
+    return not view.record_set(key).foreign
 
 
 def _values(key: RecordKey, entries: Entries) -> frozenset[str]:

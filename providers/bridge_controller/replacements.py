@@ -43,22 +43,35 @@ class Writer:
         """Send a batch, or raise ServiceError. Each replacement has its own calls, so no other name can fail it."""
         failure = await self._send(together) if together else None
         begun: list[Replacement] = []
-        for each in replacements:
-            if failure is None:
-                begun.append(each)
-                failure = await self._send(*each.calls)
+        for replacement in replacements:
+            if failure is not None:
+                break
+            begun.append(replacement)
+            failure = await self._send(*replacement.calls)
         if failure is not None and failure.wrote_nothing:
             raise failure
+
+        # Split texts are taken back first, because that can leave a name empty whose old record must then come back.
         split = await self._in_pieces()
-        self.webhook.splits_bare_text |= bool(split)
-        late_failure = await self._send(*(body for each in split.values() for body in each.calls))
-        refusals = [*map(splits.refusal, split)]
+        if split:
+            self.webhook.splits_bare_text = True
+        undoing_calls: list[Body] = []
+        for undoing in split.values():
+            undoing_calls += undoing.calls
+        late_failure = await self._send(*undoing_calls)
+        refusals = [splits.refusal(key) for key in split]
+
         # A name that stays empty gets no refusal, because its new record sets must be tried again soon.
-        undone = await self._put_back(begun, begun[-1] if failure and begun else None)
-        refusals += (_undone(each, failure, split, was_last=each is begun[-1]) for each in undone)
-        if (error := self._unanswered or failure or late_failure) or refusals:
-            error = error or ServiceError(Failure.BATCH_REFUSED, refusals[0].message)
+        failed = begun[-1] if failure is not None and begun else None
+        for undone in await self._put_back(begun, failed):
+            refusals.append(_undone(undone, failure, split, was_last=undone is begun[-1]))
+
+        # A call without an answer comes first, or the engine would not wait for a write that may still arrive.
+        error = self._unanswered or failure or late_failure
+        if error is not None:
             raise replace(error, refusals=tuple(refusals))
+        if refusals:
+            raise ServiceError(Failure.BATCH_REFUSED, refusals[0].message, refusals=tuple(refusals))
 
     async def _send(self, *bodies: Changes) -> ServiceError | None:
         """Make calls until one fails, and return its error."""
@@ -86,20 +99,27 @@ class Writer:
         provider's own settings, and not for a record set that still has some values.
         """
         tried: list[Replacement] = []
+        pending = begun
         for pause in PAUSES:
             if pause:
                 await self.webhook.clock.sleep(timedelta(seconds=pause))
             try:
-                damaged = await self._damaged(begun, failed)
+                damaged = await self._damaged(pending, failed)
             except ServiceError:  # writing blindly could replace a new record set that did arrive
                 if failed or tried:
                     continue
                 break
-            tried += (each for each, _ in damaged if each not in tried)
-            begun = [each for each, calls in damaged if await self._send(*calls)]
-            if not begun:
+
+            still_damaged = []
+            for replacement, calls in damaged:
+                if replacement not in tried:
+                    tried.append(replacement)
+                if await self._send(*calls) is not None:
+                    still_damaged.append(replacement)
+            pending = still_damaged
+            if not pending:
                 break
-        return [each for each in tried if each not in begun]
+        return [replacement for replacement in tried if replacement not in pending]
 
     async def _damaged(
         self, begun: Sequence[Replacement], failed: Replacement | None
@@ -108,9 +128,16 @@ class Writer:
         if not begun:
             return []
         view = await self.read()
-        first = [(each, calls) for each in begun if (calls := put_back(each, view, failed=each is failed))]
-        view = await self.read() if first else view
-        return [(each, calls) for each, _ in first if (calls := put_back(each, view, failed=each is failed))]
+        suspects = [replacement for replacement in begun if put_back(replacement, view, failed=replacement is failed)]
+        if not suspects:
+            return []
+
+        view = await self.read()
+        damaged = []
+        for replacement in suspects:
+            if calls := put_back(replacement, view, failed=replacement is failed):
+                damaged.append((replacement, calls))
+        return damaged
 
 
 def _undone(

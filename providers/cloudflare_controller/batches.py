@@ -39,22 +39,43 @@ async def send(api: RestClient, zone_id: str, batch: Sequence[NameChange], limit
 async def _send(api: RestClient, zone_id: str, ids: dict[RecordKey, set[str]], changes: Sequence[RecordChange]) -> None:
     """Send record changes to Cloudflare in one request, and update the record ids in `ids`."""
     changes = _in_order(changes)
-    lists = {name: [each for each in changes if each.operation is operation] for name, operation in _LISTS.items()}
-    body: JsonObject = {name: [_body(each) for each in part] for name, part in lists.items() if part}
-    keys = {f"/{name}/{index}": each.record.key for name, part in lists.items() for index, each in enumerate(part)}
-    only = changes[0].record.key if len(set(keys.values())) == 1 else None
+    body, keys_by_pointer = _build_body(changes)
+    # If all changes are of one record set, an error is about that one even if it points at no change.
+    only = changes[0].record.key if len(set(keys_by_pointer.values())) == 1 else None
+
     request = ApiRequest("ChangeRecords", "POST", f"/zones/{zone_id}/dns_records/batch", body=body, zone=zone_id)
     try:
-        answer = await call(api, request, _BatchResult, partial(batch_error, find=keys.get, only=only))
+        answer = await call(api, request, _BatchResult, partial(batch_error, find=keys_by_pointer.get, only=only))
     except ServiceError as error:
-        explained = error.code in OF_RECORDS or any(refusal.name for refusal in error.refusals)
-        if len(changes) > SMALL_BATCH and error.failure is Failure.BATCH_REFUSED and not explained:
+        if len(changes) > SMALL_BATCH and _is_unexplained_refusal(error):
             raise PerhapsTooLargeError(error.failure, error.message, error.code) from None
         raise
-    for deleted in lists["deletes"]:
-        ids[deleted.record.key].discard(deleted.handle)
+
+    for change in changes:
+        if change.operation is RecordOperation.DELETE:
+            ids[change.record.key].discard(change.handle)
     for created in record_sets(answer.result.posts or ()):
         ids.setdefault(created.key, set()).update(created.handles)
+
+
+def _build_body(changes: Sequence[RecordChange]) -> tuple[JsonObject, dict[str, RecordKey]]:
+    """Return the body of a request, and the record set for each pointer that an error can have, such as `/posts/0`."""
+    body: JsonObject = {}
+    keys_by_pointer = {}
+    for list_name, operation in _LISTS.items():
+        listed = [change for change in changes if change.operation is operation]
+        if listed:
+            body[list_name] = [_body(change) for change in listed]
+        for index, change in enumerate(listed):
+            keys_by_pointer[f"/{list_name}/{index}"] = change.record.key
+    return body, keys_by_pointer
+
+
+def _is_unexplained_refusal(error: ServiceError) -> bool:
+    """Return True if a batch was refused, and neither the code nor a refusal blames a record."""
+    if error.failure is not Failure.BATCH_REFUSED or error.code in OF_RECORDS:
+        return False
+    return not any(refusal.name for refusal in error.refusals)
 
 
 def _in_order(changes: Sequence[RecordChange]) -> list[RecordChange]:

@@ -116,12 +116,16 @@ def _require(update: dns.update.UpdateMessage, change: NameChange, terms: Terms)
     """Add the prerequisites: the records that were read are unchanged, and no new record conflicts."""
     name = dns.name.from_text(change.name)
     for standing in change.before:
-        update.present(name, *([standing.key.type] if standing.key in terms.loose else _content(standing)))
+        if standing.key in terms.loose:
+            update.present(name, standing.key.type)
+        else:  # so the update cannot delete a value that somebody has added since the read
+            update.present(name, *_content(standing))
     if not change.before and not change.beside:
         update.absent(name)
         return
     if _needs_delegation(change):
         update.present(name, "NS")
+    # In a signed zone, Knot DNS would delete the old records and ignore the CNAME, which leaves the name empty.
     if becomes_cname(change) and not terms.whole_names:
         update.absent(name, "RRSIG")
     for type_ in _absent_types(change):
@@ -144,7 +148,9 @@ def _absent_types(change: NameChange) -> list[str]:
     """Return the types that must be absent at a name that has records."""
     known = {stored_type(record_set.key.type) for record_set in (*change.before, *change.beside)}
     new = _types(change.after)
-    wanted = {*NEIGHBOURS, CNAME} if CNAME in new else {*new, CNAME} if new else set()
+    if not new:
+        return []
+    wanted = {*NEIGHBOURS, CNAME} if CNAME in new else {*new, CNAME}
     if CNAME in new or new & ADDRESSES:
         wanted.update(GUARDED)
     return sorted(wanted - known)

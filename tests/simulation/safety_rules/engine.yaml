@@ -40,8 +40,8 @@
   provider: rules
 - rule: An update requires the values that were read
   function: rfc2136.updates:_require
-  old: else _content(standing)
-  new: else [standing.key.type]
+  old: update.present(name, *_content(standing))
+  new: update.present(name, standing.key.type)
   provider: rfc2136
 - rule: The edit of a CNAME deletes nothing
   story: test_a_signed_cname_is_edited
