@@ -27,7 +27,11 @@ def named_member(text: str, sent: Collection[str]) -> str | None:
     found = _IDENTIFIER.match(text)
     if found is None:
         return ""
-    meant = [each for each in sent if each and (_is_named(found, each) or _is_named(found, masked(each)))]
+    meant = [
+        identifier
+        for identifier in sent
+        if identifier and (_is_named(found, identifier) or _is_named(found, masked(identifier)))
+    ]
     return meant[0] if len(meant) == 1 else None
 
 

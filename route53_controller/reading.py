@@ -61,7 +61,7 @@ class NameReading:
         AWS does not document whether a wildcard sorts as `*` or as `\052`, so this never proves a wildcard absent.
         """
         keys = [wire.sort_key(name) for name in names if wire.is_plain(name)]
-        if not keys or any(one > two for one, two in pairwise(keys)):
+        if not keys or any(key > following for key, following in pairwise(keys)):
             return
         first = bisect_right(self._ordered, keys[0], key=wire.sort_key)
         end = None if last else bisect_left(self._ordered, keys[-1], key=wire.sort_key)

@@ -68,7 +68,9 @@ def read_refusals(batch: Sequence[NameChange], messages: Sequence[str]) -> tuple
     """
     sent = _Sent(batch)
     speaks = any(map(_is_specific, sent.values))
-    speaks = speaks or any(PUNCTUATION.search(each) for group in sent.identifiers.values() for each in group)
+    speaks = speaks or any(
+        PUNCTUATION.search(identifier) for group in sent.identifiers.values() for identifier in group
+    )
     found: list[Refusal] = []
     for message in messages:
         accused = () if speaks else sent.accused(message)

@@ -80,7 +80,8 @@ class Route53Service(Service):
                 raise replace(error, refusals=health_check_refusals(batch)) from None
             messages = error.messages if isinstance(error, RefusedBatchError) else ()
             refusals = read_refusals(batch, messages or (error.message,))
-            is_full = error.failure is Failure.LIMIT_EXCEEDED and not any(one.name or one.about_one for one in refusals)
+            blames_record = any(refusal.name or refusal.about_one for refusal in refusals)
+            is_full = error.failure is Failure.LIMIT_EXCEEDED and not blames_record
             raise replace(error, refusals=refusals, zone_is_full=is_full) from None
 
     async def is_over(self, zone_id: str, change_id: str, *, priority: Priority = Priority.USER) -> bool:

@@ -78,7 +78,7 @@ class AcmeIssuer(WireModel):
 
     def our_solvers_for(self, name: str) -> list[IssuerSolver]:
         """Return dnsapi's solvers that get a name with some labels. If any labels lead to a solver, its own do."""
-        choices = dict.fromkeys(tuple(one.selector.match_labels.items()) for one in self.solvers if one.ours)
+        choices = dict.fromkeys(tuple(solver.selector.match_labels.items()) for solver in self.solvers if solver.ours)
         chosen = (self.solver_for(name, dict(labels)) for labels in choices)
         return [solver for solver in chosen if solver and solver.ours]
 

@@ -166,8 +166,8 @@ PIPELINE_PROVIDERS = {
 
 def is_standby(provider: str, options: Mapping[str, object] | None) -> bool:
     """Return True if a member with these options is a standby. `provider` is the name of the Provider object."""
-    settings = (each for row in BUILT_IN if row.group == provider for each in row.standby_options)
-    return options is not None and any(each in options.items() for each in settings)
+    settings = (setting for row in BUILT_IN if row.group == provider for setting in row.standby_options)
+    return options is not None and any(setting in options.items() for setting in settings)
 
 
 def own_modules(pattern: str) -> dict[ProviderRow, ModuleType]:

@@ -37,7 +37,7 @@ def selector_problem(text: str) -> str | None:
         return "is too long: a selector has at most 100 parts, each with one key and at most 100 values"
     except ValueError as error:
         return f"{error}; write parts such as a=b, a!=b, a in (b,c), a or !a, with commas between them"
-    problems = (one for part in parts for one in (key_problem(part.key), *map(value_problem, part.values)))
+    problems = (problem for part in parts for problem in (key_problem(part.key), *map(value_problem, part.values)))
     return next(filter(None, problems), None)
 
 

@@ -18,5 +18,5 @@ REFUSALS = (NOT_ACCEPTED_NOW,)
 
 def refusal(warning: str) -> str | None:
     """Return the reason if a warning says that a RecordSet will not be accepted."""
-    beginning = next((one for one in REFUSALS if warning.startswith(one)), None)
+    beginning = next((refusal for refusal in REFUSALS if warning.startswith(refusal)), None)
     return None if beginning is None else warning.removeprefix(beginning)

@@ -183,9 +183,11 @@ class ZonePair:
         return NotCopied("alias", advice, as_cname(spec))
 
     def _hidden_types(self, alias: Original, at_name: Sequence[Original]) -> list[str]:
-        others = (one for one in at_name if one.type is not alias.type and self.needs(one))
+        others = (original for original in at_name if original.type is not alias.type and self.needs(original))
         target = alias_target(alias)
-        return sorted({one.type for one in others if not self.fits_cname(one) or alias_target(one) != target})
+        return sorted(
+            {original.type for original in others if not self.fits_cname(original) or alias_target(original) != target}
+        )
 
     def _stays_inside(self, alias: Original) -> bool:
         return f".{alias_target(alias)}".endswith(f".{self.leader.spec.domain_name}")

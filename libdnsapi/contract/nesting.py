@@ -18,4 +18,4 @@ def _is_deeper(value: JsonValue, levels: int) -> bool:
     if not isinstance(value, dict | list):
         return False
     inner = value.values() if isinstance(value, dict) else value
-    return levels == 0 or any(_is_deeper(each, levels - 1) for each in inner)
+    return levels == 0 or any(_is_deeper(child, levels - 1) for child in inner)

@@ -175,9 +175,9 @@ class VersionContract:
         distinct = dict.fromkeys(message for message in messages if message is not None)
         return tuple(Problem("spec.name", message) for message in distinct)
 
-    def _pairs(self, one: JsonObject, other: JsonObject, zone: JsonObject) -> tuple[JsonObject, JsonObject]:
+    def _pairs(self, record_set: JsonObject, other: JsonObject, zone: JsonObject) -> tuple[JsonObject, JsonObject]:
         shared: JsonObject = {"zone": zone, **self.pair_context}
-        return {"self": one, "other": other, **shared}, {"self": other, "other": one, **shared}
+        return {"self": record_set, "other": other, **shared}, {"self": other, "other": record_set, **shared}
 
     def reason_is_known(self, target: Target, type_: str, status: str, reason: str) -> bool:
         """Return True if a condition of this type and status can have this reason.

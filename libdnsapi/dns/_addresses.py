@@ -13,8 +13,8 @@ ONE_NAMESPACE = "in a protected Zone, A, AAAA, HTTPS and SVCB of one name belong
 def address_rivals(claim: "NameClaim", owners: Iterable["C"]) -> "list[C]":
     """Return other namespaces' RecordSets at the name with another address type (A, AAAA, HTTPS, SVCB), by key."""
     others = ADDRESS_TYPES - {claim.type} if claim.type in ADDRESS_TYPES else ()
-    rivals = (one for one in owners if one.type in others and _namespace(one) != claim.key.namespace)
-    return sorted(rivals, key=lambda one: one.key)
+    rivals = (owner for owner in owners if owner.type in others and _namespace(owner) != claim.key.namespace)
+    return sorted(rivals, key=lambda owner: owner.key)
 
 
 def address_owner(claim: "NameClaim", owners: Iterable["C"]) -> "C | None":
@@ -23,7 +23,7 @@ def address_owner(claim: "NameClaim", owners: Iterable["C"]) -> "C | None":
     A namespace that has this type already may go on: a pair from before the protection must survive a renaming.
     """
     listed = list(owners)
-    has_type = any((one.key.namespace, one.type) == (claim.key.namespace, claim.type) for one in listed)
+    has_type = any((owner.key.namespace, owner.type) == (claim.key.namespace, claim.type) for owner in listed)
     return None if has_type else next(iter(address_rivals(claim, listed)), None)
 
 

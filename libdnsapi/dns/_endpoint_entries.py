@@ -57,13 +57,16 @@ def digests(source: DNSEndpoint) -> list[str]:
     RecordSets carry it, so that a reader can tell whether they follow the present entries. Unlike the object's
     generation, it stays when another name is edited.
     """
-    keys = [(canonical(one.dns_name), family(one.record_type), one.set_identifier) for one in source.spec.endpoints]
+    keys = [
+        (canonical(entry.dns_name), family(entry.record_type), entry.set_identifier) for entry in source.spec.endpoints
+    ]
     written: dict[tuple[str, str, str], list[str]] = {}
     for key, entry in zip(keys, source.spec.endpoints, strict=True):
         written.setdefault(key, []).append(ascii(entry.model_dump(exclude_defaults=True)))
-    options = sorted(one for one in source.metadata.annotations.items() if one[0].startswith(ANNOTATION_PREFIXES))
-    said = {key: ascii((source.metadata.name, options, sorted(same))) for key, same in written.items()}
-    found = {key: hashlib.sha256(text.encode()).hexdigest()[:16] for key, text in said.items()}
+    annotations = source.metadata.annotations
+    options = sorted((name, value) for name, value in annotations.items() if name.startswith(ANNOTATION_PREFIXES))
+    contents = {key: ascii((source.metadata.name, options, sorted(same))) for key, same in written.items()}
+    found = {key: hashlib.sha256(text.encode()).hexdigest()[:16] for key, text in contents.items()}
     return [found[key] for key in keys]
 
 

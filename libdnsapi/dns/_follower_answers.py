@@ -17,5 +17,5 @@ def lacks_address(server: str, domain: str, types_at: TypesAt) -> bool:
     if not is_subdomain(server, domain):
         return False
     name = relative_name(server, domain)
-    is_delegated = server != domain and any("NS" in types_at(one) for one in (name, *ancestors(name)))
+    is_delegated = server != domain and any("NS" in types_at(ancestor) for ancestor in (name, *ancestors(name)))
     return not is_delegated and {"A", "AAAA"}.isdisjoint(types_at(name))

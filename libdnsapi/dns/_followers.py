@@ -63,13 +63,16 @@ def together_problems(zone: Zone, leader: Zone | None, classes: Classes = _NO_CL
         return
     if leader is not None and leader.spec.domain_name != zone.spec.domain_name:
         yield Problem(_SERVE, f"Together needs one domain, but Zone {leader.key} has {leader.spec.domain_name}")
-    for one in filter(None, (zone, leader)):
-        if is_private(one, classes):
-            yield Problem(_SERVE, f"Together needs two public Zones, but Zone {one.key} is private")
-        if (row := _ROWS.get(one.spec.provider.name)) is not None and not row.can_serve_together:
-            yield Problem(_SERVE, f"Together changes the apex NS, which Provider {row.group} of Zone {one.key} cannot")
-        if asks_signing(one) or (one.status.dnssec is not None and one.status.dnssec.state != SigningState.UNSIGNED):
-            yield Problem(_SERVE, f"Together needs unsigned Zones, but Zone {one.key} is or may be signed")
+    for member in filter(None, (zone, leader)):
+        if is_private(member, classes):
+            yield Problem(_SERVE, f"Together needs two public Zones, but Zone {member.key} is private")
+        row = _ROWS.get(member.spec.provider.name)
+        if row is not None and not row.can_serve_together:
+            text = f"Together changes the apex NS, which Provider {row.group} of Zone {member.key} cannot"
+            yield Problem(_SERVE, text)
+        may_be_signed = member.status.dnssec is not None and member.status.dnssec.state != SigningState.UNSIGNED
+        if asks_signing(member) or may_be_signed:
+            yield Problem(_SERVE, f"Together needs unsigned Zones, but Zone {member.key} is or may be signed")
 
 
 def relation_problems(zone: Zone, others: Sequence[Zone], classes: Classes = _NO_CLASSES) -> Iterator[Problem]:
@@ -108,7 +111,7 @@ def _check_signing(zone: Zone, followers: Sequence[Zone]) -> Iterator[Problem]:
 
 def missing_leader(zone: Zone, others: Sequence[Zone]) -> Iterator[str]:
     """Yield a warning if a Zone's leader is not among `others`."""
-    if zone.leader_key not in (None, *(one.key for one in others)):
+    if zone.leader_key not in (None, *(other.key for other in others)):
         yield f"spec.follows.name: Zone {zone.leader_key} does not exist. Nothing is copied until it does."
 
 

@@ -37,7 +37,7 @@ def explained_refusal(refusal: str, spec: RecordSetSpec, domain: str) -> str:
 
 def with_meant_name(problems: Iterable[Problem], spec: RecordSetSpec, domain: str) -> Iterator[Problem]:
     """Yield a RecordSet's problems. For a misspelt full name, recommend the relative name, not another full one."""
-    for one in problems:
-        meant = meant_name(spec, domain) if one.path == FIELD else None
-        wrong = re.split(r"[:,]", one.message)[0]
-        yield one if meant is None else Problem(FIELD, f"{wrong}, and is relative to the Zone: write {meant}")
+    for problem in problems:
+        meant = meant_name(spec, domain) if problem.path == FIELD else None
+        wrong = re.split(r"[:,]", problem.message)[0]
+        yield problem if meant is None else Problem(FIELD, f"{wrong}, and is relative to the Zone: write {meant}")

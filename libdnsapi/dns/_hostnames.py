@@ -55,15 +55,15 @@ def is_fully_qualified(name: str) -> bool:
     return len(bare) <= DOMAIN_NAME_MAX_LENGTH and len(labels) > 1 and all(map(_is_rfc1123_label, labels))
 
 
-def intersection(one: str, other: str) -> str | None:
+def intersection(name: str, other: str) -> str | None:
     """Return the name, wildcard or not, that both cover, None without one.
 
     `*.example.com` covers all names below example.com, of any depth, and not example.com itself. Symmetric; the
     answer is never wider than either side.
     """
-    if one == other:
-        return one
-    for narrow, wide in ((one, other), (other, one)):
+    if name == other:
+        return name
+    for narrow, wide in ((name, other), (other, name)):
         if wide.startswith(WILDCARD) and _covers_only_below(narrow, wide[len(WILDCARD) :]):
             return narrow
     return None

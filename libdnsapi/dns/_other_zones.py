@@ -54,7 +54,8 @@ def first_seen(viewer: Zone, others: Iterable[Zone | None]) -> OtherZone | None:
     """
     own = visibility_of(viewer)
     alike = (other for other in others if other is not None and visibility_of(other) is own)
-    found = [seen for other in sorted(alike, key=lambda one: one.spec.follows is not None) if (seen := served(other))]
+    followers_last = sorted(alike, key=lambda other: other.spec.follows is not None)
+    found = [seen for other in followers_last if (seen := served(other))]
     if own is ZoneVisibility.UNKNOWN or not found:
         return None
     return replace(found[0], twin_servers=tuple(server for twin in found[1:] for server in twin.name_servers))

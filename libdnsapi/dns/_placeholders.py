@@ -104,9 +104,9 @@ def parse_pattern(pattern: str) -> ParsedPattern:
 def fill_entry(entry: AllowedRecords, find_value: Callable[[str | None], str | None]) -> AllowedRecords:
     """Insert values, each as a group. `find_value` gets a label's key, or None for the namespace's name."""
     pattern = entry.name.pattern
-    for one in reversed(parse_pattern(pattern).placeholders):
-        if value := find_value(one[1]):
-            pattern = f"{pattern[: one.start()]}(?:{value}){pattern[one.end() :]}"
+    for placeholder in reversed(parse_pattern(pattern).placeholders):
+        if value := find_value(placeholder[1]):
+            pattern = f"{pattern[: placeholder.start()]}(?:{value}){pattern[placeholder.end() :]}"
     if pattern == entry.name.pattern:
         return entry
     return entry.model_copy(update={"name": entry.name.model_copy(update={"pattern": pattern})})
@@ -153,7 +153,7 @@ def _outline_group(inner: str) -> str:
     choices = inner.split("|")
     if "P" in inner:
         return choices[0] if len(set(choices)) == 1 else "xPx"
-    if all(one.endswith(".") for one in choices if one):
+    if all(choice.endswith(".") for choice in choices if choice):
         return "(." if all(choices) else "o"
     if set(inner) <= {"a"}:
         return "a"
@@ -161,7 +161,7 @@ def _outline_group(inner: str) -> str:
 
 
 def _list_advice(outline: str, unknown: str, placeholders: int) -> Iterator[str]:
-    choices = [one for one in outline.split("|") if "P" in one]
+    choices = [choice for choice in outline.split("|") if "P" in choice]
     if unknown:
         yield f"has {unknown}, which matches no name; the placeholders are {{namespace}} and {{label:KEY}}"
     # Two placeholders need whole labels: {namespace}|{namespace}-dev gives shop-dev to two namespaces.

@@ -39,7 +39,8 @@ def select_quotas(
 
 def is_disposable(zone: Zone, namespace: str, labels: Mapping[str, str]) -> bool:
     """Return True if the records that a namespace with these labels creates are disposable."""
-    return any(one.disposable for one in select_quotas(zone.spec.quotas, zone.metadata.namespace, namespace, labels))
+    quotas = select_quotas(zone.spec.quotas, zone.metadata.namespace, namespace, labels)
+    return any(quota.disposable for quota in quotas)
 
 
 def find_namespace_limit(selected: Iterable[Quota], namespace: str) -> Limit | None:

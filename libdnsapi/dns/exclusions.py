@@ -17,11 +17,11 @@ def cloudflare_excludes(one: str, other: str) -> bool:
     return ("NS" in types and "DS" not in types) or ("CNAME" in types and not types.isdisjoint({"A", "AAAA"}))
 
 
-def allows_beside_cname(provider: str, one: str, other: str) -> bool:
+def allows_beside_cname(provider: str, type_: str, other: str) -> bool:
     """Return True if DNS forbids two different types at one name, and a built-in provider publishes both all the same.
 
     The sources may not read Provider objects. So they ask the function with which the provider's controller decides.
     """
-    if one == other or not dns_excludes(one, other):
+    if type_ == other or not dns_excludes(type_, other):
         return False
-    return provider == CLOUDFLARE_PROVIDER and not cloudflare_excludes(one, other)
+    return provider == CLOUDFLARE_PROVIDER and not cloudflare_excludes(type_, other)

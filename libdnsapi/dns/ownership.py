@@ -130,7 +130,10 @@ def _record_set_key(claim: NameClaim) -> RecordSetKey:
     return RecordSetKey(claim.type, getattr(claim, "set_identifier", ""))
 
 
-def _excludes(one: NameClaim, other: NameClaim, rules: PairRules) -> bool:
-    if one.type == other.type:  # whoever joins a group takes traffic from it, so it has one namespace
-        return one.key.namespace != other.key.namespace or _record_set_key(one).conflicts_with(_record_set_key(other))
-    return dns_excludes(one.type, other.type) and not rules.coexist(one, other)
+def _excludes(claim: NameClaim, other: NameClaim, rules: PairRules) -> bool:
+    if claim.type != other.type:
+        return dns_excludes(claim.type, other.type) and not rules.coexist(claim, other)
+    # Whoever joins a group takes traffic from it, so it has one namespace.
+    if claim.key.namespace != other.key.namespace:
+        return True
+    return _record_set_key(claim).conflicts_with(_record_set_key(other))

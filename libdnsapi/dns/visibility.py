@@ -188,7 +188,10 @@ def _other_zone(mine: Published, zone: ZoneView) -> OtherZone | None:
 
 
 def _servers_of(name: str, other: OtherZone, zone: ZoneView) -> set[str]:
-    return {*other.name_servers, *other.twin_servers, *(server for one in zone.at(name) for server in one.servers)}
+    servers = {*other.name_servers, *other.twin_servers}
+    for record_set in zone.at(name):
+        servers.update(record_set.servers)
+    return servers
 
 
 def _same_servers(mine: Published, other: OtherZone) -> bool:
@@ -198,34 +201,39 @@ def _same_servers(mine: Published, other: OtherZone) -> bool:
 
 def _beside(mine: Published, zone: ZoneView) -> list[Published]:
     """Return the other record sets at the delegated name."""
-    return [one for one in zone.at(mine.name) if one.key != mine.key and one.type not in _PARENT_SIDE]
+    return [
+        record_set
+        for record_set in zone.at(mine.name)
+        if record_set.key != mine.key and record_set.type not in _PARENT_SIDE
+    ]
 
 
 def _glue(mine: Published, zone: ZoneView) -> Iterator[Published]:
     """Yield the addresses of the delegation's own name servers, which this zone provides."""
     for server in set(mine.servers):
         if is_subdomain(server, f"{mine.name}.{zone.domain}"):
-            yield from (one for one in zone.at(relative_name(server, zone.domain)) if one.type in _ADDRESSES)
+            at_server = zone.at(relative_name(server, zone.domain))
+            yield from (record_set for record_set in at_server if record_set.type in _ADDRESSES)
 
 
 def _hidden(mine: Published, zone: ZoneView) -> Iterator[Published]:
-    yield from (one for one in _beside(mine, zone) if not _is_glue(one, mine, zone.domain))
+    yield from (record_set for record_set in _beside(mine, zone) if not _is_glue(record_set, mine, zone.domain))
     before = ""
     for name in zone.below(mine.name):
         if name != before:
-            yield from (one for one in zone.at(name) if not _is_glue(one, mine, zone.domain))
+            yield from (record_set for record_set in zone.at(name) if not _is_glue(record_set, mine, zone.domain))
         before = name
 
 
 def _ends(mine: Published, zone: ZoneView) -> EndedWildcard | None:
     """Return the wildcard that answered for this name before the record set existed."""
-    if mine.name == APEX or any(one.key != mine.key for one in zone.at(mine.name)):
+    if mine.name == APEX or any(record_set.key != mine.key for record_set in zone.at(mine.name)):
         return None
-    known = any(one.key == mine.key for one in zone.at(mine.name))
+    known = any(record_set.key == mine.key for record_set in zone.at(mine.name))
     if zone.count_below(mine.name):
         return None
     source, top = find_wildcard(mine.name, lambda name: bool(zone.at(name)) or zone.count_below(name) > known)
-    records = tuple(one for one in zone.at(source) if one.key != mine.key)
+    records = tuple(record_set for record_set in zone.at(source) if record_set.key != mine.key)
     if not records or source == mine.name or top.startswith("_"):
         return None
     if top != mine.name:
@@ -239,4 +247,4 @@ def _missing(mine: Published, wildcard: Iterable[Published]) -> tuple[RecordType
     if mine.type is RecordType.CNAME or mine.type in _PARENT_SIDE:
         return ()
     answered = _REACH if mine.type in _REACH else {mine.type}
-    return tuple(sorted({one.type for one in wildcard} - answered))
+    return tuple(sorted({record_set.type for record_set in wildcard} - answered))

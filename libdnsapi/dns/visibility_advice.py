@@ -64,7 +64,7 @@ def passing_advice(mine: Published, seen: Visibility, domain: str, reader: Reade
     They are shown once, to the person who applies the record set.
     """
     if seen.hidden:
-        names = ", ".join(_named(one, domain, reader) for one in seen.hides)
+        names = ", ".join(_named(record_set, domain, reader) for record_set in seen.hides)
         more = f" and {seen.hidden - LISTED} more" if seen.hidden > LISTED else ""
         sets = "1 record set" if seen.hidden == 1 else f"{seen.hidden} record sets"
         message = (
@@ -99,10 +99,10 @@ def _named(record: Published, domain: str, reader: Reader) -> str:
 
 
 def _ended(mine: Published, ends: EndedWildcard, domain: str, reader: Reader) -> str:
-    owner = next((one for one in ends.records if reader.may_know(one)), None)
+    owner = next((record_set for record_set in ends.records if reader.may_know(record_set)), None)
     whose = f" (RecordSet {owner.key})" if owner is not None else ""
     name = fqdn(ends.name, domain)
-    types = ends.types or tuple(sorted({one.type for one in ends.records}))
+    types = ends.types or tuple(sorted({record_set.type for record_set in ends.records}))
     return (
         f"With {fqdn(mine.name, domain)} the wildcard {_source(ends, domain)}{whose} no longer answers "
         f"{_loss(ends, domain)}. To keep that answer, create a RecordSet of type {_either(types)} for {name}."

@@ -456,7 +456,7 @@ class Service(Protocol):
         while pages[-1].next is not None:
             pages.append(await self.page(zone_id, pages[-1].next, priority=priority))
         found: dict[str, tuple[RecordSet, ...]] = dict.fromkeys(names, ())
-        for record_set in (each for page in pages for each in page.record_sets):
+        for record_set in (listed for page in pages for listed in page.record_sets):
             found[record_set.key.name] = (*found.get(record_set.key.name, ()), record_set)
         return found
 
@@ -546,9 +546,9 @@ class Service(Protocol):
         `foreign` says why answers leave out the servers of others. A `submit` that removes none must end that.
         """
         found = await self.look_up(zone.id, [zone.domain], zone.record_sets or 0, lambda: True, Priority.USER)
-        for each in found.get(zone.domain, ()):
-            if each.key.type == "NS":
-                return each
+        for record_set in found.get(zone.domain, ()):
+            if record_set.key.type == "NS":
+                return record_set
         raise ServiceError(Failure.UNAVAILABLE, "the provider does not list the apex NS")
 
     async def is_signed(self, zone_id: str) -> bool:

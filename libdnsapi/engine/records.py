@@ -47,7 +47,7 @@ def record_changes(change: NameChange, dialect: Dialect, *, updates_kept: bool =
         old = {handle: record for handle, record in records if handle not in staying}
         changes += _replace(old, wanted.pop(before.key, None), dialect, updates_kept=updates_kept)
     changes += (RecordChange(RecordOperation.CREATE, record) for after in wanted.values() for record in _records(after))
-    return sorted(changes, key=lambda each: each.operation)
+    return sorted(changes, key=lambda record_change: record_change.operation)
 
 
 def _replace(

@@ -92,7 +92,8 @@ class UnitMappers:
         """Enqueue the unit that owns the slice."""
         old, new = change.old_partial, change.new
         if old is None or new is None or old.metadata.uid != new.metadata.uid:
-            add_all({each.unit_key for each in (change.old, new) if each is not None}, self._add)
+            versions = (change.old, new)
+            add_all({version.unit_key for version in versions if version is not None}, self._add)
         elif is_news(old, new) or old.metadata.owner_references != new.metadata.owner_references:
             self._add(new.unit_key)
 
@@ -105,17 +106,17 @@ class UnitMappers:
         """Enqueue the units of all classes that name the identity."""
         if identity_facts(change.old) != identity_facts(change.new):
             classes = self._caches.shared.zone_classes.store.by_index(BY_IDENTITY, str(change.key))
-            add_all((key for each in classes for key in self._units_of(each)), self._add)
+            add_all((key for zone_class in classes for key in self._units_of(zone_class)), self._add)
 
     def on_provider(self, change: Change[Provider]) -> None:
         """Enqueue the units of all classes of the Provider."""
         if not same_generation(change.old, change.new):
             classes = self._caches.shared.zone_classes.store.by_index(BY_PROVIDER, change.key.name)
-            add_all((key for each in classes for key in self._units_of(each)), self._add)
+            add_all((key for zone_class in classes for key in self._units_of(zone_class)), self._add)
 
     def on_namespace(self, change: Change[Namespace]) -> None:
         """Enqueue the units of a namespace whose labels changed, because allowedZones can select by label."""
-        old, new = (each.metadata.labels if each else None for each in (change.old, change.new))
+        old, new = (namespace.metadata.labels if namespace else None for namespace in (change.old, change.new))
         if old != new:
             add_all(self._caches.units.store.by_index(BY_NAMESPACE, change.key.name), self._add)
 
@@ -148,7 +149,8 @@ def identity_facts(identity: Identity | None) -> tuple[object, ...]:
     if identity is None:
         return ()
     conditions = sorted(
-        (each.type, each.status, each.reason, each.observed_generation) for each in identity.status.conditions
+        (condition.type, condition.status, condition.reason, condition.observed_generation)
+        for condition in identity.status.conditions
     )
     return (*_facts(identity), *conditions)
 

@@ -46,9 +46,9 @@ class UseMappers:
         if not is_news(change.old, change.new):
             return
         self._add(UseKey(Used.ZONE_CLASS, change.key))
-        for each in (change.old, change.new):
-            if each is not None:
-                self._add(identity_use(each))
+        for zone_class in (change.old, change.new):
+            if zone_class is not None:
+                self._add(identity_use(zone_class))
 
     def on_identity(self, change: Change[Identity]) -> None:
         """Enqueue the identity."""

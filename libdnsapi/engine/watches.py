@@ -90,7 +90,7 @@ def acceptance_of(identity: Identity | None) -> tuple[object, ...]:
 
 def same_generation(old: Provider | None, new: Provider | None) -> bool:
     """Return True if this is the same Provider with the same spec."""
-    versions = [(each.metadata.uid, each.metadata.generation) if each else None for each in (old, new)]
+    versions = [(provider.metadata.uid, provider.metadata.generation) if provider else None for provider in (old, new)]
     return versions[0] == versions[1]
 
 

@@ -73,15 +73,15 @@ class SizeHistory(WireModel):
 
         One that waits for its deletion gets no older. Otherwise a long delay would make every preview count.
         """
-        created = ((one, each.at) for each in self.young for one in each.record_sets)
-        return {one: at for one, at in created if waiting_since.get(one, now) - at < DAY}
+        created = ((creations, hashed.at) for hashed in self.young for creations in hashed.record_sets)
+        return {hashed: at for hashed, at in created if waiting_since.get(hashed, now) - at < DAY}
 
     def largest(self, size: int, now: datetime) -> int:
         """Return the Zone's peak number of record sets in the last day, without those released but not deleted."""
         largest, deleted = size, 0
-        for each in reversed(self._recent(now)):
-            deleted += each.deleted
-            largest = max(largest, min(each.size, size + deleted))
+        for earlier in reversed(self._recent(now)):
+            deleted += earlier.deleted
+            largest = max(largest, min(earlier.size, size + deleted))
         return largest
 
     def holds(self, counted: AbstractSet[str], going: AbstractSet[str], now: datetime) -> bool:
@@ -102,15 +102,15 @@ class SizeHistory(WireModel):
     def with_young(self, created: Mapping[str, datetime]) -> Self:
         """Return a copy of the size history with these as its recently created record sets, at most `MOST_YOUNG`."""
         hours: list[tuple[datetime, list[str]]] = []
-        for at, one in sorted((at, one) for one, at in created.items())[:MOST_YOUNG]:
+        for at, hashed in sorted((at, hashed) for hashed, at in created.items())[:MOST_YOUNG]:
             if not hours or at - hours[-1][0] >= STEP:
                 hours.append((at, []))
-            hours[-1][1].append(one)
+            hours[-1][1].append(hashed)
         young = tuple(Creations(at=at, record_sets=tuple(found)) for at, found in hours)
         return self.model_copy(update={"young": young})
 
     def _recent(self, now: datetime) -> list[EarlierSize]:
-        return [each for each in self.sizes if now - each.at < DAY]
+        return [earlier for earlier in self.sizes if now - earlier.at < DAY]
 
 
 def would_hold(
@@ -124,11 +124,11 @@ def would_hold(
     confirmed = frozenset(history.confirmed)
 
     def hashes(items: Iterable[RecordSetItem]) -> dict[str, datetime]:
-        named = ((fqdn(each.name, domain), each) for each in items if short_hash(each.key) not in confirmed)
+        named = ((fqdn(item.name, domain), item) for item in items if short_hash(item.key) not in confirmed)
         return {
-            record_hash(name, each.type.value, each.set_identifier or ""): each.waiting_since or now
-            for name, each in named
-            if not (each.disposable or each.acme_tokens or is_acme_challenge(name, each.type.value))
+            record_hash(name, item.type.value, item.set_identifier or ""): item.waiting_since or now
+            for name, item in named
+            if not (item.disposable or item.acme_tokens or is_acme_challenge(name, item.type.value))
         }
 
     lost = hashes(going)

@@ -59,15 +59,17 @@ class LedgerState:
 
     def find_disposable(self) -> set[tuple[ObjectKey, str]]:
         """Return the key and owner name of each disposable item."""
-        return {(claim_key(one), str(one["name"])) for one in entries(self._document, "spec") if one.get("disposable")}
+        return {
+            (claim_key(item), str(item["name"])) for item in entries(self._document, "spec") if item.get("disposable")
+        }
 
     def zone(self) -> object:
         """Return the data that all record sets of a ZoneUnit need: its identity, and whether the zone is accepted."""
         conditions = object_at(object_at(self._document, "status"), "zone").get("conditions")
         accepted = [
-            (one.get("status"), one.get("reason"), one.get("observedGeneration"))
-            for one in (conditions if isinstance(conditions, list) else ())
-            if isinstance(one, dict) and one.get("type") == ConditionType.ACCEPTED
+            (condition.get("status"), condition.get("reason"), condition.get("observedGeneration"))
+            for condition in (conditions if isinstance(conditions, list) else ())
+            if isinstance(condition, dict) and condition.get("type") == ConditionType.ACCEPTED
         ]
         metadata = object_at(self._document, "metadata")
         return metadata.get("uid"), bool(metadata.get("deletionTimestamp")), accepted
@@ -84,11 +86,12 @@ def changed_names(
     names: set[str] = set()
     bare: set[ObjectKey] = set()
     for key in before.keys() | after.keys():
-        one, other = before.get(key), after.get(key)
-        is_expected = expected and key in expected and other == (expected[key], one[1] if one else None)
-        if one == other or is_expected:
+        old_pair = before.get(key)
+        new_pair = after.get(key)
+        is_expected = expected and key in expected and new_pair == (expected[key], old_pair[1] if old_pair else None)
+        if old_pair == new_pair or is_expected:
             continue
-        items = [pair[0] for pair in (one, other) if pair is not None and pair[0] is not None]
+        items = [pair[0] for pair in (old_pair, new_pair) if pair is not None and pair[0] is not None]
         names.update(str(item.get("name")) for item in items)
         if not items:
             bare.add(key)

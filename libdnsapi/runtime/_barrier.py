@@ -100,7 +100,7 @@ async def fetch_missing(client: Kubernetes, resource: ResourceType, cache: Fed, 
             listed = await complete_list(client, resource, cache.lean, scope, PAGE)
         except NotFoundError:  # the objects went with their CRD
             return False
-        if found := next((one for one in listed.items if one.key in keys), None):
+        if found := next((item for item in listed.items if item.key in keys), None):
             cache.update(found)
             return True
     return False

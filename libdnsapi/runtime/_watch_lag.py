@@ -48,7 +48,7 @@ class WatchLag:
         if needed is None:
             scope: Scope = {**self.scope, "metadata_only": True}
             found = await complete_list(self.client, self.resource, _drop_content, scope, page)
-            needed = max((one.version for one in found.items if cached_version(one.key) < one.version), default=0)
+            needed = max((item.version for item in found.items if cached_version(item.key) < item.version), default=0)
         deadline = self.clock.monotonic() + _LAG_LIMIT.total_seconds()
         while self.watched_version() < needed:
             if self.clock.monotonic() >= deadline:

@@ -269,7 +269,7 @@ async def read_page(body: bytes) -> ListPage:
     version = rest.text(metadata.get("resourceVersion"))
     if not version:
         raise errors.UnavailableError(0, "Unreadable", "the list has no resource version")
-    if not all(each.key.name for each in found):
+    if not all(item.key.name for item in found):
         raise errors.UnavailableError(0, "Unreadable", "the list has objects without a name")
     return ListPage(found, version, rest.text(metadata.get("continue")))
 

@@ -216,11 +216,11 @@ class Manager:
 
     def queue_views(self, limit: int) -> Mapping[str, QueueView]:
         """Return the queues by controller. Each list has at most `limit` keys."""
-        return {each.name: each.queue_view(limit) for each in self._controllers}
+        return {controller.name: controller.queue_view(limit) for controller in self._controllers}
 
     def cache_views(self) -> Iterable[CacheView]:
         """Return the state of all caches, including those that other parts run."""
-        return [each.view() for each in (*self._informers, *self._others)]
+        return [informer.view() for informer in (*self._informers, *self._others)]
 
     def queue(self, name: str, *, backoff: Backoff | None = None, changes_first: bool = False) -> WorkQueue[ObjectKey]:
         """Create the queue for the controller with this name. Mappers add keys to it."""
@@ -275,7 +275,7 @@ class Manager:
         self.health.add_readiness(f"informer-{informer.name}", lambda: _cache_problem(informer))
 
     def _start_always(self) -> set[Part]:
-        always = {begin(f"informer-{each.name}", each.run()) for each in self._informers}
+        always = {begin(f"informer-{informer.name}", informer.run()) for informer in self._informers}
         always.add(begin("events", self.recorder.run()))
         return always | {begin(name, run()) for name, run, leading in self._runnables if not leading}
 
@@ -291,7 +291,7 @@ class Manager:
         """Wait until the caches are complete and, if necessary, for the lease. Then lead."""
         for informer in self._informers:
             await informer.synced.wait()
-        log.info("caches are full", objects={each.name: len(each) for each in self._informers})
+        log.info("caches are full", objects={informer.name: len(informer) for informer in self._informers})
         self._on_synced()
         if self._elector is None:
             await self._lead()
@@ -303,7 +303,7 @@ class Manager:
         self._leads = True
         if not await self._catch_up():
             return
-        parts = {begin(each.name, each.run()) for each in self._controllers}
+        parts = {begin(controller.name, controller.run()) for controller in self._controllers}
         parts |= {begin(name, run()) for name, run, leading in self._runnables if leading}
         try:
             if parts:
@@ -344,18 +344,18 @@ class Manager:
         return not self._parts.stopping
 
     async def _update_caches(self, *, trust_watch: bool) -> None:
-        await asyncio.gather(*(each.catch_up(trust_watch=trust_watch) for each in self._informers))
+        await asyncio.gather(*(informer.catch_up(trust_watch=trust_watch) for informer in self._informers))
         # After an outage, other caches may still wait for their next try. A missing right must not block the start.
-        behind = [each for each in self._others if each.synced.is_set() and each.view().state == "empty"]
+        behind = [cache for cache in self._others if cache.synced.is_set() and cache.view().state == "empty"]
         if behind:
             with suppress(TimeoutError):
-                await bounded(self.clock, _OTHER_LISTS_LIMIT, asyncio.gather(*(each.catch_up() for each in behind)))
+                await bounded(self.clock, _OTHER_LISTS_LIMIT, asyncio.gather(*(cache.catch_up() for cache in behind)))
 
     async def _finish(self, parts: set[Part]) -> None:
         """Take no more keys, and let running reconciles finish within the grace time."""
         for controller in self._controllers:
             controller.stop()
-        finishing = [part for part in parts if part.get_name() in {each.name for each in self._controllers}]
+        finishing = [part for part in parts if part.get_name() in {controller.name for controller in self._controllers}]
         if not finishing:
             return
         try:

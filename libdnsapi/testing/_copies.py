@@ -10,7 +10,7 @@ _PLAIN = frozenset({str, int, float, bool, type(None)})
 def copied(value: T) -> T:
     """Return an equal value that shares no list or dict with this one."""
     if isinstance(value, dict):
-        return cast("T", {key: each if type(each) in _PLAIN else copied(each) for key, each in value.items()})
+        return cast("T", {key: member if type(member) in _PLAIN else copied(member) for key, member in value.items()})
     if isinstance(value, list):
-        return cast("T", [each if type(each) in _PLAIN else copied(each) for each in value])
+        return cast("T", [member if type(member) in _PLAIN else copied(member) for member in value])
     return deepcopy(value)

@@ -278,12 +278,12 @@ class MemoryProvider(Service):
         return self.zones[zone_id]
 
 
-def _same(one: RecordSet, other: RecordSet) -> bool:
-    return (one.ttl, set(one.values), one.extra) == (other.ttl, set(other.values), other.extra)
+def _same(record_set: RecordSet, other: RecordSet) -> bool:
+    return (record_set.ttl, set(record_set.values), record_set.extra) == (other.ttl, set(other.values), other.extra)
 
 
-def _excludes(one: RecordKey, other: RecordKey) -> bool:
-    return one.type != other.type and "CNAME" in {one.type, other.type}
+def _excludes(key: RecordKey, other: RecordKey) -> bool:
+    return key.type != other.type and "CNAME" in {key.type, other.type}
 
 
 def _share_values(found: Iterable[MemoryRecord], new: RecordSet) -> bool:

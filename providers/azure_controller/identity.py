@@ -92,7 +92,7 @@ class AzureIdentities(RestIdentities[AzureIdentity]):
 async def _discover(api: AzureApi, wanted: ZoneDiscovery) -> AzureIdentityStatus:
     found: dict[str, DiscoveredAzureZone] = {}
     async for page in api.pages(_LIST_ZONES, ApiZone):
-        for zone in (provider_zone(each, api.scope) for each in page.value):
+        for zone in (provider_zone(listed, api.scope) for listed in page.value):
             if not zone.unfit and wanted.includes(zone.domain):
                 found[zone.domain] = DiscoveredAzureZone(id=zone.id, name=zone.domain)
     zones = tuple(found[domain] for domain in sorted(found))

@@ -91,7 +91,7 @@ class ZoneReader:
         found: dict[RecordKey, ListedSet] = {}
         sizes = []
         async for page in self.api.pages(request, ApiRecordSet):
-            found.update((each.key, each) for each in (read(listed, domain) for listed in page.value))
+            found.update((record_set.key, record_set) for record_set in (read(listed, domain) for listed in page.value))
             sizes.append(len(page.value))
         if len(sizes) > 1:
             self.known.page_size = max(1, *sizes)
@@ -108,7 +108,7 @@ class ZoneReader:
                 raise result
             found += [result] if result else []
         if self.known.keys is not None:
-            self.known.keys.update(each.key for each in found)
+            self.known.keys.update(record_set.key for record_set in found)
         return tuple(found)
 
     async def read_one(self, key: RecordKey) -> ListedSet | None:

@@ -66,7 +66,7 @@ def read(listed: ApiRecordSet, domain: str) -> ListedSet:
     found = {name.lower(): value for name, value in listed.properties.items()}  # the two APIs differ in case
     alias, ttl = (found.get("targetresource") or {}).get("id") or None, found.get("ttl")
     records = found.get(_property(type_, private=True).lower()) if type_ in FIELDS and not alias else None
-    values = tuple(sorted(_text(type_, each) for each in _as_list(records)))
+    values = tuple(sorted(_text(type_, record) for record in _as_list(records)))
     return ListedSet(
         key,
         None if alias else ttl,
@@ -80,7 +80,7 @@ def read(listed: ApiRecordSet, domain: str) -> ListedSet:
 
 
 def _as_list(records: list[dict[str, Any]] | dict[str, Any] | None) -> list[dict[str, Any]]:
-    return [each for each in (records if isinstance(records, list) else [records]) if each]
+    return [record for record in (records if isinstance(records, list) else [records]) if record]
 
 
 def _why_foreign(type_: str, properties: Mapping[str, Any]) -> str:

@@ -101,7 +101,7 @@ class AzureService(RestService):
         self._require_public("deleted")
         own = {RecordKey(domain_of(zone_id), type_) for type_ in ("NS", "SOA")}
         counted = (await self.zone(zone_id)).record_sets or 0  # It includes types that our API version may not list.
-        if counted > len(own) or any(each.key not in own for each in (await self.page(zone_id)).record_sets):
+        if counted > len(own) or any(listed.key not in own for listed in (await self.page(zone_id)).record_sets):
             raise ServiceError(Failure.ZONE_NOT_EMPTY, "the zone still has record sets that are not managed here")
         request = ApiRequest("DeleteZone", "DELETE", self.azure.path(zone_id), zone=zone_id)
         await self.azure.write(request, partial(call_error, writes=True))
@@ -139,5 +139,5 @@ class AzureService(RestService):
 
     def hurry(self, zone_id: str) -> None:
         """Give the waiting calls of this zone the same priority as changes by users."""
-        for budget in (*(self.azure.budget(zone_id, each) for each in Operation), self.budgets.subscription):
+        for budget in (*(self.azure.budget(zone_id, operation) for operation in Operation), self.budgets.subscription):
             budget.hurry(zone_id)

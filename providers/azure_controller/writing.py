@@ -82,10 +82,10 @@ class ZoneWriter:
         request = ApiRequest("PutRecordSet", "PUT", path, body=content, zone=self.zone_id, headers=condition)
         alias = bool(alias_of(record_set))
         refuse = partial(write_error, key=key, creates=old is None, alias=alias, displaces=displaces)
-        filled = [each for each in displaced if _takes_place(key, each)]
+        filled = [old_key for old_key in displaced if _takes_place(key, old_key)]
         await self._write(request, refuse, fills_gap=bool(filled))
-        for each in filled:
-            del displaced[each]
+        for old_key in filled:
+            del displaced[old_key]
         self.has_written = True
 
     async def _delete(self, old: ListedSet) -> None:

@@ -112,8 +112,8 @@ def calls(batch: Batch, view: ZoneView, adjusted: Entries) -> tuple[Body, list[R
 
 def _parts(change: NameChange, view: ZoneView, adjusted: Entries) -> Iterator[Replacement]:
     """Split a DNS name's change: one part for each edited record set, then one for all creations and deletions."""
-    old = {each.key: as_written(each.key, view) for each in change.before}
-    new = {each.key: adjusted[each.key] for each in change.after}
+    old = {record_set.key: as_written(record_set.key, view) for record_set in change.before}
+    new = {record_set.key: adjusted[record_set.key] for record_set in change.after}
     for key in [key for key in old if key in new]:
         yield replacement(change.name, {key: old.pop(key)}, {key: new.pop(key)})
     yield replacement(change.name, old, new)

@@ -144,7 +144,7 @@ def _undone(
     change: Replacement, failure: ServiceError | None, split: Iterable[RecordKey], *, was_last: bool
 ) -> Refusal:
     name, type_ = change.name, next(iter(change.old)).type
-    if any(each in change.new for each in split):
+    if any(key in change.new for key in split):
         return Refusal(name, type_, Cause.UNDONE, _PUT_BACK)
     if failure is not None and was_last:
         return Refusal(name, type_, Cause.UNDONE, f"{failure.message}; {failure.advice}; {_PUT_BACK}")

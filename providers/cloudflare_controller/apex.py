@@ -21,7 +21,7 @@ async def read_apex(api: RestClient, zone: ProviderZone, at_apex: tuple[RecordSe
     """Return the records with their ids, followed by Cloudflare's own servers."""
     request = ApiRequest("GetSettings", "GET", f"/zones/{zone.id}/dns_settings", zone=zone.id)
     settings, key = (await call(api, request, _Settings)).result, RecordKey(zone.domain, "NS")
-    found = next((each for each in at_apex if each.key == key), RecordSet(key, 0))
+    found = next((record_set for record_set in at_apex if record_set.key == key), RecordSet(key, 0))
     ttl = max(int(settings.ns_ttl), LARGEST_TTL if found.ttl is None else found.ttl)
     why_ignored = "" if settings.multi_provider else "multi-provider DNS is off"
     return RecordSet(key, ttl, (*found.values, *zone.name_servers), foreign=why_ignored, handles=found.handles)

@@ -31,7 +31,7 @@ class _BatchResult(msgspec.Struct, frozen=True):
 
 async def send(api: RestClient, zone_id: str, batch: Sequence[NameChange], limit: int) -> Completed:
     """Send a batch in calls with a limited number of records. Return the ids that its record sets have now."""
-    ids = {each.key: set(each.handles) for change in batch for each in change.before}
+    ids = {record_set.key: set(record_set.handles) for change in batch for record_set in change.before}
     await send_in_order(in_calls(batch, DIALECT, limit, updates_kept=True), partial(_send, api, zone_id, ids))
     return Completed(ids)
 
@@ -83,17 +83,17 @@ def _in_order(changes: Sequence[RecordChange]) -> list[RecordChange]:
 
     Patches run before creations. So where NS records are created, a DS record is replaced instead of patched.
     """
-    created = {each.record.key for each in changes if each.operation is RecordOperation.CREATE}
+    created = {change.record.key for change in changes if change.operation is RecordOperation.CREATE}
     first, others, last = [], [], []
-    for each in changes:
-        key = each.record.key
+    for change in changes:
+        key = change.record.key
         if key.type != "DS":
-            others.append(each)
-        elif each.operation is RecordOperation.UPDATE and RecordKey(key.name, "NS") in created:
-            first.append(replace(each, operation=RecordOperation.DELETE))
-            last.append(RecordChange(RecordOperation.CREATE, each.record))
+            others.append(change)
+        elif change.operation is RecordOperation.UPDATE and RecordKey(key.name, "NS") in created:
+            first.append(replace(change, operation=RecordOperation.DELETE))
+            last.append(RecordChange(RecordOperation.CREATE, change.record))
         else:
-            (first if each.operation is RecordOperation.DELETE else last).append(each)
+            (first if change.operation is RecordOperation.DELETE else last).append(change)
     return [*first, *others, *last]
 
 

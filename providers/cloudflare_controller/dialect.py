@@ -106,7 +106,7 @@ class CloudflareDialect(ZoneFileDialect):
         """Return the record set without comments and tags. Records that are only partly proxied stay as they are."""
         extra = record_set.extra
         proxied = (
-            {each.proxied for _, each in extra.parts}
+            {attributes.proxied for _, attributes in extra.parts}
             if isinstance(extra, Mixed)
             else {attributes_of(record_set).proxied}
         )
@@ -165,7 +165,7 @@ def _ttl(item: RecordSetItem, options: CloudflareRecordSetOptions) -> int:
 def _extra(record_set: RecordSet) -> list[object]:
     """Return TTL and attributes in their form for digests: for each record, or once if all are the same."""
     if isinstance(record_set.extra, Mixed):
-        return [[ttl, *each.in_digest] for ttl, each in record_set.extra.parts]
+        return [[ttl, *attributes.in_digest] for ttl, attributes in record_set.extra.parts]
     return [record_set.ttl, *attributes_of(record_set).in_digest]
 
 

@@ -87,7 +87,7 @@ class CloudflareIdentities(RestIdentities[CloudflareIdentity]):
         message = "The API token works"
         if discovery is not None and discovery.enabled:
             try:
-                zones, more = await discover(api, account.id, discovery, {one.id for one in old.zones or ()})
+                zones, more = await discover(api, account.id, discovery, {zone.id for zone in old.zones or ()})
             except ServiceError as error:
                 message = f"{message}; zones could not be listed: {error.message}"
                 return CheckedCredentials(ready(message), status, token.expires_on, listing_error=error)

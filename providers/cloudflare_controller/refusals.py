@@ -92,10 +92,10 @@ def call_error(status: int, problems: Sequence[ApiProblem], *, in_zone: bool) ->
             Failure.UNAVAILABLE,
             f"Cloudflare had an internal error (HTTP {status})",
         ),
-        (codes & _BAD_TOKEN, Failure.ACCESS_DENIED, said(problems, status, "does not accept the API token")),
-        (denied, Failure.ACCESS_DENIED, said(problems, status)),
+        (codes & _BAD_TOKEN, Failure.ACCESS_DENIED, quote_problems(problems, status, "does not accept the API token")),
+        (denied, Failure.ACCESS_DENIED, quote_problems(problems, status)),
         (unknown, Failure.NO_SUCH_ZONE, "the zone does not exist in this account"),
-        (True, Failure.INVALID_REQUEST, said(problems, status)),
+        (True, Failure.INVALID_REQUEST, quote_problems(problems, status)),
     )
     failure, message = next((failure, message) for applies, failure, message in cases if applies)
     advice = _advice(codes, in_zone=in_zone) if failure is Failure.ACCESS_DENIED else None
@@ -151,15 +151,15 @@ def _words(problem: ApiProblem) -> tuple[Cause, str]:
         return Cause.STALE, f"{_IN_THE_WAY[code]} (error {code})"
     if code == _WORKER:
         return Cause.OTHER, f"this name is the custom domain of a Worker; remove it there (error {code})"
-    return Cause.MALFORMED if code in _BAD_CONTENT else Cause.OTHER, said((problem,), HTTPStatus.BAD_REQUEST)
+    return Cause.MALFORMED if code in _BAD_CONTENT else Cause.OTHER, quote_problems((problem,), HTTPStatus.BAD_REQUEST)
 
 
-def said(problems: Sequence[ApiProblem], status: int, verb: str = "says") -> str:
+def quote_problems(problems: Sequence[ApiProblem], status: int, verb: str = "says") -> str:
     """Return Cloudflare's own message without ids, tokens and email addresses."""
     if not problems:
         return f"Cloudflare refused the request with HTTP {status}"
     return f"Cloudflare {verb}: " + "; ".join(
-        dict.fromkeys(_quoted(each.innermost) for each in problems[:PROBLEMS_SHOWN])
+        dict.fromkeys(_quoted(problem.innermost) for problem in problems[:PROBLEMS_SHOWN])
     )
 
 

@@ -86,10 +86,10 @@ class CloudflareService(RestService):
         """
         found = await self._list(zone_id, priority, name)
         known = self.known[zone_id]
-        if not known.domain and any(each.key.type == "NS" for each in found):
+        if not known.domain and any(record_set.key.type == "NS" for record_set in found):
             await self.zone(zone_id, priority=priority)
         own = RecordKey(known.domain, "NS")
-        return tuple(each for each in found if each.key != own)
+        return tuple(record_set for record_set in found if record_set.key != own)
 
     async def _list(self, zone_id: str, priority: Priority, name: str = "") -> tuple[RecordSet, ...]:
         """Return all record sets, or those of a name. Raises if they change between two pages."""
@@ -112,7 +112,7 @@ class CloudflareService(RestService):
         the outcome is unknown.
         """
         known = self.known[zone_id]
-        if batch and [each.key for each in batch[0].before] == [RecordKey(known.domain, "NS")]:
+        if batch and [record_set.key for record_set in batch[0].before] == [RecordKey(known.domain, "NS")]:
             return await change_apex(self.api, zone_id, batch[0].before[0], batch[0].after[0])
         try:
             return await send(self.api, zone_id, batch, SMALL_BATCH if known.takes_little else LARGEST_BATCH)

@@ -33,7 +33,7 @@ class GoogleDialect(ZoneFileDialect):
 
     def load(self, record_sets: Iterable[RecordSet]) -> tuple[int, ...]:
         """Return the number of additions and deletions together, and the bytes of their values."""
-        sizes = [sum(len(value.encode()) for value in each.values) for each in record_sets]
+        sizes = [sum(len(value.encode()) for value in record_set.values) for record_set in record_sets]
         return len(sizes), sum(sizes)
 
     def shown(self, record_set: RecordSet) -> str:

@@ -92,7 +92,7 @@ async def _discover(service: GoogleService, wanted: ZoneDiscovery) -> GoogleIden
     """Return the status with the zones that a Zone can adopt."""
     found: dict[str, DiscoveredManagedZone] = {}
     async for page in pages(service.api, _listing(service, MAX_DISCOVERED)):
-        for zone in (each.read(private=service.private) for each in page.managed_zones):
+        for zone in (listed.read(private=service.private) for listed in page.managed_zones):
             if not zone.unfit and wanted.includes(zone.domain):
                 found[zone.id] = DiscoveredManagedZone(id=zone.id, name=zone.domain, managed_zone=zone.name)
         if len(found) > MAX_DISCOVERED:

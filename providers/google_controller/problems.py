@@ -51,7 +51,7 @@ def problems_of(body: bytes, *, with_details: bool = False) -> tuple[Problem, ..
         error = msgspec.json.decode(body, type=_Answer).error
     except (msgspec.MsgspecError, ValueError):
         return ()
-    reasons = [each.reason for each in error.details if each.reason]
+    reasons = [detail.reason for detail in error.details if detail.reason]
     reasons += [reason for words, reason in _IN_WORDS.items() if words in error.message]
     details = tuple(Problem(reason, error.message) for reason in dict.fromkeys(reasons))
     return (details + error.errors if with_details else error.errors or details) or (Problem("", error.message),)

@@ -42,8 +42,8 @@ class Change:
     @classmethod
     def of(cls, batch: Sequence[NameChange]) -> Self:
         """Convert a batch to the deletions and additions of one Cloud DNS change."""
-        before = tuple(each for change in batch for each in change.before)
-        return cls(before, tuple(each for change in batch for each in change.after))
+        before = tuple(record_set for change in batch for record_set in change.before)
+        return cls(before, tuple(record_set for change in batch for record_set in change.after))
 
     def body(self) -> JsonObject:
         """Return the JSON request body with this change's deletions and additions."""

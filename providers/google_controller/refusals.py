@@ -63,7 +63,7 @@ _FIELDS = {"name": "its name", "type": "its type", "ttl": "its TTL", "rrdata": "
 
 def is_throttled(status: int, problems: Sequence[Problem]) -> bool:
     """Return True if Cloud DNS asks for fewer requests. It also does so with status 403."""
-    return status == HTTPStatus.TOO_MANY_REQUESTS or any(each.reason in _THROTTLED for each in problems)
+    return status == HTTPStatus.TOO_MANY_REQUESTS or any(problem.reason in _THROTTLED for problem in problems)
 
 
 def call_error(
@@ -118,7 +118,7 @@ def _describe_denial(
 def _request_error(
     action: str, status: int, problems: Sequence[Problem], change: Change | None, project: str
 ) -> ServiceError | None:
-    text = " ".join(each.message for each in problems)
+    text = " ".join(problem.message for problem in problems)
     if status == HTTPStatus.NOT_FOUND and "'parameters.project'" in text:
         advice = "check spec.projectID of the GoogleIdentity"
         return ServiceError(Failure.ACCESS_DENIED, "the project does not exist", "notFound", advice=advice)
@@ -130,7 +130,7 @@ def _request_error(
         return ServiceError(Failure.ZONE_TOKEN_USED, "the managed zone was already created", "alreadyExists")
     if change is None:
         return None
-    refusals = tuple(_refusal(each, change, project) for each in problems)
+    refusals = tuple(_refusal(problem, change, project) for problem in problems)
     return ServiceError(Failure.BATCH_REFUSED, refusals[0].message, problems[0].code, refusals)
 
 

@@ -43,7 +43,7 @@ class GoogleService(RestService):
         """Return the zones of exactly this domain that have the identity's visibility."""
         request = ApiRequest("ListZones", "GET", self.zones_path, {"dnsName": f"{domain}."})
         zones = [
-            one.read(private=self.private) async for page in pages(self.api, request) for one in page.managed_zones
+            zone.read(private=self.private) async for page in pages(self.api, request) for zone in page.managed_zones
         ]
         return tuple(zone for zone in zones if zone.private == self.private)
 
@@ -57,7 +57,7 @@ class GoogleService(RestService):
         request = self._get("ListRecordSets", zone_id, "/rrsets", priority, maxResults=str(PER_PAGE))
         first = await call(self.api, request, Listed)
         if not first.next_page_token:
-            return Page(tuple(each.read() for each in first.rrsets))
+            return Page(tuple(rrset.read() for rrset in first.rrsets))
         version = await self.version(zone_id, priority=priority)
         found = await self._list(request)
         if await self.version(zone_id, priority=priority) != version:
@@ -79,8 +79,8 @@ class GoogleService(RestService):
         return await self._list(self._get("ListRecordSets", zone_id, "/rrsets", priority, name=f"{name}."))
 
     async def _list(self, request: ApiRequest) -> _Found:
-        listed = [each.read() async for page in pages(self.api, request) for each in page.rrsets]
-        return {each.key: each for each in listed}
+        listed = [rrset.read() async for page in pages(self.api, request) for rrset in page.rrsets]
+        return {record_set.key: record_set for record_set in listed}
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         """Send the batch as one change, and return its id."""

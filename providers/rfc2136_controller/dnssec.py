@@ -28,16 +28,16 @@ def signing_of(cds: Answer, dnskey: Answer, soa: Answer, now: int) -> Signing:
 
     A DS can refer only to a key that signs the DNSKEY set (RFC 4035, section 5.2), with or without the SEP flag.
     """
-    signers = {(one.algorithm, one.key_tag) for one in dnskey.signatures}
+    signers = {(signature.algorithm, signature.key_tag) for signature in dnskey.signatures}
     usable = (key for key in dnskey.records if key.flags & (Flag.ZONE | Flag.REVOKE) == Flag.ZONE)
     keys = tuple(sorted(key.to_text() for key in usable if (key.algorithm, key.key_id()) in signers))
     if not keys or not soa.signatures:
         return Signing(Switch.MANUAL)
-    deletes = any(one.algorithm == 0 for one in cds.records)
+    deletes = any(record.algorithm == 0 for record in cds.records)
     return Signing(
         Switch.MANUAL,
         keys,
-        ds=() if deletes else tuple(sorted(one.to_text() for one in cds.records)),
+        ds=() if deletes else tuple(sorted(record.to_text() for record in cds.records)),
         deletes_ds=deletes and len(cds.records) == 1,  # beside other values it is a mistake (RFC 8078, section 4)
         failure=_find_failure(dnskey, soa, now),
         unlisted_ttl=dnskey.records.ttl,

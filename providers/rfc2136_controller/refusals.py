@@ -66,9 +66,9 @@ def refused(code: Rcode, batch: Sequence[NameChange], *, whole_names: bool = Fal
 
 def _causes(batch: Sequence[NameChange]) -> Iterator[str]:
     new = [record_set for change in batch for record_set in change.after]
-    if any(each.key.type == "MX" for each in new):
+    if any(record_set.key.type == "MX" for record_set in new):
         yield "the mail server has no address in the zone or is a CNAME (check-integrity, check-mx)"
-    if any("_" in name for each in new for name in _host_names(each)):
+    if any("_" in name for record_set in new for name in _host_names(record_set)):
         yield "BIND refuses the underscore in a host name (remove it, or set check-names warn for the zone)"
     yield "the zone is frozen (rndc thaw)"
     yield "the server is a secondary"

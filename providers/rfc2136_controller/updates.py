@@ -141,7 +141,7 @@ def _content(record_set: RecordSet) -> Sequence[str | dns.rdata.Rdata]:
 
 def _needs_delegation(change: NameChange) -> bool:
     """Return True if a DS relies on an NS that stays. If that is gone, BIND accepts the DS and removes it."""
-    return any(new.key.type == "DS" for new in change.after) and any(each.key.type == "NS" for each in change.beside)
+    return "DS" in _types(change.after) and "NS" in _types(change.beside)
 
 
 def _absent_types(change: NameChange) -> list[str]:
@@ -176,10 +176,10 @@ def _holds(change: NameChange, standing: Mapping[str, RecordSet]) -> bool:
     return same and set(map(stored_type, standing)).isdisjoint(_absent_types(change))
 
 
-def _same(one: RecordSet, other: RecordSet | None) -> bool:
+def _same(record_set: RecordSet, other: RecordSet | None) -> bool:
     if other is None:
         return False
-    if one.values == other.values:
+    if record_set.values == other.values:
         return True
-    means = meaning(one.key.type, one.values)
+    means = meaning(record_set.key.type, record_set.values)
     return means is not None and means == meaning(other.key.type, other.values)

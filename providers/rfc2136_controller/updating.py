@@ -123,7 +123,7 @@ class ZoneUpdate:
     async def _unrecognised(self, failing: Sequence[NameChange]) -> frozenset[RecordKey]:
         """Return the record sets whose values fail as a prerequisite."""
         alone = [NameChange(change.name, (before,), ()) for change in failing for before in change.before]
-        return frozenset([each.before[0].key for each in alone if not await self._holds([each], self.terms)])
+        return frozenset([change.before[0].key for change in alone if not await self._holds([change], self.terms)])
 
     async def _holds(self, changes: Sequence[NameChange], terms: Terms) -> bool:
         return await self.send(await asyncio.to_thread(probe, self.domain, changes, self.key, terms)) == Rcode.NOERROR

@@ -53,7 +53,7 @@ def _read(path: str) -> bytes | None:
 def _endpoints(text: bytes) -> dict[str, object]:
     fields = msgspec.json.decode(text, type=_Unparsed)
     partitions = msgspec.json.decode(fields.pop("partitions"), type=list[_Unparsed])
-    return {"partitions": [_parsed(one) for one in partitions], **_parsed(fields)}
+    return {"partitions": [_parsed(partition) for partition in partitions], **_parsed(fields)}
 
 
 def _parsed(fields: _Unparsed) -> dict[str, object]:

@@ -185,8 +185,8 @@ class _Run:
             return self._planned[host]
         stored = self._stored.get(host, [])
         planned = self._planned[host] = PlannedHost(PipelineTable(), stored)
-        self.result.before |= {one.key: one for one in stored}
-        self.result.after |= {one.key: one for one in stored}
+        self.result.before |= {record_set.key: record_set for record_set in stored}
+        self.result.after |= {record_set.key: record_set for record_set in stored}
         samples = [*self._samples.get(host.namespace, {}).values()]
         endpoints = tuple(map(self._with_address, self._find_endpoints(host)))
         for planned.table, existing in self._pipelines.tables(host, endpoints, stored, samples):
@@ -223,7 +223,8 @@ def _needs_unread_input(reason: str) -> bool:
 
 def _find_remarks(evaluation: SourceEvaluation, table: PipelineTable) -> Iterator[SourceFinding]:
     # An annotation that a pipeline selects by is no mistake.
-    selects = any(one.selection.objects.annotation_keys for one in table.candidates(evaluation.source.namespace))
+    pipelines = table.candidates(evaluation.source.namespace)
+    selects = any(pipeline.selection.objects.annotation_keys for pipeline in pipelines)
     for finding in evaluation.findings:
         if finding.entry is None and not finding.refuses and not (selects and finding.reason == UNSUPPORTED):
             yield finding
@@ -231,7 +232,7 @@ def _find_remarks(evaluation: SourceEvaluation, table: PipelineTable) -> Iterato
 
 def _settle(snapshot: HostSnapshot, planned: PlannedHost) -> dict[ObjectKey, RecordSet]:
     """Plan a name until nothing changes, and return its RecordSets. `planned` gets the last plan's results."""
-    record_sets = {one.key: one for one in snapshot.existing}
+    record_sets = {record_set.key: record_set for record_set in snapshot.existing}
     plan = plan_host(snapshot)
     for _ in range(MAX_ROUNDS):
         before = dict(record_sets)

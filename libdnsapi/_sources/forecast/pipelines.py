@@ -51,12 +51,16 @@ class Pipelines:
         if not (shared.may_list() and own.may_list() and zones.may_list()):
             return None
         accounts = ACCOUNT_TYPES.items()
-        identities = {name: store(_kind(one.identities.resource, one.identities.model)) for name, one in accounts}
+        identities = {
+            name: store(_kind(account.identities.resource, account.identities.model)) for name, account in accounts
+        }
         stores = PipelineStores(own, shared, zones, store(NAMESPACES), identities)
         # The namespace of managed Zones is a flag of the controller. Their pipelines' statuses show it.
         managed = (source for source in stores.objects() if source.spec.is_managed and not source.key.namespace)
         home = next((zone.ref.namespace for source in managed for zone in source.status.zones or ()), "")
-        running = {flag: frozenset(one.kind for one in some) for flag, some in self._objects.adapters.items()}
+        running = {
+            flag: frozenset(adapter.kind for adapter in adapters) for flag, adapters in self._objects.adapters.items()
+        }
         return PipelineTables(stores, home, lambda: running).table()
 
     def table(self, namespace: str) -> PipelineTable:
@@ -79,7 +83,7 @@ class Pipelines:
             return
         assumed = self._assume(host.namespace)
         assumed = replace(
-            assumed, routing_policies=self._allows_routing or any(one.spec.set_identifier for one in near)
+            assumed, routing_policies=self._allows_routing or any(record_set.spec.set_identifier for record_set in near)
         )
         by_pipeline: dict[ObjectKey, list[RecordSet]] = {}
         for record_set in existing:
@@ -120,11 +124,13 @@ def _as_shown_by(record_sets: Sequence[RecordSet], assumed: Pipeline, hostname: 
     for record_set in record_sets:
         domain, key = hostname.removeprefix(f"{record_set.spec.name}."), record_set.zone_key
         zones[key] = known.get(key) or TargetZone(key, domain, record_set.spec.provider)
-    policy: Policy = next((one for one in _KEEPING if one == annotations.get(POLICY_ANNOTATION)), "sync")
+    policy: Policy = next((policy for policy in _KEEPING if policy == annotations.get(POLICY_ANNOTATION)), "sync")
     return replace(
         assumed,
         owner_id=annotations.get(OWNER_ANNOTATION, ""),
         policy=policy,
         zones=tuple(zones.values()),
-        prefer_cname=any(one.spec.cname and alias_zone(one.spec.cname.target, None) for one in record_sets),
+        prefer_cname=any(
+            record_set.spec.cname and alias_zone(record_set.spec.cname.target, None) for record_set in record_sets
+        ),
     )

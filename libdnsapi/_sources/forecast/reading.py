@@ -222,7 +222,7 @@ class SourceObjects:
         if evaluation is not None:
             self.evaluations.put(evaluation)
         # The labels of a namespace matter only to a listener with a selector, whose refusal names them.
-        causes = [one.withheld for one in evaluation.withheld] if evaluation else []
+        causes = [endpoint.withheld for endpoint in evaluation.withheld] if evaluation else []
         is_refused = any(cause is not None and cause.reason == "NotAdmitted" for cause in causes)
         if unread := self._refusals - (set() if is_refused else {NAMESPACES.kind}):
             self.unread_inputs[source] = frozenset(unread)

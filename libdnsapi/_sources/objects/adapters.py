@@ -50,7 +50,7 @@ class Claimants:
         self.rules = rules
         self._references = references
         self._labels, self._annotations = filters
-        self._takes_solvers = any(one.key == SOLVER_LABEL for one in self._labels.match_expressions)
+        self._takes_solvers = any(term.key == SOLVER_LABEL for term in self._labels.match_expressions)
         self.needs_private_fields = False
         """True if, since `begin`, a template has used a field that compatibility level 3 hides."""
 

@@ -16,16 +16,16 @@ class Addresses:
 
     def add(self, endpoints: Iterable[SourceEndpoint]) -> None:
         """Add the addresses of an object."""
-        for one in _addresses(endpoints):
-            self.changes += one not in self._counts
-            self._counts[one] += 1
+        for address in _addresses(endpoints):
+            self.changes += address not in self._counts
+            self._counts[address] += 1
 
     def remove(self, endpoints: Iterable[SourceEndpoint]) -> None:
         """Remove the addresses of an object."""
-        for one in _addresses(endpoints):
-            self._counts[one] -= 1
-            if not self._counts[one]:
-                del self._counts[one]
+        for address in _addresses(endpoints):
+            self._counts[address] -= 1
+            if not self._counts[address]:
+                del self._counts[address]
                 self.changes += 1
 
     def within(self, namespace: str) -> Iterator[str]:
@@ -34,4 +34,9 @@ class Addresses:
 
 
 def _addresses(endpoints: Iterable[SourceEndpoint]) -> Iterator[tuple[str, str]]:
-    return ((one.source.namespace, value) for one in endpoints if one.type in ALIAS_TYPES for value in one.values)
+    return (
+        (endpoint.source.namespace, value)
+        for endpoint in endpoints
+        if endpoint.type in ALIAS_TYPES
+        for value in endpoint.values
+    )

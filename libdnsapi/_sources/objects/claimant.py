@@ -135,12 +135,15 @@ class Claimant:
         withheld: tuple[SourceEndpoint, ...] = (),
     ) -> SourceEvaluation:
         """Build a source object's evaluation. While some of its host names are unknown, it keeps all published ones."""
-        if hold is None and (_names_are_lost(findings) or any(_is_illegal(one, self.reading) for one in endpoints)):
+        if hold is None and self._has_unknown_names(endpoints, findings):
             note = "a name cannot be published; published records are kept"
             hold = SourceHold(INVALID_HOSTNAME, note, quiet=True, lost_names=True)
-        asked = {one.name for one in (*endpoints, *withheld)}
+        asked = {endpoint.name for endpoint in (*endpoints, *withheld)}
         ignored = self.withheld((name for name in self.ignored if name not in asked), LEFT_OUT_ANNOTATION)
         return SourceEvaluation(self.key, endpoints, hold, findings, withheld + ignored)
+
+    def _has_unknown_names(self, endpoints: Iterable[SourceEndpoint], findings: tuple[SourceFinding, ...]) -> bool:
+        return _names_are_lost(findings) or any(_is_illegal(endpoint, self.reading) for endpoint in endpoints)
 
     def options(self) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
         """Return the options that the annotations give."""
@@ -212,10 +215,11 @@ class Claimant:
         self, wanted: Mapping[str, Targets], rules: Rules, through: ServedBy | None = None
     ) -> tuple[SourceEndpoint, ...]:
         """Return the endpoints that the network filters exclude."""
-        out = {name: left for name, targets in wanted.items() if (left := rules.nets.without(targets))}
-        return tuple(
-            one for name, left in out.items() for one in self.withheld((name,), LEFT_OUT_BY_NETWORK, through, left)
-        )
+        withheld: list[SourceEndpoint] = []
+        for name, targets in wanted.items():
+            if excluded := rules.nets.without(targets):
+                withheld += self.withheld((name,), LEFT_OUT_BY_NETWORK, through, excluded)
+        return tuple(withheld)
 
     def withheld(
         self,

@@ -50,8 +50,8 @@ def with_options(
     Cloudflare itself sets the TTL of proxied records.
     """
     wish = NOTHING
-    for one in wishes:
-        wish = wish.over(one)
+    for settings in wishes:
+        wish = wish.over(settings)
     wish, adjusted = _fitted(wish)
     options: JsonObject = {}
     is_proxied = wish.proxied and type_ in PROXIABLE

@@ -275,7 +275,7 @@ class SourceEvaluation:
     @property
     def names(self) -> set[str]:
         """The names that the object asks any pipeline for."""
-        return {one.name for version in self.versions for one in (*version.endpoints, *version.withheld)}
+        return {endpoint.name for version in self.versions for endpoint in (*version.endpoints, *version.withheld)}
 
     def omitting(self, names: Iterable[str], difference: Difference) -> Self:
         """Return the evaluation with these host names noted as ones that only ExternalDNS publishes."""
@@ -433,8 +433,8 @@ class TargetNets:
         """Return the addresses that may not be published."""
         kept = self.only(targets)
         return Targets(
-            tuple(one for one in targets.ipv4 if one not in kept.ipv4),
-            tuple(one for one in targets.ipv6 if one not in kept.ipv6),
+            tuple(address for address in targets.ipv4 if address not in kept.ipv4),
+            tuple(address for address in targets.ipv6 if address not in kept.ipv6),
         )
 
     def only(self, targets: Targets) -> Targets:
@@ -452,5 +452,5 @@ class TargetNets:
         return not self.included or any(address in net for net in self.included)
 
 
-def _united(one: tuple[str, ...], other: tuple[str, ...]) -> tuple[str, ...]:
-    return tuple(sorted({*one, *other}))
+def _united(values: tuple[str, ...], other: tuple[str, ...]) -> tuple[str, ...]:
+    return tuple(sorted({*values, *other}))

@@ -52,7 +52,7 @@ class Evaluations:
         key = evaluation.source
         before = self.remove(key)
         self._evaluations[key] = evaluation
-        self.addresses.add(one for version in evaluation.versions for one in version.endpoints)
+        self.addresses.add(endpoint for version in evaluation.versions for endpoint in version.endpoints)
         now = _hosts(evaluation)
         for host in now:
             if host not in self._by_host:
@@ -66,7 +66,7 @@ class Evaluations:
         old = self._evaluations.pop(key, None)
         if old is None:
             return set()
-        self.addresses.remove(one for version in old.versions for one in version.endpoints)
+        self.addresses.remove(endpoint for version in old.versions for endpoint in version.endpoints)
         hosts = _hosts(old)
         for host in hosts:
             sources = self._by_host[host]
@@ -96,7 +96,7 @@ class Evaluations:
     def endpoints(self, host: HostKey, readings: Sequence[Reading]) -> tuple[SourceEndpoint, ...]:
         """Return the endpoints of a host name, including withheld ones, in the order of their objects."""
         sources = sorted(self._by_host.get(host, ()), key=str)
-        return tuple(one for source in sources for one in _as_read(self._evaluations[source], host, readings))
+        return tuple(endpoint for source in sources for endpoint in _as_read(self._evaluations[source], host, readings))
 
     def lapsed(self, host: HostKey) -> set[SourceKey]:
         """Return the source objects that ask for a host name, and whose grace time for keeping records is over."""
@@ -113,13 +113,16 @@ class Evaluations:
 def _as_read(evaluation: SourceEvaluation, host: HostKey, readings: Sequence[Reading]) -> list[SourceEndpoint]:
     """Return a source object's endpoints for a host name, once for each `spec.compatibility` setting if they differ."""
     first, *others = found = [_asked(evaluation.under(reading), host) for reading in readings]
-    if all(some == first for some in others):
+    if all(endpoints == first for endpoints in others):
         return first
-    return [replace(one, reading=reading) for reading, some in zip(readings, found, strict=True) for one in some]
+    marked = []
+    for reading, endpoints in zip(readings, found, strict=True):
+        marked += [replace(endpoint, reading=reading) for endpoint in endpoints]
+    return marked
 
 
 def _asked(evaluation: SourceEvaluation, host: HostKey) -> list[SourceEndpoint]:
-    return [one for one in (*evaluation.endpoints, *evaluation.withheld) if one.name == host.hostname]
+    return [endpoint for endpoint in (*evaluation.endpoints, *evaluation.withheld) if endpoint.name == host.hostname]
 
 
 def _hosts(evaluation: SourceEvaluation) -> set[HostKey]:

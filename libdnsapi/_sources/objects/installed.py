@@ -69,7 +69,9 @@ def trim_definition(document: JsonObject) -> None:
     versions = spec.get("versions") if isinstance(spec, dict) else None
     if isinstance(spec, dict) and isinstance(versions, list):
         spec["versions"] = [
-            {key: one[key] for key in ("name", "served") if key in one} for one in versions if isinstance(one, dict)
+            {key: version[key] for key in ("name", "served") if key in version}
+            for version in versions
+            if isinstance(version, dict)
         ]
 
 

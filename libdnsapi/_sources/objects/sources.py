@@ -40,7 +40,7 @@ class SourceWatches:
 
     def watch(self, kind: WatchedKind[T]) -> Watch[T]:
         """Return the watch of a kind. All callers share it."""
-        known = next((one for one in self.watches if one.kind is kind), None)
+        known = next((watch for watch in self.watches if watch.kind is kind), None)
         if known is None:
             known = self._make(kind)
             self.watches.append(known)

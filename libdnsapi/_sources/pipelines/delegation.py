@@ -17,10 +17,10 @@ def delegates(parent: TargetZone, child: TargetZone, known: Iterable[TargetZone]
 
     If it delegates to a zone in between that is not among the `known`, its own records are hidden in any case.
     """
-    report = next((one for one in parent.children if one.domain_name == child.domain), None)
+    report = next((child_report for child_report in parent.children if child_report.domain_name == child.domain), None)
     if report is None or not child.name_servers:
         return None
     if not report.is_indirect:
         return report.leads_to(child.name_servers)
-    between = next((one for one in known if one.domain == report.delegated_at and is_above(parent, one)), None)
+    between = next((zone for zone in known if zone.domain == report.delegated_at and is_above(parent, zone)), None)
     return between is None or delegates(parent, between)

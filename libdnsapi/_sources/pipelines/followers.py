@@ -11,7 +11,9 @@ from libdnsapi.api.dns.zone import Zone
 def without_followers(found: Iterable[FoundZone], zones: Iterable[Zone], label: str, home: str) -> list[FoundZone]:
     """Drop the discovered zones that a follower manages. The pipeline makes Zones with `label` in `home`."""
     followers = [zone for zone in zones if zone.leader_key is not None]
-    return [one for one in found if not any(_manages(zone, one, label, home) for zone in followers)]
+    return [
+        discovered for discovered in found if not any(_manages(zone, discovered, label, home) for zone in followers)
+    ]
 
 
 def _manages(zone: Zone, found: FoundZone, label: str, home: str) -> bool:

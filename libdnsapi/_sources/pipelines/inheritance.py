@@ -95,4 +95,4 @@ def has_conflict(zone: Zone) -> bool:
     """Return True if a Zone has a conflict about its zone. An unclear role has the same reason, but is none."""
     if zone.status.active_passive is not None and zone.status.active_passive.role == Role.UNKNOWN:
         return False
-    return any(one.reason == Reason.PROVIDER_CONFLICT for one in zone.status.conditions)
+    return any(condition.reason == Reason.PROVIDER_CONFLICT for condition in zone.status.conditions)

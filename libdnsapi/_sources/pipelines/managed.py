@@ -99,10 +99,12 @@ def found_zones(source: PipelineObject, identity: Identity | None) -> list[Found
 
 def without_lost(zones: Iterable[Zone], found: Iterable[FoundZone]) -> list[Zone]:
     """Drop the Zones whose zone is gone at the provider, if another one of the same domain and visibility exists."""
-    known, adoptions = list(zones), [one.adoption for one in found]
+    known, adoptions = list(zones), [discovered.adoption for discovered in found]
     there = {zone.key for zone in known if zone.spec.adoption in adoptions}
     served = {(zone.spec.domain_name, managed_visibility(zone)) for zone in known if zone.key in there}
-    return [one for one in known if one.key in there or (one.spec.domain_name, managed_visibility(one)) not in served]
+    return [
+        zone for zone in known if zone.key in there or (zone.spec.domain_name, managed_visibility(zone)) not in served
+    ]
 
 
 def managed_objects(
@@ -129,9 +131,9 @@ def managed_objects(
         key = ObjectKey(home, zone_name(pipeline, zone))
         first: JsonObject = {PREVIEW_ANNOTATION: "true"} if pipeline.preview else {}
         spec, annotations = _zone(source, classes[zone.visibility][0], zone), _zone_annotations(source)
-        one = ManagedObject(ZONES, key, labels, spec, annotations=annotations, first_annotations=first)
-        made.append(replace(one, first_spec={"adoption": zone.adoption}))
-    return made + _kept(source, labels, set(zones) - {one.key for one in made})
+        managed = ManagedObject(ZONES, key, labels, spec, annotations=annotations, first_annotations=first)
+        made.append(replace(managed, first_spec={"adoption": zone.adoption}))
+    return made + _kept(source, labels, set(zones) - {managed.key for managed in made})
 
 
 def zone_name(pipeline: Pipeline, zone: FoundZone) -> str:

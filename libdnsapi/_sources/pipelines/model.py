@@ -95,8 +95,8 @@ class TargetZone:
 
 def is_one_choice(zones: Collection[TargetZone]) -> bool:
     """Return True for one Zone of a domain, and for a leader and its followers. These all get a name."""
-    is_known = all(one.visibility is not None for one in zones)
-    return len(zones) == 1 or (is_known and len({one.leader or one.key for one in zones}) == 1)
+    is_known = all(zone.visibility is not None for zone in zones)
+    return len(zones) == 1 or (is_known and len({zone.leader or zone.key for zone in zones}) == 1)
 
 
 @dataclass(frozen=True, slots=True)
@@ -181,18 +181,18 @@ class Pipeline:
 
     def deletion_delay(self, zone: ObjectKey) -> timedelta:
         """Return how long one of its Zones keeps the record of a deleted RecordSet."""
-        return next((one.deletion_delay for one in self.zones if one.key == zone), timedelta())
+        return next((target.deletion_delay for target in self.zones if target.key == zone), timedelta())
 
     def protects(self, zone: ObjectKey) -> bool:
         """Return True if one of its Zones is protected."""
-        return any(one.is_protected for one in self.zones if one.key == zone)
+        return any(target.is_protected for target in self.zones if target.key == zone)
 
-    def lets_coexist(self, provider: ProviderRef, one: RecordType, other: RecordType) -> bool:
+    def lets_coexist(self, provider: ProviderRef, type_: RecordType, other: RecordType) -> bool:
         """Return True if two types are a CNAME and one that the pipeline publishes beside it at this provider.
 
         Lower levels refused one of the two, and an upgrade must not start to publish it.
         """
-        return self.level >= COEXISTENCE_LEVEL and allows_beside_cname(provider.name, one, other)
+        return self.level >= COEXISTENCE_LEVEL and allows_beside_cname(provider.name, type_, other)
 
     def proxies(self, endpoint: SourceEndpoint) -> bool:
         """Return True if an endpoint's annotation, or else the pipeline's default, asks for the provider's proxy."""
@@ -215,8 +215,9 @@ class Pipeline:
         types = self.selection.types
         if endpoint.type in types:
             return True
-        may_be_alias = endpoint.type is RecordType.CNAME and any(one.is_route53 for one in self.zones_of(endpoint.name))
-        return may_be_alias and not types.isdisjoint(ALIAS_TYPES)
+        if endpoint.type is not RecordType.CNAME or types.isdisjoint(ALIAS_TYPES):
+            return False
+        return any(zone.is_route53 for zone in self.zones_of(endpoint.name))
 
     def replaces_targets(self, endpoint: SourceEndpoint) -> bool:
         """Return True if the pipeline publishes its default targets in place of an endpoint's."""
@@ -236,7 +237,7 @@ class Pipeline:
 
     def leads_into(self, zone: TargetZone, name: str) -> bool:
         """Return True if a name is in this Zone, and not in a deeper Zone of the pipeline with the same visibility."""
-        return any(zone in some and is_one_choice(some) for some in self.longest_zones(name).values())
+        return any(zone in zones and is_one_choice(zones) for zones in self.longest_zones(name).values())
 
     def zones_of(self, name: str) -> tuple[TargetZone, ...]:
         """Return the Zones that may get a name."""
@@ -253,7 +254,7 @@ class Pipeline:
 
     def zones_around(self, name: str, visibility: Visibility) -> list[TargetZone]:
         """Return the Zones that contain a name, and whose visibility is this one or still unknown."""
-        return [one for one in self.zones_containing(name) if one.visibility in (visibility, None)]
+        return [zone for zone in self.zones_containing(name) if zone.visibility in (visibility, None)]
 
     def zones_containing(self, name: str) -> list[TargetZone]:
         """Return the Zones that contain a name, in their order."""
@@ -280,8 +281,8 @@ class PipelineTable:
 
     def candidates(self, namespace: str) -> tuple[Pipeline, ...]:
         """Return the pipelines that objects of a namespace may use: the cluster's, and the namespace's own."""
-        usable = (one for key, one in self.pipelines.items() if key.namespace in ("", namespace))
-        return tuple(sorted(usable, key=lambda one: one.key))
+        usable = (pipeline for key, pipeline in self.pipelines.items() if key.namespace in ("", namespace))
+        return tuple(sorted(usable, key=lambda pipeline: pipeline.key))
 
     def readings(self, namespace: str, name: str) -> list[Reading]:
         """Return the rules for reading sources of each pipeline that could publish a host name; never an empty list."""
@@ -295,19 +296,21 @@ class PipelineTable:
         """Return a source object's evaluations for the pipelines that could publish it."""
         if not evaluation.variants:
             return [evaluation]
-        readers = [one for one in self.pipelines.values() if one.reads(evaluation.source, evaluation.metadata)]
+        readers = [
+            pipeline for pipeline in self.pipelines.values() if pipeline.reads(evaluation.source, evaluation.metadata)
+        ]
         return [evaluation.under(reading) for reading in _readings(readers, evaluation.names)]
 
     def ignores(self, source: SourceKey, metadata: SourceMetadata) -> bool:
         """Return True if an object has pipelines that it could use, and all of them filter it out."""
         usable = self.candidates(source.namespace)
-        return bool(usable) and all(one.selection.objects.rejecting_field(source, metadata) for one in usable)
+        return bool(usable) and all(pipeline.selection.objects.rejecting_field(source, metadata) for pipeline in usable)
 
 
 def _readings(pipelines: Collection[Pipeline], names: Collection[str]) -> list[Reading]:
-    found = {one.reading for one in pipelines}
+    found = {pipeline.reading for pipeline in pipelines}
     if len(found) > 1:
-        found = {one.reading for one in pipelines if any(map(one.covers, names))} or found
+        found = {pipeline.reading for pipeline in pipelines if any(map(pipeline.covers, names))} or found
     return sorted(found) or [WITHOUT_PIPELINE]
 
 

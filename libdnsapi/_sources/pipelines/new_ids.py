@@ -25,9 +25,11 @@ def stands_for(zone: Zone, pipeline: Pipeline, wanted: WantedZones) -> FoundZone
     """
     if zone.metadata.deleting or label_of(zone) != pipeline.label:
         return wanted.served_by(zone)
-    noted, found = zone.metadata.annotations.get(DISCOVERED_ID_ANNOTATION), wanted.by_domain.get(zone.spec.domain_name)
-    known = (one for one in found or () if one.id == noted or zone.key.name == zone_name(pipeline, one))
-    return next(known, wanted.served_by(zone))
+    noted_id = zone.metadata.annotations.get(DISCOVERED_ID_ANNOTATION)
+    for discovered in wanted.by_domain.get(zone.spec.domain_name, ()):
+        if discovered.id == noted_id or zone.key.name == zone_name(pipeline, discovered):
+            return discovered
+    return wanted.served_by(zone)
 
 
 def corrections(zone: Zone, pipeline: Pipeline, found: FoundZone) -> Iterator[ManagedObject]:
@@ -43,7 +45,11 @@ def corrections(zone: Zone, pipeline: Pipeline, found: FoundZone) -> Iterator[Ma
 
 def _may_be_newer(zone: Zone, found: FoundZone) -> bool:
     """Return True if a Zone adopts another id than `found`, and that adoption is not refused. Ids ignore case."""
-    reasons = {one.reason for one in zone.status.conditions if one.observed_generation == zone.metadata.generation}
+    reasons = {
+        condition.reason
+        for condition in zone.status.conditions
+        if condition.observed_generation == zone.metadata.generation
+    }
     if not zone.spec.adoption or not found.adoption or str(zone.spec.adoption).lower() == str(found.adoption).lower():
         return False
     return reasons.isdisjoint({Reason.MANAGED_RESOURCE_MISMATCH, Reason.INVALID_ADOPTION})
@@ -53,5 +59,6 @@ def replacements(unused: Iterable[Zone], found: Sequence[FoundZone]) -> Iterator
     """Yield the Zones whose provider zone is gone, each with the id of its replacement if there is exactly one."""
     for zone in filter(is_gone, unused):
         place = zone.spec.domain_name, managed_visibility(zone)
-        if len(ids := [one.id for one in found if (one.domain, one.visibility) == place]) == 1:
+        ids = [discovered.id for discovered in found if (discovered.domain, discovered.visibility) == place]
+        if len(ids) == 1:
             yield zone.key, ids[0]

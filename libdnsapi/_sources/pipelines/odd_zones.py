@@ -17,7 +17,7 @@ from libdnsapi.dns.names import domain_name_problem
 def is_odd(pipeline: Pipeline, zone: FoundZone) -> bool:
     """Return True if no Zone may have this name, or a new classless reverse zone lacks `spec.compatibility`."""
     if "/" in zone.domain and not pipeline.reading.is_compatible:
-        return all(zone.domain != one.domain for one in pipeline.zones)
+        return all(zone.domain != target.domain for target in pipeline.zones)
     return domain_name_problem(zone.domain) is not None
 
 

@@ -83,16 +83,17 @@ def _pinned(endpoint: SourceEndpoint, found: Routing) -> Routing:
         return found
 
     # The pin fits no Zone. The excluded Zones are frozen, so that a mistyped id deletes nothing.
-    pipelines = list({one.pipeline.key: one.pipeline for one in excluded}.values())
+    pipelines = list({placement.pipeline.key: placement.pipeline for placement in excluded}.values())
     note = (
         f"{endpoint.name} is pinned to the hosted zone {pin[:64]!r}, but no Zone for this name has that id. Nothing new"
         " is published, and published records stay. Correct aws-hosted-zone-id, or ask for that zone in the pipeline"
     )
-    is_early = any(one.is_starting for one in pipelines)
+    is_early = any(pipeline.is_starting for pipeline in pipelines)
     finding = SourceFinding(
         "PinnedZoneNotFound", note, pipelines=_listed(pipelines), quiet=is_early, report_after_delay=True
     )
-    return replace(found, findings=(*found.findings, finding), frozen=(*found.frozen, *(one.zone for one in excluded)))
+    frozen = tuple(placement.zone for placement in excluded)
+    return replace(found, findings=(*found.findings, finding), frozen=(*found.frozen, *frozen))
 
 
 def _unpinned(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
@@ -112,18 +113,20 @@ def _selecting_by_wish(endpoint: SourceEndpoint, table: PipelineTable) -> dict[O
     """Return the pipelines that filter by the object's annotation `provider`, which has no meaning in ExternalDNS."""
     written = _NAMING.intersection(key for key, _ in endpoint.options.metadata.annotations)
     candidates = table.candidates(endpoint.source.namespace)
-    return {one.key: one for one in candidates if written & one.selection.objects.annotation_keys}
+    return {pipeline.key: pipeline for pipeline in candidates if written & pipeline.selection.objects.annotation_keys}
 
 
 def _nobody_lists(endpoint: SourceEndpoint, candidates: tuple[Pipeline, ...]) -> bool:
     """Whether a type with `rdata` is left out only because no pipeline lists it."""
-    willing = [one for one in candidates if one.selection.reads(endpoint) and one.takes_type(endpoint)]
-    return not candidates or (bool(willing) and not any(one.publishes(endpoint.type) for one in willing))
+    willing = [
+        pipeline for pipeline in candidates if pipeline.selection.reads(endpoint) and pipeline.takes_type(endpoint)
+    ]
+    return not candidates or (bool(willing) and not any(pipeline.publishes(endpoint.type) for pipeline in willing))
 
 
 def _taken(endpoint: SourceEndpoint, pipeline: Pipeline) -> SourceEndpoint | None:
     if pipeline.replaces_targets(endpoint):
-        values = tuple(value for one in published_as(endpoint, pipeline) for value in one.values)
+        values = tuple(value for published in published_as(endpoint, pipeline) for value in published.values)
         return replace(endpoint, values=values) if pipeline.selection.taken(replace(endpoint, values=())) else None
     return pipeline.selection.taken(endpoint) if pipeline.takes_type(endpoint) else None
 
@@ -202,8 +205,8 @@ def _may_cover(pipeline: Pipeline) -> bool:
 
 def _are_separate(pipelines: list[Pipeline], name: str) -> bool:
     """Return True if each pipeline has an object filter, and no two would publish a name into the same Zone."""
-    zones = [zone.key for one in pipelines for zone in choose_zones(one, name).chosen]
-    return all(one.selection.objects.fields for one in pipelines) and len(zones) == len(set(zones))
+    zones = [zone.key for pipeline in pipelines for zone in choose_zones(pipeline, name).chosen]
+    return all(pipeline.selection.objects.fields for pipeline in pipelines) and len(zones) == len(set(zones))
 
 
 def _meet(values: list[set[str]]) -> bool:
@@ -245,7 +248,7 @@ def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
 
 def _listed(pipelines: list[Pipeline]) -> str:
     """Return the pipelines as metrics name them."""
-    return ",".join(one.full_name for one in pipelines)
+    return ",".join(pipeline.full_name for pipeline in pipelines)
 
 
 def _joined(routings: list[Routing]) -> Routing:

@@ -103,9 +103,9 @@ class PipelineTables:
         store, domain = self._stores.identities[source.spec.type], attrgetter("domain")
         keys = store.keys()
         near = list(filter(None, (store.fitting(key) for key in keys if key.namespace == identity.key.namespace)))
-        same = {label_of(one) for one in near if one.account == identity.account}
+        same = {label_of(other) for other in near if other.account == identity.account}
         found = sorted(matching_zones(source, pipeline, found_zones(source, identity)), key=domain)
-        by_domain = {name: list(some) for name, some in groupby(found, domain)}
+        by_domain = {name: list(zones) for name, zones in groupby(found, domain)}
         accounts = {label: label in same for label in map(label_of, near)}
         return WantedZones(source, pipeline.label, self._home, by_domain, accounts)
 
@@ -121,17 +121,17 @@ class PipelineTables:
         """Rebuild the table and return the keys of the pipelines that changed."""
         objects = self._stores.objects()
         zones = self.zones()
-        labels = {one.metadata.namespace: self._labels(one.metadata.namespace) for one in objects}
-        made = {one.key: self._made(one, zones, labels) for one in objects}
+        labels = {source.metadata.namespace: self._labels(source.metadata.namespace) for source in objects}
+        made = {source.key: self._made(source, zones, labels) for source in objects}
         self.refused &= made.keys()
-        self.owner_conflicts = owner_conflicts(objects, {key: one.owner_id for key, one in made.items()})
-        for one in objects:
-            if one.key in self.owner_conflicts or owner_problem(one) is not None:
-                made[one.key] = replace(made[one.key], zones=(), is_starting=False)
-        starting = [one for one in made.values() if one.is_starting]
-        for one in objects:
-            if any(_awaits_zones(one, other) for other in starting):
-                made[one.key] = replace(made[one.key], is_starting=True)
+        self.owner_conflicts = owner_conflicts(objects, {key: pipeline.owner_id for key, pipeline in made.items()})
+        for source in objects:
+            if source.key in self.owner_conflicts or owner_problem(source) is not None:
+                made[source.key] = replace(made[source.key], zones=(), is_starting=False)
+        starting = [pipeline for pipeline in made.values() if pipeline.is_starting]
+        for source in objects:
+            if any(_awaits_zones(source, other) for other in starting):
+                made[source.key] = replace(made[source.key], is_starting=True)
         self.previous = self.current
         self.current = PipelineTable(made, frozenset(zone.spec.domain_name for zone in zones))
         self._users = _users(self.current)

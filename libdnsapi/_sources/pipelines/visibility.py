@@ -27,7 +27,7 @@ def wanted_visibilities(spec: PipelineSpec) -> tuple[Visibility, ...]:
     asked = (spec.config or {}).get(ZONE_TYPE, "public" if spec.is_managed else "any")
     if described := DESCRIBED.get(spec.type):
         asked = described.wanted_visibility(spec.config or {}, is_managed=spec.is_managed)
-    return tuple(one for one in Visibility if asked in (one, "any"))
+    return tuple(visibility for visibility in Visibility if asked in (visibility, "any"))
 
 
 def is_private(spec: PipelineSpec) -> bool:

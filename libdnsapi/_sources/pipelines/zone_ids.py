@@ -25,7 +25,9 @@ class ZoneIDFilter:
 
     def admits(self, *documents: JsonObject | None) -> bool:
         """Whether the id in a Zone's adoption or provider data passes. A zone whose id is unknown does not."""
-        return not self.entries or any(id_.endswith(self.entries) for one in documents for id_ in zone_ids(one))
+        return not self.entries or any(
+            id_.endswith(self.entries) for document in documents for id_ in zone_ids(document)
+        )
 
 
 def zone_ids(document: JsonObject | None) -> set[str]:

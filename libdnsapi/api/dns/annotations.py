@@ -169,7 +169,7 @@ def _choice(known: Known) -> str:
 def _suggestion(kind: str, name: str) -> str:
     usable = [known for known, read in KNOWN.items() if not read.kinds or kind in read.kinds]
     usable = [known for known in usable if known not in _SET_BY_CORE]
-    own = [one.partition("/")[2] for one in usable if one.startswith(f"{names.GROUP}/")]
+    own = [known.partition("/")[2] for known in usable if known.startswith(f"{names.GROUP}/")]
     near = get_close_matches(name[:SHOWN].partition("/")[2].lower(), own, n=1)
     if near:
         return f" Do you mean {names.GROUP}/{near[0]}?"

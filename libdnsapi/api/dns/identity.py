@@ -26,7 +26,7 @@ class ZoneDiscovery(WireModel):
 
     def includes(self, domain: str) -> bool:
         """Return True if the zone of this domain is to be listed."""
-        return not self.domains or any(is_subdomain(domain, one.lower().strip(".")) for one in self.domains)
+        return not self.domains or any(is_subdomain(domain, listed.lower().strip(".")) for listed in self.domains)
 
 
 class IdentityStatus(WireModel):

@@ -53,7 +53,7 @@ def _entry(written: object) -> EndpointEntry:
     try:
         return EndpointEntry.model_validate(given)
     except ValidationError as error:
-        wrong = dict.fromkeys(str(one["loc"][0]) for one in error.errors())
+        wrong = dict.fromkeys(str(detail["loc"][0]) for detail in error.errors())
     fitting = {name: value for name, value in given.items() if name not in wrong}
     fitting |= {"recordType": UNKNOWN_TYPE} if "recordType" in wrong else {}
     problem = ". ".join(f"{name} must be {_FORMS[name]}" for name in wrong)

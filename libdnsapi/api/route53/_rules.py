@@ -32,9 +32,9 @@ def tag_limit_problem(key: str, value: str) -> str:
 
 def tag_character_problem(key: str, value: str) -> str:
     """Return why Route 53 refuses a character of a tag, or "". The list is that of its error message."""
-    for each in key + value:
-        if each not in _TAG_SIGNS and unicodedata.category(each)[0] not in "LNZ":
-            return f"the tag {key!r} has {each!r}; Route 53 allows letters, numbers, spaces and {' '.join(_TAG_SIGNS)}"
+    for sign in key + value:
+        if sign not in _TAG_SIGNS and unicodedata.category(sign)[0] not in "LNZ":
+            return f"the tag {key!r} has {sign!r}; Route 53 allows letters, numbers, spaces and {' '.join(_TAG_SIGNS)}"
     return ""
 
 

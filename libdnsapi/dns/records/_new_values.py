@@ -12,7 +12,7 @@ def new_value_problems(content: RecordContent, stored: Iterable[RecordContent] =
 
     Providers do not agree on how to store other characters. Paths are relative to `spec`.
     """
-    known = {record for one in stored if one.caa for record in one.caa.records}
+    known = {record for old in stored if old.caa for record in old.caa.records}
     for index, record in enumerate(content.caa.records if content.caa else ()):
         if record not in known and (message := unprintable(record.value)):
             yield Problem(f"caa.records[{index}].value", message)

@@ -176,7 +176,9 @@ def _has_drifted(change: SetChange, snapshot: ZoneSnapshot) -> bool:
     if affected is None or change.old is None:
         return False
     item = snapshot.items[affected.key]
-    if not item.facts.mark or any(item.hash in each.contents for each in snapshot.state.pending_record_set_changes):
+    if not item.facts.mark:
+        return False
+    if any(item.hash in pending.contents for pending in snapshot.state.pending_record_set_changes):
         return False
     return item.facts.mark.digest not in {"", snapshot.dialect.digest(change.old)}
 

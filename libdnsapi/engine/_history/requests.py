@@ -60,7 +60,7 @@ class PageRequests:
                 with suppress(ValidationError):
                     stored = _stored(item.raw)
                     found[ObjectKey(item.key.namespace, stored.page.zone)].append(stored)
-        return {key: sorted(pages, key=lambda each: each.page.sequence) for key, pages in found.items()}
+        return {key: sorted(pages, key=lambda stored: stored.page.sequence) for key, pages in found.items()}
 
     async def create(self, zone: ObjectKey, page: Page, added: Addition, since: datetime) -> StoredPage:
         """Create a history page. Its name includes a hash of its summary, to avoid name conflicts."""

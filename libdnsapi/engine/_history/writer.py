@@ -95,7 +95,7 @@ class HistoryWriter:
 
     async def flush(self, key: ObjectKey | None = None) -> None:
         """Store one journal or all now, within `FLUSH_LIMIT`. It raises no error."""
-        keys = [each for each, zone in self._zones.items() if zone.journal.notes and key in (None, each)]
+        keys = [zone_key for zone_key, zone in self._zones.items() if zone.journal.notes and key in (None, zone_key)]
         with suppress(TimeoutError):
             await bounded(self._clock, FLUSH_LIMIT, asyncio.gather(*map(self._insist, keys), return_exceptions=True))
 
@@ -139,7 +139,7 @@ class HistoryWriter:
             zone.discard()
         if zone.failures:
             zone.failures = 0
-            self._has_warned &= any(each.failures for each in self._zones.values())
+            self._has_warned &= any(zone.failures for zone in self._zones.values())
         if zone.journal.notes:
             self.changed(key)
             return

@@ -114,12 +114,12 @@ class StoredHistory:
         except KubernetesError as error:
             self._is_stale = not isinstance(error, UnavailableError | ThrottledError)
             raise
-        self.pages = [*(each for each in self.pages if each.name != stored.name), stored]
+        self.pages = [*(known for known in self.pages if known.name != stored.name), stored]
         self._stored(stored.page)
 
     async def _read_again(self) -> None:
         self.pages = (await self._requests.find(self._key)).get(self._key, [])
-        if self._request is not None and any(each.page == self._request.page for each in self.pages):
+        if self._request is not None and any(known.page == self._request.page for known in self.pages):
             self._stored(self._request.page)
         self._request, self._is_stale, self.journal.sending = None, False, 0
 
@@ -128,6 +128,6 @@ class StoredHistory:
         self._request, self._sequence, self._since = None, page.sequence, page.until
 
     async def _prune(self, now: datetime) -> None:
-        for _ in range(surplus((each.page for each in self.pages), now, self._settings)):
+        for _ in range(surplus((known.page for known in self.pages), now, self._settings)):
             await self._requests.delete(self._key, self.pages[0])
             del self.pages[0]

@@ -40,12 +40,12 @@ _ROUNDING = 1e-6
 
 @dataclass(slots=True)
 class _Want:
-    """The waiting changes of one zone. `least` is the smallest useful batch, and `told` is how many it may send now."""
+    """The waiting changes of one zone. `least` is the smallest useful batch, and it may send `allowed` now."""
 
     since: float
     waiting: int = 0
     least: int = 0
-    told: int = 0
+    allowed: int = 0
     wait: float = 0.0
     until: float = 0.0
 
@@ -89,7 +89,7 @@ class ChangeBudget:
             self._many.pop(zone, None)
             return Allowance(0, timedelta())
         want = self._look(zone, waiting, waiting if waiting <= 1.5 * BATCH else BATCH)
-        return Allowance(want.told, timedelta(seconds=want.wait))
+        return Allowance(want.allowed, timedelta(seconds=want.wait))
 
     def take(self, zone: str, changes: int) -> bool:
         """Take changes for one batch of a zone. Return False if the budget is not sufficient."""
@@ -118,14 +118,14 @@ class ChangeBudget:
         """Take the changes and return 0. If that is not possible, return the number of seconds to wait."""
         self._forget()
         for wants in (self._few, self._many):
-            if zone in wants and wants[zone].told >= changes:
+            if zone in wants and wants[zone].allowed >= changes:
                 break
         else:
             wants = self._wants(changes)
             self._look(zone, max(changes, wants[zone].waiting if zone in wants else 0), changes)
         want = wants[zone]
         needed = min(changes, self._burst - self._kept(wants))
-        missing = needed - min(want.told, self._free(wants))
+        missing = needed - min(want.allowed, self._free(wants))
         if missing > _ROUNDING:
             return want.wait or self._wait(missing)
         self._bucket.tokens -= changes
@@ -143,10 +143,10 @@ class ChangeBudget:
         free = self._free(wants)
         left = free - self._ahead(zone, wants)
         if left + _ROUNDING < want.least:
-            want.told, want.wait = 0, self._wait(want.least - left)
+            want.allowed, want.wait = 0, self._wait(want.least - left)
         else:
             part = max(want.least, free / len(wants))
-            want.told, want.wait = int(min(waiting, left, part) + _ROUNDING), 0.0
+            want.allowed, want.wait = int(min(waiting, left, part) + _ROUNDING), 0.0
         want.until = now + want.wait + GRACE
         return want
 
@@ -175,7 +175,7 @@ class ChangeBudget:
         if wants is self._few:
             return 0
         before = takewhile(lambda other: other != zone, wants)
-        return sum(max(wants[other].told, wants[other].least) for other in before)
+        return sum(max(wants[other].allowed, wants[other].least) for other in before)
 
     def _served(self, zone: str, wants: dict[str, _Want], changes: int) -> None:
         """End this zone's turn, so that the next one can begin."""

@@ -47,7 +47,7 @@ class FairQueue:
         """Return when the first waiting request arrived. Cancelled ones do not count."""
         while self._order and self._zones[self._order[0][-1]][1][0].granted.done():
             self._pop()
-        return next((each.since for each in self._arrivals if not each.granted.done()), None)
+        return next((arrival.since for arrival in self._arrivals if not arrival.granted.done()), None)
 
     def take(self, now: float) -> Waiter:
         """Take the first request of the zone whose turn it is. That zone is then last."""

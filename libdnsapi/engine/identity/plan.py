@@ -108,9 +108,9 @@ def _conditions(
     generation, now = snapshot.identity.metadata.generation, snapshot.now
     conditions = with_verdict(snapshot.identity.status.conditions, accepted, generation, now)
     if check is None or check.listed is None:
-        conditions = tuple(each for each in conditions if each.type != ConditionType.ZONES_LISTED)
+        conditions = tuple(condition for condition in conditions if condition.type != ConditionType.ZONES_LISTED)
     if check is None:
-        return tuple(each for each in conditions if each.type != ConditionType.READY)
+        return tuple(condition for condition in conditions if condition.type != ConditionType.READY)
     message = f"{check.ready.message}; {expiry}" if expiry else check.ready.message
     conditions = with_verdict(conditions, check.ready.model_copy(update={"message": message}), generation, now)
     return conditions if check.listed is None else with_verdict(conditions, check.listed, generation, now)

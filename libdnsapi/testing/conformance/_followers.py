@@ -22,18 +22,19 @@ class FollowerCases:
     async def test_the_name_servers_of_a_second_provider_come_and_go(self, provider: ProviderSetup) -> None:
         """The zone's own servers and the TTL stay. Without `Traits.edits_apex`, or if signed, the status says why."""
         world, service = await TestedZone.open(provider), provider.service
-        zone, (one, two, three) = await service.zone(world.zone_id), (f"ns{n}.second.example.org" for n in "123")
+        zone, (first, second, third) = await service.zone(world.zone_id), (f"ns{n}.second.example.org" for n in "123")
         if not provider.dialect.traits.edits_apex or zone.private or await service.is_signed(zone.id):
-            report = (await _after(world, {"additionalNameServers": [one]})).apex_servers
+            report = (await _after(world, {"additionalNameServers": [first]})).apex_servers
             assert report is not None
             assert (report.added, bool(report.problem), world.service.calls["submit"]) == ((), True, 0), report
             return
         before = await service.apex_servers(zone)
-        for wanted in ((one, two), (two, three), ()):
+        for wanted in ((first, second), (second, third), ()):
             status = await _after(world, {"additionalNameServers": [*wanted]})
             report, after = status.apex_servers, await service.apex_servers(zone)
             assert report is not None
-            assert (report.added, report.problem, report.cached_until is None) == (wanted, None, one in wanted), report
+            assert (report.added, report.problem) == (wanted, None), report
+            assert (report.cached_until is None) == (first in wanted), report
             assert server_names(after.values) == server_names((*before.values, *wanted)), after
             assert (after.ttl, server_names(status.name_servers)) == (before.ttl, server_names(zone.name_servers))
 

@@ -28,7 +28,7 @@ class TestMarkers:
         report = world.markers()
         assert report is not None
         assert (report.count, report.other_owners) == (2, ("test",))
-        assert [(each.name, each.type) for each in report.unmanaged or ()] == [(f"www.{world.domain}", "A")]
+        assert [(record.name, record.type) for record in report.unmanaged or ()] == [(f"www.{world.domain}", "A")]
         await world.check(*staying, shared, texts("a-www", OURS))
 
         await world.annotate(list_markers=None, remove_markers=REQUEST)

@@ -50,7 +50,7 @@ class TestTakeOver:
         await world.run()
         await world.check(a("www"))
         world.check_programmed(a("www"))
-        (event,) = (each for each in world.events if each.reason == "ExternalResourceOverwritten")
+        (event,) = (event for event in world.events if event.reason == "ExternalResourceOverwritten")
         assert "198.51.100.9" in event.note
 
         await world.set_items(leaving(a("www", generation=2, adoption=OVERWRITE)))

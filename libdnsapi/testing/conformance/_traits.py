@@ -131,9 +131,10 @@ class TestTraits:
                 )
             found = await service.look_up(world.zone_id, [read.key.name], 1, lambda: True, Priority.USER)
             page = await service.catch_up(world.zone_id)
-            assert found[read.key.name] == tuple(each for each in page.record_sets if each.key == read.key)
+            listed = tuple(record_set for record_set in page.record_sets if record_set.key == read.key)
+            assert found[read.key.name] == listed
             stored = map(world.as_stored, after, found[read.key.name] or after)
-            assert [world.dialect.digest(each) for each in found[read.key.name]] == [*map(world.dialect.digest, stored)]
+            assert [*map(world.dialect.digest, found[read.key.name])] == [*map(world.dialect.digest, stored)]
             read = next(iter(found[read.key.name]), read)
 
     async def test_a_pending_change_is_listed_and_can_be_replaced(self, provider: ProviderSetup) -> None:

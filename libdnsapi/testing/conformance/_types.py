@@ -57,9 +57,10 @@ _BODIES: Mapping[str, tuple[JsonObject, JsonObject]] = {
 
 def declared_types(path: Path) -> tuple[str, ...]:
     """Return the record types of the Provider object in a YAML file, for `ProviderSetup.types`."""
-    (document,) = (each for each in yaml.safe_load_all(path.read_text()) if each and each.get("kind") == "Provider")
+    documents = yaml.safe_load_all(path.read_text())
+    (document,) = (loaded for loaded in documents if loaded and loaded.get("kind") == "Provider")
     declared = filter(None, (version.record_set for version in Provider.model_validate(document).spec.versions))
-    types = {str(type_) for each in declared for type_ in (*each.supported_types, *(each.rdata_types or ()))}
+    types = {str(type_) for version in declared for type_ in (*version.supported_types, *(version.rdata_types or ()))}
     return tuple(type_ for type_ in _rdata.TYPES if type_ in types)
 
 
@@ -105,10 +106,10 @@ class TestTypes:
         """Adopting an equal record set needs no write, and lets dnsapi delete it later."""
         world = await TestedZone.open(provider)
         theirs = examples(provider.types)
-        for each in theirs:
-            await world.stranger_puts(each)
+        for example in theirs:
+            await world.stranger_puts(example)
         found = await world.standing()
-        items = [{**each, "adoption": provider.adopts(found[world.written(each).key])} for each in theirs]
+        items = [{**example, "adoption": provider.adopts(found[world.written(example).key])} for example in theirs]
         await world.set_items(*items)
         await _check_silent(world)
         world.check_programmed(*items)
@@ -121,8 +122,8 @@ class TestTypes:
         """Only a DS waits for its NS record. It is published with the NS, and its status stays true without the NS."""
         world = await TestedZone.open(provider)
         items = examples(provider.types)
-        others = [each for each in items if each["name"] != DELEGATION]
-        await world.set_items(*(each for each in items if each["type"] != "NS"))
+        others = [item for item in items if item["name"] != DELEGATION]
+        await world.set_items(*(item for item in items if item["type"] != "NS"))
         await world.run()
         await world.check(*others)
         if "DS" not in provider.types:
@@ -136,7 +137,7 @@ class TestTypes:
         assert not [entry.warnings for entry in world.item_statuses() if entry.warnings]
         assert not [event.reason for event in world.events if event.type == "Warning"]
 
-        await world.set_items(*(leaving(each) if each["type"] == "NS" else each for each in items))
+        await world.set_items(*(leaving(item) if item["type"] == "NS" else item for item in items))
         await world.run()
         stays = await world.has(items[-1])
         await world.check(*others, *(items[-1:] if stays else ()))

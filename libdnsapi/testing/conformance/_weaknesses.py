@@ -26,7 +26,7 @@ class _Unreliable(Interceptor):
         if not self.short_lists:
             return page
         self.short_lists -= 1
-        return replace(page, record_sets=tuple(each for each in page.record_sets if each.foreign))
+        return replace(page, record_sets=tuple(record_set for record_set in page.record_sets if record_set.foreign))
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         return "" if self.ignores_writes else await super().submit(zone_id, batch)
@@ -40,10 +40,10 @@ class TestWeaknesses:
         if not provider.dialect.traits.bulk:
             return
         world, items = await TestedZone.open(provider), [a(f"n{number}") for number in range(BULK)]
-        created = [NameChange(each.key.name, (), (each,)) for each in map(world.written, items)]
+        created = [NameChange(record_set.key.name, (), (record_set,)) for record_set in map(world.written, items)]
         await provider.service.submit(world.zone_id, created)
         await world.check(*items)
-        deleted = [NameChange(key.name, (each,), ()) for key, each in (await world.standing()).items()]
+        deleted = [NameChange(key.name, (record_set,), ()) for key, record_set in (await world.standing()).items()]
         await provider.service.submit(world.zone_id, deleted)
         await world.check()
 

@@ -308,8 +308,8 @@
 - rule: A group has one namespace
   story: test_another_namespace_cannot_join_a_group
   function: dns.ownership:_excludes
-  old: 'one.key.namespace != other.key.namespace or '
-  new: 'False or '
+  old: claim.key.namespace != other.key.namespace
+  new: 'False'
   provider: route53
 - rule: A retained RecordSet without a record makes room for the next successor
   story: test_a_member_whose_record_set_is_gone_stays_for_a_successor_when_a_refused_member_is_retained

@@ -107,7 +107,9 @@ def _subject(endpoint: SourceEndpoint) -> Subject:
 def _newer(entry: EndpointEntry) -> dict[str, str]:
     """Return a DNSEndpoint entry's Cloudflare properties that use the newer prefix, under their older names."""
     return {
-        _RENAMED[one.name]: one.value for one in entry.provider_specific if one.name in _RENAMED and one.value.strip()
+        _RENAMED[setting.name]: setting.value
+        for setting in entry.provider_specific
+        if setting.name in _RENAMED and setting.value.strip()
     }
 
 
@@ -212,7 +214,7 @@ def _remarks(entry: EndpointEntry, reading: Reading) -> tuple[SourceFinding, ...
         found.append(
             SourceFinding("InvalidTTL", f"{shown}: recordTTL is {entry.record_ttl}, but must be 1 to {TTL_MAX} seconds")
         )
-    unknown = sorted({one.name for one in entry.provider_specific} - PROPERTIES - _RENAMED.keys())
+    unknown = sorted({setting.name for setting in entry.provider_specific} - PROPERTIES - _RENAMED.keys())
     if _newer(entry) and not reading.is_compatible:
         note = f"{shown}: properties that begin with {NEWER} are ignored without {WITH_OPT_IN}"
         found.append(SourceFinding("PropertyNotSupported", note))
@@ -220,9 +222,9 @@ def _remarks(entry: EndpointEntry, reading: Reading) -> tuple[SourceFinding, ...
         note = f"{shown}: not supported, ignored: {', '.join(unknown)}"
         found.append(SourceFinding("PropertyNotSupported", note[:NOTE_MAX_LENGTH]))
     options = (
-        choice_problem(f"{shown}: {one.name}", option, one.value)
-        for one in entry.provider_specific
-        if (option := OPTIONS.get(_RENAMED.get(one.name, one.name)))
+        choice_problem(f"{shown}: {setting.name}", option, setting.value)
+        for setting in entry.provider_specific
+        if (option := OPTIONS.get(_RENAMED.get(setting.name, setting.name)))
     )
     return (*found, *(problem for problem in options if problem is not None))
 
@@ -231,16 +233,16 @@ def _misfits(entry: EndpointEntry, misfits: list[SourceEndpoint]) -> tuple[Sourc
     return tuple(
         SourceFinding(
             "InvalidTarget",
-            f"{entry.dns_name[:80]}: {one.values[0]} is not a valid {entry.record_type} value;"
-            f" it needs recordType: {one.type}",
+            f"{entry.dns_name[:80]}: {endpoint.values[0]} is not a valid {entry.record_type} value;"
+            f" it needs recordType: {endpoint.type}",
         )
-        for one in misfits
+        for endpoint in misfits
     )
 
 
 def _options(entry: EndpointEntry, options: EndpointOptions, reading: Reading) -> EndpointOptions:
     """Return the object's options, overridden by the entry's own."""
-    properties = {one.name: one.value for one in entry.provider_specific}
+    properties = {setting.name: setting.value for setting in entry.provider_specific}
     if reading.is_compatible:
         properties |= _newer(entry)
     health = yes_or_no(properties.get("aws/evaluate-target-health"))
@@ -267,6 +269,6 @@ def _options(entry: EndpointEntry, options: EndpointOptions, reading: Reading) -
 def _differences(entry: EndpointEntry, reading: Reading) -> Iterator[Difference]:
     if _newer(entry) and not reading.is_compatible:
         yield Difference.PROPERTY_PREFIX
-    yield from Annotations({one.name: one.value for one in entry.provider_specific}).prefix_differences
+    yield from Annotations({setting.name: setting.value for setting in entry.provider_specific}).prefix_differences
     if any(entry.record_type == ("NS" if target.endswith(".") else "SRV") for target in entry.targets):
         yield Difference.FINAL_DOTS

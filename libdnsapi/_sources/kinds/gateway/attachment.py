@@ -114,10 +114,10 @@ def _missing(ref: ParentRef, parent: Parent | None, route: GatewayRoute) -> tupl
     return ()
 
 
-def _refused(route: GatewayRoute, others: list[ParentRef], around: RouteParents) -> tuple[SourceHold, ...]:
+def _refused(route: GatewayRoute, others: list[ParentRef], parents: RouteParents) -> tuple[SourceHold, ...]:
     """Return a reason to keep a route's records for the grace time, for each parent that does not accept the route."""
     known = {_identity(ref, route) for ref in others}
-    refs = [ref for ref in route.spec.parent_refs if is_selected(ref, route, around)]
+    refs = [ref for ref in route.spec.parent_refs if is_selected(ref, route, parents)]
     return tuple(
         SourceHold("RouteNotAccepted", f"{_shown(ref, route)} does not accept the route", expires=True, quiet=True)
         for ref in refs
@@ -141,26 +141,31 @@ def _outdated(ref: ParentRef, route: GatewayRoute) -> SourceHold:
     )
 
 
-def _is_outdated(parent: RouteParent, route: GatewayRoute, around: RouteParents) -> bool:
+def _is_outdated(parent: RouteParent, route: GatewayRoute, parents: RouteParents) -> bool:
     """Whether a parent's status is older than the route and will be updated."""
-    return _is_stale(parent, route.metadata.generation) and not _is_gone(parent.parent_ref, route, around)
+    return _is_stale(parent, route.metadata.generation) and not _is_gone(parent.parent_ref, route, parents)
 
 
-def _is_gone(ref: ParentRef, route: GatewayRoute, around: RouteParents) -> bool:
+def _is_gone(ref: ParentRef, route: GatewayRoute, parents: RouteParents) -> bool:
     """Whether a parent does not exist, so that its status will never be updated."""
-    return (around.sets.seen or not is_listener_set(ref)) and find_parent(ref, route, around) is None
+    return (parents.sets.seen or not is_listener_set(ref)) and find_parent(ref, route, parents) is None
 
 
-def _judgements(route: GatewayRoute, around: RouteParents) -> list[RouteParent]:
+def _judgements(route: GatewayRoute, parents: RouteParents) -> list[RouteParent]:
     """Return the status entries that count: those of parents that are in the spec and pass the filters.
 
     An old entry is dropped if another controller has written a newer one for the same parent. A Gateway that changed
     its controller keeps the old controller's entry.
     """
-    found = [parent for parent in _current_parents(route) if is_selected(parent.parent_ref, route, around)]
+    found = [parent for parent in _current_parents(route) if is_selected(parent.parent_ref, route, parents)]
     generation = route.metadata.generation
-    fresh = {_identity(one.parent_ref, route) for one in found if _is_judged(one) and not _is_stale(one, generation)}
-    return [one for one in found if not _is_stale(one, generation) or _identity(one.parent_ref, route) not in fresh]
+    fresh = [status for status in found if _is_judged(status) and not _is_stale(status, generation)]
+    renewed = {_identity(status.parent_ref, route) for status in fresh}
+    relevant = []
+    for status in found:
+        if not _is_stale(status, generation) or _identity(status.parent_ref, route) not in renewed:
+            relevant.append(status)
+    return relevant
 
 
 def _current_parents(route: GatewayRoute) -> list[RouteParent]:
@@ -191,13 +196,13 @@ def _is_stale(parent: RouteParent, generation: int) -> bool:
 
 
 def _attach(
-    ref: ParentRef, parent: Parent, route: GatewayRoute, kind: str, around: RouteParents
+    ref: ParentRef, parent: Parent, route: GatewayRoute, kind: str, parents: RouteParents
 ) -> tuple[Attachment, ...]:
     """Return the listeners that a reference selects: those that serve the route, and the others grouped by cause."""
     by_cause: dict[WithheldCause | None, list[Listener]] = {}
     for listener in parent.listeners:
         if _names(ref, listener):
-            cause = parent.cause or _objection(listener, parent, route, kind, around)
+            cause = parent.cause or _objection(listener, parent, route, kind, parents)
             by_cause.setdefault(cause, []).append(listener)
     return tuple(
         Attachment(parent.gateway, tuple(listeners), parent.listener_set, cause)
@@ -216,12 +221,12 @@ def is_tcp_at_tls(kind: str, listener: Listener) -> bool:
 
 
 def _objection(
-    listener: Listener, parent: Parent, route: GatewayRoute, kind: str, around: RouteParents
+    listener: Listener, parent: Parent, route: GatewayRoute, kind: str, parents: RouteParents
 ) -> WithheldCause | None:
     """Say why a listener does not serve a route: its protocol, or the kinds and namespaces that it admits."""
     where = f"listener {listener.name} of Gateway {parent.gateway.key}"
     if listener.protocol not in PROTOCOLS[kind] and not (
-        around.reading.is_compatible and is_tcp_at_tls(kind, listener)
+        parents.reading.is_compatible and is_tcp_at_tls(kind, listener)
     ):
         unless = f" without {WITH_OPT_IN}" if is_tcp_at_tls(kind, listener) else ""
         return WithheldCause(
@@ -231,6 +236,6 @@ def _objection(
     if kinds and not any(allowed.kind == kind and allowed.group == GATEWAY_GROUP for allowed in kinds):
         return WithheldCause("NotAdmitted", f"{where} does not admit {kind}s", f"{where} no longer admits {kind}s")
     rule, namespace = listener.allowed_routes.namespaces, route.metadata.namespace
-    if admits(rule, parent.namespace, namespace, around.namespace_labels):
+    if admits(rule, parent.namespace, namespace, parents.namespace_labels):
         return None
     return not_admitted(f"Gateway {parent.gateway.key}", f"namespace {namespace}", rule)

@@ -32,10 +32,10 @@ def _differences(view: RouteView, found: Attached) -> Iterator[Difference]:
     claimant = view.claimant
     if claimant.annotations.get("target") is not None:
         yield Difference.ROUTE_TARGET
-    if any(one.listener_set for one in found.attachments):
+    if any(attachment.listener_set for attachment in found.attachments):
         yield Difference.LISTENER_SETS
-    refusing = (listener for one in found.withheld for listener in one.listeners)
-    if not claimant.reading.is_compatible and any(is_tcp_at_tls(claimant.key.kind, one) for one in refusing):
+    refusing = (listener for attachment in found.withheld for listener in attachment.listeners)
+    if not claimant.reading.is_compatible and any(is_tcp_at_tls(claimant.key.kind, listener) for listener in refusing):
         yield Difference.TCP_AT_TLS
 
 

@@ -14,7 +14,7 @@ def names_by_attachment(
 
     A listener's own hostname is used only if the route has no other name.
     """
-    return [(one, _served(route_names, one.listeners)) for one in attached]
+    return [(attachment, _served(route_names, attachment.listeners)) for attachment in attached]
 
 
 def _served(route_names: tuple[str, ...], listeners: tuple[Listener, ...]) -> tuple[str, ...]:

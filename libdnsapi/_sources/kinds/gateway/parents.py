@@ -90,30 +90,30 @@ def is_parent(ref: ParentRef) -> bool:
     return is_gateway(ref) or is_listener_set(ref)
 
 
-def is_selected(ref: ParentRef, route: GatewayRoute, around: RouteParents) -> bool:
+def is_selected(ref: ParentRef, route: GatewayRoute, parents: RouteParents) -> bool:
     """Return True if a reference leads to a Gateway that passes the filters, as far as that is known."""
     if not is_parent(ref):
         return False
-    key = _gateway_key(ref, route, around)
-    return key is None or around.filters.admit(key, around.gateways.get(key))
+    key = _gateway_key(ref, route, parents)
+    return key is None or parents.filters.admit(key, parents.gateways.get(key))
 
 
-def find_parent(ref: ParentRef, route: GatewayRoute, around: RouteParents) -> Parent | None:
+def find_parent(ref: ParentRef, route: GatewayRoute, parents: RouteParents) -> Parent | None:
     """Resolve a reference. Return None if its ListenerSet or its Gateway does not exist."""
-    key = _gateway_key(ref, route, around)
-    gateway = around.gateways.get(key) if key is not None else None
+    key = _gateway_key(ref, route, parents)
+    gateway = parents.gateways.get(key) if key is not None else None
     if gateway is None:
         return None
     cause = _of_others(GATEWAY, gateway)
-    if not around.filters.admit(gateway.key, gateway):
+    if not parents.filters.admit(gateway.key, gateway):
         values = "sources.settings.gatewayName, gatewayNamespace or gatewayLabelFilter"
         note = f"the chart value {values} leaves out Gateway {gateway.key}"
         cause = WithheldCause(LEFT_OUT_BY_FILTER, note, quiet=True)
     if is_gateway(ref):
         return Parent(gateway, gateway.spec.listeners, gateway.metadata.namespace, cause=cause)
-    found = around.sets.found[parent_key(ref, route)]
+    found = parents.sets.found[parent_key(ref, route)]
     namespace = found.metadata.namespace
-    labels = around.sets.namespace_labels.get(namespace, {})
+    labels = parents.sets.namespace_labels.get(namespace, {})
     rule = gateway.spec.allowed_listeners.namespaces
     if not admits(rule, gateway.metadata.namespace, namespace, labels):
         cause = cause or not_admitted(f"Gateway {gateway.key}", f"listeners of namespace {namespace}", rule)
@@ -123,7 +123,7 @@ def find_parent(ref: ParentRef, route: GatewayRoute, around: RouteParents) -> Pa
 def not_admitted(who: str, what: str, rule: RouteNamespaces) -> WithheldCause:
     """Return the cause for a rule that does not admit a namespace; its text names the label that the rule checks."""
     selector = rule.selector if rule.from_ == "Selector" else None
-    keys = (*selector.match_labels, *(one.key for one in selector.match_expressions)) if selector is not None else ()
+    keys = (*selector.match_labels, *(term.key for term in selector.match_expressions)) if selector is not None else ()
     looked_at = f"label {', '.join(keys)}" if keys else f"from: {rule.from_}"
     return WithheldCause(
         "NotAdmitted", f"{who} does not admit {what} ({looked_at})", f"{who} no longer admits {what} ({looked_at})"
@@ -152,10 +152,10 @@ def admits(rule: RouteNamespaces, own: str, other: str, labels: Labels) -> bool:
             return False
 
 
-def _gateway_key(ref: ParentRef, route: GatewayRoute, around: RouteParents) -> ObjectKey | None:
+def _gateway_key(ref: ParentRef, route: GatewayRoute, parents: RouteParents) -> ObjectKey | None:
     if is_gateway(ref):
         return parent_key(ref, route)
-    found = around.sets.found.get(parent_key(ref, route))
+    found = parents.sets.found.get(parent_key(ref, route))
     return found.gateway_key if found is not None else None
 
 

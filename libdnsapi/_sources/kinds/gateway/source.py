@@ -92,15 +92,17 @@ class _Routes:
             self._look(BY_LISTENER_SET, str(key))
 
     def _evaluate(self, claimant: Claimant, route: GatewayRoute, rules: Rules) -> SourceEvaluation:
-        around = self._around(route, rules, claimant.reading)
-        by_gateways, by_sets = (self._declared(claimant, some) for some in (around.gateways, around.sets.found))
-        return evaluate_route(RouteView(claimant, route, around, by_gateways, by_sets), rules)
+        parents = self._around(route, rules, claimant.reading)
+        by_gateways = self._declared(claimant, parents.gateways)
+        by_sets = self._declared(claimant, parents.sets.found)
+        return evaluate_route(RouteView(claimant, route, parents, by_gateways, by_sets), rules)
 
     def _around(self, route: GatewayRoute, rules: Rules, reading: Reading) -> RouteParents:
         """Return the objects that decide where a route is attached."""
-        sets = {one.key: one for one in self._listener_sets.objects(parent_listener_sets(route))}
-        behind = {key for one in sets.values() if (key := one.gateway_key) is not None}
-        gateways = {one.key: one for one in self._gateways.objects(parent_gateways(route) | behind)}
+        listener_sets = self._listener_sets.objects(parent_listener_sets(route))
+        sets = {listener_set.key: listener_set for listener_set in listener_sets}
+        behind = {key for listener_set in sets.values() if (key := listener_set.gateway_key) is not None}
+        gateways = {gateway.key: gateway for gateway in self._gateways.objects(parent_gateways(route) | behind)}
         labels = {key.namespace: self._labels(key.namespace) for key in sets}
         found = ListenerSets(sets, labels, self._listener_sets.seen)
         return RouteParents(gateways, self._labels(route.metadata.namespace), rules.gateways, found, reading)

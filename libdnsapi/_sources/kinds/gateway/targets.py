@@ -48,7 +48,7 @@ def _shared(key: ObjectKey, class_name: str, labels: tuple[tuple[str, str], ...]
 
 def gateway_targets(gateway: Gateway, rules: Rules) -> Targets | SourceHold:
     """Return the addresses of a Gateway. If it has none, the published records stay for the grace time."""
-    found, _ = sort_targets(one.value for one in gateway.status.addresses if one.type in REACHED_BY)
+    found, _ = sort_targets(address.value for address in gateway.status.addresses if address.type in REACHED_BY)
     if targets := outside(found, rules.cluster_domain):
         return targets
     return SourceHold(

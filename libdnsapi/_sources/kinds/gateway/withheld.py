@@ -39,10 +39,10 @@ def withheld(view: RouteView, names: tuple[str, ...], found: Attached, rules: Ru
 
 
 def _without_targets(
-    view: RouteView, one: Attachment, names: tuple[str, ...], rules: Rules
+    view: RouteView, attachment: Attachment, names: tuple[str, ...], rules: Rules
 ) -> tuple[SourceEndpoint, ...]:
     """Return the names that a Gateway serves without having an address that passes the network filters."""
-    targets, by = targets_at(view, one, rules).targets, through(one.gateway)
+    targets, by = targets_at(view, attachment, rules).targets, through(attachment.gateway)
     if isinstance(targets, SourceHold):
         return view.claimant.held_back(names, targets, by)
     return view.claimant.left_out(dict.fromkeys(names, targets), rules, by)
@@ -50,12 +50,12 @@ def _without_targets(
 
 def _not_served(view: RouteView, name: str, served: Named, refused: Named, rules: Rules) -> Iterable[SourceEndpoint]:
     """Yield withheld endpoints for each Gateway that accepts the route but has no listener for this host name."""
-    reported = {one.gateway.key for one in (*_of(name, served), *_of(name, refused))}
-    for one, _ in served:
-        if one.gateway.key not in reported:
-            reported.add(one.gateway.key)
-            cause = WithheldCause("NameNotServed", f"no listener of Gateway {one.gateway.key} serves it")
-            yield from _at(view, one, (name,), cause, rules)
+    reported = {attachment.gateway.key for attachment in (*_of(name, served), *_of(name, refused))}
+    for attachment, _ in served:
+        if attachment.gateway.key not in reported:
+            reported.add(attachment.gateway.key)
+            cause = WithheldCause("NameNotServed", f"no listener of Gateway {attachment.gateway.key} serves it")
+            yield from _at(view, attachment, (name,), cause, rules)
 
 
 def _by_holds(view: RouteView, name: str, found: Attached) -> tuple[SourceEndpoint, ...]:
@@ -70,13 +70,15 @@ def _by_holds(view: RouteView, name: str, found: Attached) -> tuple[SourceEndpoi
 
 def _of(name: str, named: Named) -> list[Attachment]:
     """Return the attachments that serve a name, or a part of a wildcard."""
-    return [one for one, some in named if any(intersection(name, covered) == covered for covered in some)]
+    return [
+        attachment for attachment, names in named if any(intersection(name, covered) == covered for covered in names)
+    ]
 
 
 def _at(
-    view: RouteView, one: Attachment, names: Iterable[str], cause: WithheldCause, rules: Rules
+    view: RouteView, attachment: Attachment, names: Iterable[str], cause: WithheldCause, rules: Rules
 ) -> tuple[SourceEndpoint, ...]:
-    targets = targets_at(view, one, rules).targets
+    targets = targets_at(view, attachment, rules).targets
     return view.claimant.withheld(
-        names, cause, through(one.gateway), None if isinstance(targets, SourceHold) else targets
+        names, cause, through(attachment.gateway), None if isinstance(targets, SourceHold) else targets
     )

@@ -69,7 +69,8 @@ def evaluate_ingress(claimant: Claimant, ingress: Ingress, rules: Rules) -> Sour
     names, findings = _names(claimant, ingress.spec, rules)
     given = _native(ingress, rules) if claimant.declared is None else claimant.declared
     found = at_targets(claimant, names, given, rules, findings, ServedBy(ingress_class=ingress.class_name))
-    endpoints, withheld = (_with_tls_only(some, claimant, ingress, rules) for some in (found.endpoints, found.withheld))
+    endpoints = _with_tls_only(found.endpoints, claimant, ingress, rules)
+    withheld = _with_tls_only(found.withheld, claimant, ingress, rules)
     return replace(found, endpoints=endpoints, withheld=withheld)
 
 
@@ -82,7 +83,8 @@ def _with_tls_only(
     others = set(_names(claimant, IngressSpec(rules=ingress.spec.rules), rules)[0])
     through = ServedBy(ingress_class=ingress.class_name, tls_only=True)
     return tuple(
-        one if one.name in others or one.through is None else replace(one, through=through) for one in endpoints
+        endpoint if endpoint.name in others or endpoint.through is None else replace(endpoint, through=through)
+        for endpoint in endpoints
     )
 
 

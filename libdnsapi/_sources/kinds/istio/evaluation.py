@@ -164,18 +164,21 @@ def _targets(view: VirtualServiceView, name: str) -> tuple[Targets, list[SourceH
 
 def _given(view: VirtualServiceView, name: str) -> list[Targets | SourceHold]:
     declared = view.claimant.declared
-    return [one.targets() for one in _serving(view, name)] if declared is None else [declared]
+    return [gateway.targets() for gateway in _serving(view, name)] if declared is None else [declared]
 
 
 def _lack(view: VirtualServiceView, name: str) -> MissingValue | None:
-    return next((one.lack for one in _given(view, name) if isinstance(one, SourceHold) and one.lack), None)
+    for targets in _given(view, name):
+        if isinstance(targets, SourceHold) and targets.lack:
+            return targets.lack
+    return None
 
 
 def _cause(view: VirtualServiceView, name: str) -> WithheldCause:
     """Say why a name has no target."""
     if view.missing:
         return WithheldCause("GatewayNotFound", f"Istio Gateway {view.missing[0]} does not exist", over=True)
-    holds = (given for one in _serving(view, name) if isinstance(given := one.targets(), SourceHold))
+    holds = (given for gateway in _serving(view, name) if isinstance(given := gateway.targets(), SourceHold))
     if (hold := next(holds, None)) is not None:
         return hold.as_cause()
     return WithheldCause("NameNotServed", "no Istio Gateway that the VirtualService names serves it")
@@ -192,7 +195,7 @@ def _lost(view: VirtualServiceView) -> SourceHold | None:
 
 def _serving(view: VirtualServiceView, name: str) -> Iterable[IstioGatewayView]:
     """Return the Gateways whose hosts cover a name."""
-    return (one for one in view.gateways if binds(view.virtual_service, one.gateway, name))
+    return (gateway for gateway in view.gateways if binds(view.virtual_service, gateway.gateway, name))
 
 
 def _split(text: str) -> tuple[str, str]:

@@ -27,36 +27,36 @@ BY_GATEWAY = "gateway"
 
 def istio_gateways(sources: SourceWatches) -> Adapter[IstioGateway]:
     """Return the source of Istio Gateways."""
-    gateways, around = sources.watch_sources(ISTIO_GATEWAYS), _Gateways(sources)
-    around.services.add_listener(lambda change: sources.evaluate(gateways, around.selecting(change)))
-    around.services.on_seen(lambda: sources.evaluate_all(gateways))
+    gateways, lookup = sources.watch_sources(ISTIO_GATEWAYS), _Gateways(sources)
+    lookup.services.add_listener(lambda change: sources.evaluate(gateways, lookup.selecting(change)))
+    lookup.services.on_seen(lambda: sources.evaluate_all(gateways))
 
     def evaluate(claimant: Claimant, gateway: IstioGateway, rules: Rules) -> SourceEvaluation:
-        return evaluate_istio_gateway(claimant, around.view(claimant, gateway), rules)
+        return evaluate_istio_gateway(claimant, lookup.view(claimant, gateway), rules)
 
-    return Adapter(gateways, sources.claimants, evaluate, needs=(around.services,), legacy_ingress=True)
+    return Adapter(gateways, sources.claimants, evaluate, needs=(lookup.services,), legacy_ingress=True)
 
 
 def virtual_services(sources: SourceWatches) -> Adapter[VirtualService]:
     """Return the source of VirtualServices."""
-    routes, around = sources.watch_sources(VIRTUAL_SERVICES), _Gateways(sources)
+    routes, lookup = sources.watch_sources(VIRTUAL_SERVICES), _Gateways(sources)
 
     def look(gateways: Iterable[ObjectKey]) -> None:
         for key in gateways:
             sources.evaluate(routes, routes.by_index(BY_GATEWAY, str(key)))
 
-    around.gateways.add_listener(lambda change: look((change.key,)))
-    around.services.add_listener(lambda change: look(around.selecting(change)))
-    for watch in (around.gateways, around.services):
+    lookup.gateways.add_listener(lambda change: look((change.key,)))
+    lookup.services.add_listener(lambda change: look(lookup.selecting(change)))
+    for watch in (lookup.gateways, lookup.services):
         watch.on_seen(lambda: sources.evaluate_all(routes))
 
     def evaluate(claimant: Claimant, found: VirtualService, rules: Rules) -> SourceEvaluation:
-        gateways = {key: around.gateways.get(key) for key in found.gateway_keys}
-        views = tuple(around.view(claimant, one) for one in gateways.values() if one is not None)
-        missing = tuple(key for key, one in gateways.items() if one is None)
+        gateways = {key: lookup.gateways.get(key) for key in found.gateway_keys}
+        views = tuple(lookup.view(claimant, gateway) for gateway in gateways.values() if gateway is not None)
+        missing = tuple(key for key, gateway in gateways.items() if gateway is None)
         return evaluate_virtual_service(VirtualServiceView(claimant, found, views, missing), rules)
 
-    return Adapter(routes, sources.claimants, evaluate, needs=(around.gateways, around.services), legacy_ingress=True)
+    return Adapter(routes, sources.claimants, evaluate, needs=(lookup.gateways, lookup.services), legacy_ingress=True)
 
 
 class _Gateways:
@@ -75,13 +75,15 @@ class _Gateways:
         )
         if declared is not None:
             return IstioGatewayView(gateway, declared)
-        selected = tuple(one for one in self.services.objects() if selects(gateway, one))
+        selected = tuple(service for service in self.services.objects() if selects(gateway, service))
         return IstioGatewayView(gateway, None, selected, self._claimants.rules.cluster_domain)
 
     def selecting(self, change: Change[KubernetesService]) -> Iterator[ObjectKey]:
         """Yield the Gateways that a Service selects or selected before."""
-        states = [one for one in (change.old, change.new) if one is not None]
-        return (one.key for one in self.gateways.objects() if any(selects(one, service) for service in states))
+        states = [service for service in (change.old, change.new) if service is not None]
+        return (
+            gateway.key for gateway in self.gateways.objects() if any(selects(gateway, service) for service in states)
+        )
 
 
 def _trim_virtual_service(document: JsonObject) -> None:
@@ -96,6 +98,6 @@ VIRTUAL_SERVICES = WatchedKind(
     ISTIO_GROUP,
     "virtualservices",
     VirtualService,
-    {BY_GATEWAY: lambda one: (str(key) for key in one.gateway_keys)},
+    {BY_GATEWAY: lambda virtual_service: (str(key) for key in virtual_service.gateway_keys)},
     _trim_virtual_service,
 )

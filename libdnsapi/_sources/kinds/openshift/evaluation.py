@@ -40,7 +40,7 @@ class RouteIngress(WireModel):
     @property
     def admitted(self) -> bool:
         """Whether the router serves the host."""
-        return next((one.status for one in self.conditions if one.type == "Admitted"), "") == "True"
+        return next((condition.status for condition in self.conditions if condition.type == "Admitted"), "") == "True"
 
 
 class OpenShiftRouteSpec(WireModel):
@@ -63,14 +63,19 @@ class OpenShiftRoute(KubernetesObject):
 
     def admitting(self, router_name: str = "") -> list[RouteIngress]:
         """Return the routers of this name that admit the Route; without a name, all that do."""
-        return [one for one in self.status.ingress or () if one.admitted and router_name in ("", one.router_name)]
+        return [
+            ingress
+            for ingress in self.status.ingress or ()
+            if ingress.admitted and router_name in ("", ingress.router_name)
+        ]
 
 
 def evaluate_openshift_route(claimant: Claimant, route: OpenShiftRoute, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of an OpenShift Route, or the reason to leave its published records unchanged."""
     if (dismissed := claimant.dismissed) is not None:
         return dismissed
-    router = next((one for one in route.admitting(rules.openshift_router) if one.router_canonical_hostname), None)
+    routers = route.admitting(rules.openshift_router)
+    router = next((router for router in routers if router.router_canonical_hostname), None)
     if router is None:
         return _without_router(claimant, route, rules)
     given = _address(router, rules) if claimant.declared is None else claimant.declared
@@ -96,7 +101,7 @@ def _without_router(claimant: Claimant, route: OpenShiftRoute, rules: Rules) -> 
     lost = replace(hold, lost_names=True, lack=None)
     if not hosts and found.hold is None and not claimant.is_over(lost):
         return replace(found, hold=lost)  # only the status had the host, so any published name may be it
-    asked = {one.name for one in (*found.endpoints, *found.withheld)}
+    asked = {endpoint.name for endpoint in (*found.endpoints, *found.withheld)}
     return replace(found, withheld=found.withheld + claimant.withheld(set(hosts) - asked, cause, lack=lack))
 
 

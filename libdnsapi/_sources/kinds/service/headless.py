@@ -51,7 +51,8 @@ def _with_pods(view: ServiceView) -> list[tuple[SliceEndpoint, Pod | None]] | No
         return [(member, None) for member in view.ready()]
     if view.pods is None:
         return None
-    return [(one, view.pods.get(one.pod)) for one in view.ready() if not one.pod or one.pod in view.pods] or None
+    members = [member for member in view.ready() if not member.pod or member.pod in view.pods]
+    return [(member, view.pods.get(member.pod)) for member in members] or None
 
 
 def _declared(pod: Pod | None) -> Targets | SourceHold | None:

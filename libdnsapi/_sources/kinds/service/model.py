@@ -23,12 +23,12 @@ class LoadBalancerStatus(WireModel):
 
     def targets(self, cluster_domain: str) -> Targets:
         """Return the addresses and host names, without those that only the cluster knows."""
-        values = (value for one in self.ingress for value in (one.ip, one.hostname) if value)
+        values = (value for entry in self.ingress for value in (entry.ip, entry.hostname) if value)
         return outside(sort_targets(values)[0], cluster_domain)
 
     def is_internal(self, cluster_domain: str) -> bool:
         """Return True if the load balancer has only host names that cannot be published."""
-        return any(one.hostname for one in self.ingress) and not self.targets(cluster_domain)
+        return any(entry.hostname for entry in self.ingress) and not self.targets(cluster_domain)
 
 
 class ServiceSpec(WireModel):
@@ -142,7 +142,7 @@ class NodeStatus(WireModel):
     @property
     def is_ready(self) -> bool:
         """True unless a condition says that the node is not ready or unknown."""
-        return all(one.status == "True" for one in self.conditions if one.type == NODE_READY)
+        return all(condition.status == "True" for condition in self.conditions if condition.type == NODE_READY)
 
 
 class NodeSpec(WireModel):

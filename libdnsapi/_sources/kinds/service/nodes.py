@@ -36,4 +36,4 @@ def _internal_ipv6(nodes: Iterable[KubernetesNode]) -> list[str]:
 
 
 def _addresses(nodes: Iterable[KubernetesNode], type_: str) -> list[str]:
-    return [one.address for node in nodes for one in node.status.addresses if one.type == type_]
+    return [address.address for node in nodes for address in node.status.addresses if address.type == type_]

@@ -39,7 +39,7 @@ class Pods:
             self._watch.follow(kind_table(()))
 
     def _pod_changed(self, change: Change[Pod]) -> None:
-        old, new = (one and (one.spec, one.metadata.annotations) for one in (change.old, change.new))
+        old, new = (pod and (pod.spec, pod.metadata.annotations) for pod in (change.old, change.new))
         if old != new:
             self._changed(change.key)
 

@@ -57,9 +57,9 @@ class _Services:
         self._look_behind(self._slices.objects(self._slices.by_index(BY_POD, str(key))))
 
     def _look_behind(self, slices: Iterable[EndpointSlice]) -> None:
-        for one in slices:
-            if name := one.metadata.labels.get(SERVICE_NAME_LABEL):
-                self._sources.evaluate(self._services, [ObjectKey(one.metadata.namespace, name)])
+        for endpoint_slice in slices:
+            if name := endpoint_slice.metadata.labels.get(SERVICE_NAME_LABEL):
+                self._sources.evaluate(self._services, [ObjectKey(endpoint_slice.metadata.namespace, name)])
 
     def _node_changed(self, change: Change[KubernetesNode]) -> None:
         """Queue the Services that use node addresses, if a node's addresses or availability changed."""
@@ -105,8 +105,8 @@ def _trim_node(document: JsonObject) -> None:
 def _readiness(conditions: JsonValue) -> list[JsonValue]:
     """Return the condition Ready without its heartbeat, which changes all the time."""
     listed = conditions if isinstance(conditions, list) else []
-    found = (one for one in listed if isinstance(one, dict) and one.get("type") == NODE_READY)
-    return [{"type": NODE_READY, "status": one.get("status") or ""} for one in found]
+    found = (condition for condition in listed if isinstance(condition, dict) and condition.get("type") == NODE_READY)
+    return [{"type": NODE_READY, "status": condition.get("status") or ""} for condition in found]
 
 
 SERVICES = WatchedKind(

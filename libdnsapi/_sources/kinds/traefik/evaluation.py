@@ -96,5 +96,5 @@ def trim_ingress_route(document: JsonObject) -> None:
     routes = spec.get("routes") if isinstance(spec, dict) else None
     if isinstance(routes, list):
         document["spec"] = {
-            "routes": [{"match": one.get("match", "")} if isinstance(one, dict) else one for one in routes]
+            "routes": [{"match": route.get("match", "")} if isinstance(route, dict) else route for route in routes]
         }

@@ -17,7 +17,7 @@ def _discovery(spec: PipelineSpec) -> JsonObject:
     found: JsonObject = {"enabled": True} if _matches_parents(spec) else discovery(spec)
     if Visibility.PRIVATE not in wanted:
         return found
-    return {**found, "zoneTypes": [one.capitalize() for one in wanted]}
+    return {**found, "zoneTypes": [visibility.capitalize() for visibility in wanted]}
 
 
 def _matches_parents(spec: PipelineSpec) -> bool:
