@@ -112,9 +112,9 @@ class Pipelines:
 
 
 def _named_pipelines(endpoint: SourceEndpoint) -> list[ObjectKey]:
-    wish = endpoint.options.wish
-    own = [ObjectKey(endpoint.source.namespace, name) for name in wish.providers]
-    return own + [ObjectKey("", name) for name in wish.cluster_providers]
+    requested = endpoint.options.pipelines
+    own = [ObjectKey(endpoint.source.namespace, name) for name in requested.providers]
+    return own + [ObjectKey("", name) for name in requested.cluster_providers]
 
 
 def _as_shown_by(record_sets: Sequence[RecordSet], assumed: Pipeline, hostname: str) -> Pipeline:

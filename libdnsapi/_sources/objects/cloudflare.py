@@ -43,18 +43,18 @@ NOTHING = CloudflareOptions()
 
 
 def with_options(
-    type_: RecordType, fields: JsonObject, wishes: Iterable[CloudflareOptions]
+    type_: RecordType, fields: JsonObject, layers: Iterable[CloudflareOptions]
 ) -> tuple[JsonObject, list[str]]:
     """Return the fields of a record set with its options, and what had to be adjusted. Earlier settings have priority.
 
     Cloudflare itself sets the TTL of proxied records.
     """
-    wish = NOTHING
-    for settings in wishes:
-        wish = wish.over(settings)
-    wish, adjusted = _fitted(wish)
+    settings = NOTHING
+    for layer in layers:
+        settings = settings.over(layer)
+    settings, adjusted = _fitted(settings)
     options: JsonObject = {}
-    is_proxied = wish.proxied and type_ in PROXIABLE
+    is_proxied = settings.proxied and type_ in PROXIABLE
     if is_proxied or fields.get("ttl") == AUTOMATIC_TTL:
         fields = {name: value for name, value in fields.items() if name != "ttl"}
         options["ttl"] = "Auto"
@@ -63,22 +63,24 @@ def with_options(
         adjusted.append(f"the TTL is {fields['ttl']}, because Cloudflare needs {_SHORTEST_TTL} to {_LONGEST_TTL}")
     if is_proxied:
         options["proxied"] = True
-    if wish.comment:
-        options["comment"] = wish.comment
-    if wish.tags:
-        options["tags"] = list(wish.tags)
+    if settings.comment:
+        options["comment"] = settings.comment
+    if settings.tags:
+        options["tags"] = list(settings.tags)
     return {**fields, "options": options} if options else fields, adjusted
 
 
-def _fitted(wish: CloudflareOptions) -> tuple[CloudflareOptions, list[str]]:
+def _fitted(settings: CloudflareOptions) -> tuple[CloudflareOptions, list[str]]:
     """Return settings that a RecordSet may have, and what had to be adjusted."""
-    comment = re.sub(r"[\r\n]+", " ", wish.comment)[:MAX_COMMENT].rstrip()
-    valid = [tag for tag in wish.tags if re.fullmatch(TAG_PATTERN, tag) and _TAG_NAME.fullmatch(tag.partition(":")[0])]
+    comment = re.sub(r"[\r\n]+", " ", settings.comment)[:MAX_COMMENT].rstrip()
+    valid = [
+        tag for tag in settings.tags if re.fullmatch(TAG_PATTERN, tag) and _TAG_NAME.fullmatch(tag.partition(":")[0])
+    ]
     tags = tuple(valid[:MAX_TAGS])
-    adjusted = [f"{COMMENT} is cut to one line of {MAX_COMMENT} characters"] if comment != wish.comment else []
-    if left := [tag for tag in wish.tags if tag not in tags]:
+    adjusted = [f"{COMMENT} is cut to one line of {MAX_COMMENT} characters"] if comment != settings.comment else []
+    if left := [tag for tag in settings.tags if tag not in tags]:
         adjusted.append(
             f"{len(left)} of {TAGS} are left out, such as {left[0][:40]!r}: write at most {MAX_TAGS} tags as"
             " name:value, with up to 32 letters, digits, - and _ in a name, and up to 100 characters in a value"
         )
-    return CloudflareOptions(wish.proxied, comment, tags), adjusted
+    return CloudflareOptions(settings.proxied, comment, tags), adjusted

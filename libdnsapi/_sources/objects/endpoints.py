@@ -113,7 +113,7 @@ class EndpointOptions:
     evaluate_target_health: bool | None = None
     cloudflare: CloudflareOptions = NOTHING
     routing: RoutingOptions = field(default=SIMPLE, kw_only=True)
-    wish: RequestedPipelines = field(default_factory=RequestedPipelines)
+    pipelines: RequestedPipelines = field(default_factory=RequestedPipelines)
     asked: bool = False
     metadata: SourceMetadata = field(default_factory=SourceMetadata)
     differences: tuple[Difference, ...] = ()
@@ -321,7 +321,7 @@ def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[Sourc
         findings.append(
             SourceFinding("InvalidTTL", f"ttl {text[:40]!r} is neither seconds nor a duration such as 1m30s")
         )
-    alias, alias_types = alias_wish(annotations.get("alias"))
+    alias, alias_types = parse_alias(annotations.get("alias"))
     options = EndpointOptions(
         ttl=ttl,
         dualstack=annotations.dualstack,
@@ -333,13 +333,13 @@ def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[Sourc
         evaluate_target_health=annotations.flag("aws-evaluate-target-health"),
         cloudflare=CloudflareOptions.read(annotations.get),
         routing=RoutingOptions.read(annotations.get("set-identifier") or "", ANNOTATION, annotations.even_blank),
-        wish=RequestedPipelines(annotations.items("provider"), annotations.items("cluster-provider")),
+        pipelines=RequestedPipelines(annotations.items("provider"), annotations.items("cluster-provider")),
         asked=annotations.ask_for_dns,
     )
     return options, tuple(findings)
 
 
-def alias_wish(text: str | None) -> tuple[bool | None, frozenset[RecordType]]:
+def parse_alias(text: str | None) -> tuple[bool | None, frozenset[RecordType]]:
     """Parse ExternalDNS's `alias` value: true, false, or the one record type to create an alias for."""
     asked = (text or "").strip().lower()
     types = frozenset(type_ for type_ in ALIAS_TYPES if type_.lower() == asked)

@@ -99,17 +99,17 @@ def _pinned(endpoint: SourceEndpoint, found: Routing) -> Routing:
 def _unpinned(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     if endpoint.type.has_rdata and _nobody_lists(endpoint, table.candidates(endpoint.source.namespace)):
         return _unlisted(endpoint, "the pipeline")
-    wish = endpoint.options.wish
-    if not wish.is_explicit:
+    requested = endpoint.options.pipelines
+    if not requested.is_explicit:
         return _by_domain(endpoint, table)
-    keys = [ObjectKey(endpoint.source.namespace, name) for name in wish.providers]
-    keys += [ObjectKey("", name) for name in wish.cluster_providers]
-    if not any(map(table.get, keys)) and (selecting := _selecting_by_wish(endpoint, table)):
+    keys = [ObjectKey(endpoint.source.namespace, name) for name in requested.providers]
+    keys += [ObjectKey("", name) for name in requested.cluster_providers]
+    if not any(map(table.get, keys)) and (selecting := _find_annotation_selectors(endpoint, table)):
         return _by_domain(endpoint, PipelineTable(selecting))
     return _joined([_named(endpoint, key, table) for key in dict.fromkeys(keys)])
 
 
-def _selecting_by_wish(endpoint: SourceEndpoint, table: PipelineTable) -> dict[ObjectKey, Pipeline]:
+def _find_annotation_selectors(endpoint: SourceEndpoint, table: PipelineTable) -> dict[ObjectKey, Pipeline]:
     """Return the pipelines that filter by the object's annotation `provider`, which has no meaning in ExternalDNS."""
     written = _NAMING.intersection(key for key, _ in endpoint.options.metadata.annotations)
     candidates = table.candidates(endpoint.source.namespace)
@@ -223,7 +223,7 @@ def _unlisted(endpoint: SourceEndpoint, pipeline: str) -> Routing:
 
 def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
     if not endpoint.is_for(pipeline.reading):
-        return Routing(other_readers=(pipeline.key,) if endpoint.options.wish.is_explicit else ())
+        return Routing(other_readers=(pipeline.key,) if endpoint.options.pipelines.is_explicit else ())
     name = endpoint.name
     choice = choose_zones(pipeline, name)
     shown = f"{pipeline.kind} {pipeline.key.name}"

@@ -23,9 +23,9 @@ from libdnsapi._sources.objects.endpoints import (
     SourceEndpoint,
     SourceEvaluation,
     Targets,
-    alias_wish,
     endpoints_of,
     legal_hostnames,
+    parse_alias,
     unpublished,
 )
 from libdnsapi._sources.objects.readings import COMPATIBLE, WITH_OPT_IN, Reading
@@ -246,7 +246,7 @@ def _options(entry: EndpointEntry, options: EndpointOptions, reading: Reading) -
     if reading.is_compatible:
         properties |= _newer(entry)
     health = yes_or_no(properties.get("aws/evaluate-target-health"))
-    alias, typed = alias_wish(properties.get("alias"))
+    alias, typed = parse_alias(properties.get("alias"))
     if alias is None:
         alias, typed = options.alias, options.alias_types
     if alias and entry.record_type in ALIAS_TYPES:

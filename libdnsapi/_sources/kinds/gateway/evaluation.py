@@ -21,7 +21,7 @@ def evaluate_route(view: RouteView, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of a route, or the reason to leave its published records unchanged."""
     if (dismissed := view.claimant.dismissed) is not None:
         return dismissed
-    found = attached(view.route, view.claimant.key.kind, view.around)
+    found = attached(view.route, view.claimant.key.kind, view.parents)
     if differences := tuple(_differences(view, found)):
         view = replace(view, claimant=view.claimant.differing(*differences))
     evaluation = _evaluate(view, found, rules)

@@ -92,12 +92,12 @@ class _Routes:
             self._look(BY_LISTENER_SET, str(key))
 
     def _evaluate(self, claimant: Claimant, route: GatewayRoute, rules: Rules) -> SourceEvaluation:
-        parents = self._around(route, rules, claimant.reading)
+        parents = self._find_parents(route, rules, claimant.reading)
         by_gateways = self._declared(claimant, parents.gateways)
         by_sets = self._declared(claimant, parents.sets.found)
         return evaluate_route(RouteView(claimant, route, parents, by_gateways, by_sets), rules)
 
-    def _around(self, route: GatewayRoute, rules: Rules, reading: Reading) -> RouteParents:
+    def _find_parents(self, route: GatewayRoute, rules: Rules, reading: Reading) -> RouteParents:
         """Return the objects that decide where a route is attached."""
         listener_sets = self._listener_sets.objects(parent_listener_sets(route))
         sets = {listener_set.key: listener_set for listener_set in listener_sets}

@@ -21,7 +21,7 @@ class RouteView:
 
     claimant: Claimant
     route: GatewayRoute
-    around: RouteParents
+    parents: RouteParents
     declared: Mapping[ObjectKey, Targets | SourceHold] = field(default_factory=dict)
     declared_by_sets: Mapping[ObjectKey, Targets | SourceHold] = field(default_factory=dict)
 

@@ -31,7 +31,7 @@ def table(*pipelines: Pipeline) -> PipelineTable:
 def endpoint(name: str, namespace: str = "apps", providers: str = "", cluster: str = "") -> SourceEndpoint:
     wish = RequestedPipelines(tuple(filter(None, providers.split(","))), tuple(filter(None, cluster.split(","))))
     source = SourceKey("HTTPRoute", namespace, "r")
-    return SourceEndpoint(name, RecordType.A, ("192.0.2.1",), source, options=EndpointOptions(wish=wish))
+    return SourceEndpoint(name, RecordType.A, ("192.0.2.1",), source, options=EndpointOptions(pipelines=wish))
 
 
 TABLE = table(
