@@ -2,8 +2,8 @@
 
 import pytest
 
+from libdnsapi._sources.pipelines.building import pipeline_of
 from libdnsapi._sources.pipelines.managed import managed_objects, spec_problem
-from libdnsapi._sources.pipelines.model import pipeline_of
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS, DNSProvider
 from libdnsapi.api.meta import ObjectKey

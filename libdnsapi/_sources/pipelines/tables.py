@@ -7,11 +7,12 @@ from operator import attrgetter
 
 from libdnsapi._sources.objects.watches import Objects
 from libdnsapi._sources.pipelines.accounts.account import FoundZone
+from libdnsapi._sources.pipelines.building import pipeline_of
 from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi._sources.pipelines.followers import without_followers
 from libdnsapi._sources.pipelines.inheritance import WantedZones, duplicates, label_of
 from libdnsapi._sources.pipelines.managed import found_zones, managed_name, spec_problem, without_lost
-from libdnsapi._sources.pipelines.model import Labels, Pipeline, PipelineTable, pipeline_of
+from libdnsapi._sources.pipelines.model import Labels, Pipeline, PipelineTable
 from libdnsapi._sources.pipelines.new_ids import replacements
 from libdnsapi._sources.pipelines.object_filter import RunningSources
 from libdnsapi._sources.pipelines.status import owner_conflicts, owner_problem

@@ -4,7 +4,8 @@ from typing import Any
 
 import pytest
 
-from libdnsapi._sources.pipelines.model import hashed, pipeline_of
+from libdnsapi._sources.pipelines.building import pipeline_of
+from libdnsapi._sources.pipelines.model import hashed
 from libdnsapi._sources.pipelines.regex_filter import RegexFilter
 from libdnsapi._sources.pipelines.zone_filter import admits_domain
 from libdnsapi._sources.pipelines.zone_ids import ZoneIDFilter
