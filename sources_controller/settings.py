@@ -6,7 +6,7 @@ from datetime import timedelta
 from pydantic import BaseModel, ConfigDict, Field, field_validator
 
 from libdnsapi._sources.objects.claimant import CLUSTER_DOMAIN, GatewayFilters, Rules
-from libdnsapi._sources.objects.endpoints import TargetNets
+from libdnsapi._sources.objects.targets import TargetNets
 from libdnsapi._sources.templates import TemplateError, TextTemplate, parse
 from libdnsapi.api._selector_text import parse_selector
 from libdnsapi.api.externaldns._labels import hashed

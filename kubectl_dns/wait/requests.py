@@ -19,7 +19,8 @@ from kubectl_dns.wait.poll import Poll
 from kubectl_dns.wait.record_sets import RecordSetJudge
 from kubectl_dns.wait.rows import Row
 from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
-from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, INVALID_TARGET, NOT_SELECTED
+from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, NOT_SELECTED
+from libdnsapi._sources.objects.targets import INVALID_TARGET
 from libdnsapi._sources.pipelines.routing import UNROUTED
 from libdnsapi.api.states import State
 

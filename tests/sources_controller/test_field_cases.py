@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi._sources.objects.endpoints import sort_targets
+from libdnsapi._sources.objects.targets import sort_targets
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns._endpoint_entries import body_of
 from tests.sources_controller.services import ELB, endpoint, named, service

@@ -10,7 +10,6 @@ from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import (
     ALREADY_REPORTED,
     INVALID_HOSTNAME,
-    INVALID_TARGET,
     LEFT_OUT_BY_FILTER,
     NOT_SELECTED,
     MissingValue,
@@ -19,6 +18,7 @@ from libdnsapi._sources.objects.endpoints import (
     SourceKey,
     concerned_entries,
 )
+from libdnsapi._sources.objects.targets import INVALID_TARGET
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.pipelines.routing import UNROUTED, route
 from libdnsapi._sources.pipelines.unselected import unselected

@@ -2,7 +2,8 @@
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import ServedBy, SourceEvaluation, SourceHold, Targets
+from libdnsapi._sources.objects.endpoints import ServedBy, SourceEvaluation, SourceHold
+from libdnsapi._sources.objects.targets import Targets
 
 
 def at_targets(

@@ -9,11 +9,12 @@ import orjson
 
 from libdnsapi._sources.objects.annotations import Annotations, spelled_out
 from libdnsapi._sources.objects.claimant import Claimant, Rules, template_data
-from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets, legal_hostnames
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, legal_hostnames
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.public_fields import KINDS_OF_OWN_WORK, read_field
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
 from libdnsapi._sources.objects.target_from import Limited, Reference, View, declared_targets, resolve
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi._sources.objects.variants import with_hidden_fields, with_variants
 from libdnsapi._sources.objects.watches import Watch
 from libdnsapi.api.externaldns._differences import Difference

@@ -18,17 +18,15 @@ from libdnsapi._sources.objects.endpoints import (
     SourceEvaluation,
     SourceHold,
     SourceKey,
-    TargetNets,
-    Targets,
     WithheldCause,
     endpoints_of,
     legal_hostnames,
     read_options,
-    sort_targets,
 )
 from libdnsapi._sources.objects.go_fields import with_go_fields
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
+from libdnsapi._sources.objects.targets import TargetNets, Targets, sort_targets
 from libdnsapi._sources.templates import MissingKey, TemplateError, TextTemplate
 from libdnsapi._sources.templates.values import as_value
 from libdnsapi.api.dns.bodies import RecordType

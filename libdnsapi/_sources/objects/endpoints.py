@@ -1,6 +1,5 @@
 """Endpoints: the names and values that a source object asks for, before a pipeline and Zone are chosen. Pure."""
 
-import ipaddress
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -12,7 +11,8 @@ from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareOptions
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.readings import Reading
 from libdnsapi._sources.objects.routing_options import ANNOTATION, SIMPLE, RoutingOptions
-from libdnsapi._sources.objects.underscores import ALLOWED_WITH, narrow_problem
+from libdnsapi._sources.objects.targets import Targets
+from libdnsapi._sources.objects.underscores import ALLOWED_WITH
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import ObjectKey
@@ -21,21 +21,16 @@ from libdnsapi.dns._hostnames import (
     WILDCARD,
     canonical,
     hostname_problem,
-    is_host_target,
     is_record_name,
-    target_address,
 )
-from libdnsapi.dns.names import is_subdomain
 
 ALIAS_TYPES = (RecordType.A, RecordType.AAAA)
 TARGET_TYPES = (*ALIAS_TYPES, RecordType.CNAME)
 """Types that replace each other when an object's targets change."""
 INVALID_HOSTNAME = "InvalidHostname"
-INVALID_TARGET = "InvalidTarget"
 LEFT_OUT_BY_FILTER = "LeftOutByFilter"
 LIVE = "RecordSetProgrammed"
 NOT_SELECTED = "NotSelected"
-_CLUSTER_ONLY = ("svc", "localhost")
 
 
 @dataclass(frozen=True, slots=True)
@@ -367,48 +362,6 @@ def legal_hostnames(
     return tuple(legal), tuple(findings)
 
 
-@dataclass(frozen=True, slots=True)
-class Targets:
-    """Targets by kind, sorted, each once."""
-
-    ipv4: tuple[str, ...] = ()
-    ipv6: tuple[str, ...] = ()
-    names: tuple[str, ...] = ()
-
-    def __bool__(self) -> bool:
-        """Whether there is any target."""
-        return bool(self.ipv4 or self.ipv6 or self.names)
-
-    def __or__(self, other: "Targets") -> "Targets":
-        """Return the union of two sets of targets."""
-        return Targets(_united(self.ipv4, other.ipv4), _united(self.ipv6, other.ipv6), _united(self.names, other.names))
-
-
-def outside(targets: Targets, cluster_domain: str) -> Targets:
-    """Return the targets without cluster-internal names, which cannot be resolved from outside."""
-    own = (cluster_domain, *_CLUSTER_ONLY)
-    return replace(targets, names=tuple(name for name in targets.names if not any(is_subdomain(name, o) for o in own)))
-
-
-def sort_targets(values: Iterable[str], *, allows_any_name: bool = False) -> tuple[Targets, tuple[SourceFinding, ...]]:
-    """Sort values into IPv4 (A), IPv6 (AAAA) and host names (CNAME), with a finding for each that is none of these."""
-    ipv4: set[str] = set()
-    ipv6: set[str] = set()
-    names: set[str] = set()
-    findings = []
-    for value in values:
-        text = canonical(value)
-        address = target_address(text)
-        if address is not None:
-            (ipv4 if address.version == 4 else ipv6).add(str(address))  # noqa: PLR2004 — the protocol's version
-        elif is_host_target(text) and (allows_any_name or narrow_problem(text, underscores=True) is None):
-            names.add(text)
-        else:
-            note = f'target "{value[:80]}" is neither an IP address nor a host name'
-            findings.append(SourceFinding(INVALID_TARGET, note + ALLOWED_WITH if is_host_target(text) else note))
-    return Targets(tuple(sorted(ipv4)), tuple(sorted(ipv6)), tuple(sorted(names))), tuple(findings)
-
-
 def unpublished(
     name: str, types: Iterable[RecordType], source: SourceKey, created: datetime | None, options: EndpointOptions
 ) -> tuple[SourceEndpoint, ...]:
@@ -420,37 +373,3 @@ def endpoints_of(like: SourceEndpoint, targets: Targets) -> tuple[SourceEndpoint
     """Return one endpoint for each record type in these targets."""
     typed = ((RecordType.A, targets.ipv4), (RecordType.AAAA, targets.ipv6), (RecordType.CNAME, targets.names))
     return tuple(replace(like, type=type_, values=values) for type_, values in typed if values)
-
-
-@dataclass(frozen=True, slots=True)
-class TargetNets:
-    """The network filters. An address must be in one of `included`, unless that is empty, and in none of `excluded`."""
-
-    included: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...] = ()
-    excluded: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...] = ()
-
-    def without(self, targets: Targets) -> Targets:
-        """Return the addresses that may not be published."""
-        kept = self.only(targets)
-        return Targets(
-            tuple(address for address in targets.ipv4 if address not in kept.ipv4),
-            tuple(address for address in targets.ipv6 if address not in kept.ipv6),
-        )
-
-    def only(self, targets: Targets) -> Targets:
-        """Return the targets without the addresses that may not be published; host names stay."""
-        return Targets(self._kept(targets.ipv4), self._kept(targets.ipv6), targets.names)
-
-    def _kept(self, addresses: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(filter(self.admits, addresses)) if self.included or self.excluded else addresses
-
-    def admits(self, text: str) -> bool:
-        """Whether an address may be published."""
-        address = ipaddress.ip_address(text)
-        if any(address in net for net in self.excluded):
-            return False
-        return not self.included or any(address in net for net in self.included)
-
-
-def _united(values: tuple[str, ...], other: tuple[str, ...]) -> tuple[str, ...]:
-    return tuple(sorted({*values, *other}))

@@ -11,13 +11,14 @@ from enum import Enum
 from functools import lru_cache
 
 from libdnsapi._sources.objects.annotations import Annotations
-from libdnsapi._sources.objects.endpoints import MissingValue, SourceHold, Targets, sort_targets
+from libdnsapi._sources.objects.endpoints import MissingValue, SourceHold
 from libdnsapi._sources.objects.public_fields import (
     LOAD_BALANCER_PATHS,
     is_public_field,
     keep_public_fields,
     read_field,
 )
+from libdnsapi._sources.objects.targets import Targets, sort_targets
 from libdnsapi._sources.templates import LimitError, ParseError, TemplateError, TextTemplate, parse
 from libdnsapi._sources.templates.errors import MissingKeyError
 from libdnsapi._sources.templates.values import as_value

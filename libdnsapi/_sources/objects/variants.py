@@ -3,14 +3,9 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from libdnsapi._sources.objects.endpoints import (
-    INVALID_HOSTNAME,
-    INVALID_TARGET,
-    SourceEndpoint,
-    SourceEvaluation,
-    WithheldCause,
-)
+from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, SourceEndpoint, SourceEvaluation, WithheldCause
 from libdnsapi._sources.objects.readings import COMPATIBLE, DEFAULT, NEEDS_COMPATIBILITY, WITH_OPT_IN, Reading
+from libdnsapi._sources.objects.targets import INVALID_TARGET
 from libdnsapi.api.externaldns._differences import Difference
 
 _INVALID = (INVALID_HOSTNAME, INVALID_TARGET)

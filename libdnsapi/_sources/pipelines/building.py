@@ -4,10 +4,8 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import timedelta
 
 from libdnsapi._sources.objects.cloudflare import CloudflareOptions
-from libdnsapi._sources.objects.endpoints import (
-    sort_targets,
-)
 from libdnsapi._sources.objects.readings import Reading
+from libdnsapi._sources.objects.targets import sort_targets
 from libdnsapi._sources.pipelines.chosen_zones import PipelineObject, chooses_zone, find_named_zones, fits_type
 from libdnsapi._sources.pipelines.model import ROUTING_POLICIES, Labels, Pipeline, TargetZone
 from libdnsapi._sources.pipelines.object_filter import RunningSources

@@ -13,10 +13,10 @@ from libdnsapi._sources.objects.endpoints import (
     SourceEndpoint,
     SourceEvaluation,
     SourceKey,
-    Targets,
 )
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.readings import DEFAULT, WITHOUT_PIPELINE, Reading
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi._sources.pipelines.regex_filter import RegexFilter
 from libdnsapi._sources.pipelines.selection import PipelineSelection
 from libdnsapi._sources.pipelines.visibility import (

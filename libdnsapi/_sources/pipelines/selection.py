@@ -6,7 +6,8 @@ As with ExternalDNS's flags, Gateways restrict only routes, and classes and `spe
 import ipaddress
 from dataclasses import dataclass, field, replace
 
-from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, ServedBy, SourceEndpoint, TargetNets
+from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, ServedBy, SourceEndpoint
+from libdnsapi._sources.objects.targets import TargetNets
 from libdnsapi._sources.pipelines.object_filter import ObjectFilter, RunningSources, object_filter_of
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsprovider import GatewaySelection, PipelineSpec

@@ -22,7 +22,6 @@ from libdnsapi._sources.objects.endpoints import (
     MissingValue,
     SourceEndpoint,
     SourceEvaluation,
-    Targets,
     endpoints_of,
     legal_hostnames,
     parse_alias,
@@ -30,6 +29,7 @@ from libdnsapi._sources.objects.endpoints import (
 )
 from libdnsapi._sources.objects.readings import COMPATIBLE, WITH_OPT_IN, Reading
 from libdnsapi._sources.objects.routing_options import PROPERTY, SETTINGS, RoutingOptions
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry

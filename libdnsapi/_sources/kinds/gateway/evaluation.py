@@ -10,8 +10,9 @@ from libdnsapi._sources.kinds.gateway.targets import Reached, RouteView, targets
 from libdnsapi._sources.kinds.gateway.withheld import withheld
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.claimant import PICKED, UNNAMED, Claimant, Rules
-from libdnsapi._sources.objects.endpoints import ServedBy, SourceEndpoint, SourceEvaluation, SourceHold, Targets
+from libdnsapi._sources.objects.endpoints import ServedBy, SourceEndpoint, SourceEvaluation, SourceHold
 from libdnsapi._sources.objects.readings import COMPATIBLE
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi.api.externaldns._differences import Difference
 
 HOSTNAME_SOURCE = "gateway-hostname-source"

@@ -22,9 +22,10 @@ from libdnsapi._sources.kinds.gateway.targets import RouteView
 from libdnsapi._sources.objects.adapters import Adapter
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, Targets
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold
 from libdnsapi._sources.objects.readings import Reading
 from libdnsapi._sources.objects.sources import SourceWatches
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi._sources.objects.watches import Change, WatchedKind
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 

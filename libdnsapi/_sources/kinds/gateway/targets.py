@@ -8,7 +8,8 @@ from libdnsapi._sources.kinds.gateway.attachment import Attachment
 from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayRoute
 from libdnsapi._sources.kinds.gateway.parents import RouteParents
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import MissingValue, ServedBy, SourceHold, Targets, outside, sort_targets
+from libdnsapi._sources.objects.endpoints import MissingValue, ServedBy, SourceHold
+from libdnsapi._sources.objects.targets import Targets, outside, sort_targets
 from libdnsapi.api.meta import ObjectKey
 
 REACHED_BY = frozenset({"IPAddress", "Hostname"})

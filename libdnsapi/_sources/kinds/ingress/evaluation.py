@@ -8,14 +8,8 @@ from libdnsapi._sources.kinds.same_targets import at_targets
 from libdnsapi._sources.kinds.service.model import LoadBalancerStatus
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import (
-    MissingValue,
-    ServedBy,
-    SourceEndpoint,
-    SourceEvaluation,
-    SourceHold,
-    Targets,
-)
+from libdnsapi._sources.objects.endpoints import MissingValue, ServedBy, SourceEndpoint, SourceEvaluation, SourceHold
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
 

@@ -17,10 +17,9 @@ from libdnsapi._sources.objects.endpoints import (
     SourceEndpoint,
     SourceEvaluation,
     SourceHold,
-    Targets,
     WithheldCause,
-    sort_targets,
 )
+from libdnsapi._sources.objects.targets import Targets, sort_targets
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, WireModel
 from libdnsapi.dns._hostnames import canonical
 

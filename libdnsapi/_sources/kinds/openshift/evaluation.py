@@ -11,12 +11,10 @@ from libdnsapi._sources.objects.endpoints import (
     MissingValue,
     SourceEvaluation,
     SourceHold,
-    Targets,
     WithheldCause,
     legal_hostnames,
-    outside,
-    sort_targets,
 )
+from libdnsapi._sources.objects.targets import Targets, outside, sort_targets
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
 
 NOT_ADMITTED = "RouteNotAdmitted"

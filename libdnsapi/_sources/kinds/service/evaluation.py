@@ -16,11 +16,10 @@ from libdnsapi._sources.objects.endpoints import (
     SourceEndpoint,
     SourceEvaluation,
     SourceHold,
-    Targets,
     legal_hostnames,
-    sort_targets,
 )
 from libdnsapi._sources.objects.readings import ALL_COMPATIBLE, COMPATIBLE
+from libdnsapi._sources.objects.targets import Targets, sort_targets
 
 
 def needs_nodes(service: KubernetesService) -> bool:

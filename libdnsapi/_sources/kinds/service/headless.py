@@ -4,8 +4,9 @@ from libdnsapi._sources.kinds.service.model import Pod, SliceEndpoint
 from libdnsapi._sources.kinds.service.nodes import PRIVATE, PUBLIC, node_targets
 from libdnsapi._sources.kinds.service.view import ServiceView
 from libdnsapi._sources.objects.annotations import Annotations, SourceFinding
-from libdnsapi._sources.objects.endpoints import SourceHold, Targets, sort_targets
+from libdnsapi._sources.objects.endpoints import SourceHold
 from libdnsapi._sources.objects.readings import NEEDS_COMPATIBILITY, WITH_OPT_IN
+from libdnsapi._sources.objects.targets import Targets, sort_targets
 
 ENDPOINTS_TYPE = "endpoints-type"
 HOST_IP = "hostip"

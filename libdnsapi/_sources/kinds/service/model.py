@@ -2,7 +2,7 @@
 
 from pydantic import Field
 
-from libdnsapi._sources.objects.endpoints import Targets, outside, sort_targets
+from libdnsapi._sources.objects.targets import Targets, outside, sort_targets
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, WireModel
 
 SERVICE_NAME_LABEL = "kubernetes.io/service-name"

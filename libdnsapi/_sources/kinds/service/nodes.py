@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Sequence
 
 from libdnsapi._sources.kinds.service.model import KubernetesNode
-from libdnsapi._sources.objects.endpoints import Targets, sort_targets
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
+from libdnsapi._sources.objects.targets import Targets, sort_targets
 
 PUBLIC, PRIVATE = "public", "private"
 

@@ -10,13 +10,8 @@ from pydantic import Field
 from libdnsapi._sources.kinds.same_targets import at_targets
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import (
-    INVALID_HOSTNAME,
-    SourceEvaluation,
-    Targets,
-    WithheldCause,
-    legal_hostnames,
-)
+from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, SourceEvaluation, WithheldCause, legal_hostnames
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
 from libdnsapi.dns._hostnames import canonical

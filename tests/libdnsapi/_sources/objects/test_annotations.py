@@ -3,7 +3,8 @@
 import pytest
 
 from libdnsapi._sources.objects.annotations import Annotations, ttl_seconds
-from libdnsapi._sources.objects.endpoints import read_options, sort_targets
+from libdnsapi._sources.objects.endpoints import read_options
+from libdnsapi._sources.objects.targets import sort_targets
 from libdnsapi.api._selector_text import parse_selector
 
 GA, ALPHA = "external-dns.kubernetes.io/", "external-dns.alpha.kubernetes.io/"

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from libdnsapi._sources.objects.annotations import Annotations
-from libdnsapi._sources.objects.endpoints import SourceHold, Targets
+from libdnsapi._sources.objects.endpoints import SourceHold
 from libdnsapi._sources.objects.target_from import (
     Gone,
     Misused,
@@ -16,6 +16,7 @@ from libdnsapi._sources.objects.target_from import (
     resolve,
     scope_problem,
 )
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi.api.meta import ResourceType
 
 GRAMMAR = [

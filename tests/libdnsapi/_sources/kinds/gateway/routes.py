@@ -8,7 +8,8 @@ from libdnsapi._sources.kinds.gateway.parents import GatewayFilters, RouteParent
 from libdnsapi._sources.kinds.gateway.targets import RouteView
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, SourceKey
+from libdnsapi._sources.objects.targets import Targets
 from tests.sources_controller.world import lapsed
 
 ALL = {"namespaces": {"from": "All"}}

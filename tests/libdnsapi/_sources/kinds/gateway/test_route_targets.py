@@ -6,7 +6,8 @@ import pytest
 
 from libdnsapi._sources.kinds.gateway.model import Gateway
 from libdnsapi._sources.objects.claimant import Rules
-from libdnsapi._sources.objects.endpoints import SourceHold, TargetNets, Targets
+from libdnsapi._sources.objects.endpoints import SourceHold
+from libdnsapi._sources.objects.targets import TargetNets, Targets
 from tests.libdnsapi._sources.kinds.gateway.routes import (
     evaluate,
     gateway,
