@@ -63,6 +63,7 @@ REASONS = {
         "libdnsapi/_sources/kinds/dnsendpoint/evaluation.py",
         "libdnsapi/_sources/objects/annotations.py",
         "libdnsapi/_sources/objects/endpoints.py",
+        "libdnsapi/_sources/pipelines/building.py",
         "libdnsapi/_sources/pipelines/model.py",
         "libdnsapi/_sources/pipelines/routing_policies.py",
         "libdnsapi/_sources/pipelines/visibility.py",

@@ -17,12 +17,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._endpoint_entries import family
-from libdnsapi.dns._hostnames import (
-    WILDCARD,
-    canonical,
-    hostname_problem,
-    is_record_name,
-)
+from libdnsapi.dns._hostnames import WILDCARD, canonical, hostname_problem, is_record_name
 
 ALIAS_TYPES = (RecordType.A, RecordType.AAAA)
 TARGET_TYPES = (*ALIAS_TYPES, RecordType.CNAME)

@@ -6,11 +6,7 @@ from dataclasses import dataclass, replace
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.underscores import ALLOWED_WITH, narrow_problem
-from libdnsapi.dns._hostnames import (
-    canonical,
-    is_host_target,
-    target_address,
-)
+from libdnsapi.dns._hostnames import canonical, is_host_target, target_address
 from libdnsapi.dns.names import is_subdomain
 
 INVALID_TARGET = "InvalidTarget"

@@ -11,18 +11,10 @@ from libdnsapi._sources.pipelines.model import ROUTING_POLICIES, Labels, Pipelin
 from libdnsapi._sources.pipelines.object_filter import RunningSources
 from libdnsapi._sources.pipelines.regex_filter import RegexFilter
 from libdnsapi._sources.pipelines.selection import PipelineSelection, selection_of
-from libdnsapi._sources.pipelines.visibility import (
-    managed_visibility,
-    reported_visibility,
-    wanted_visibilities,
-)
+from libdnsapi._sources.pipelines.visibility import managed_visibility, reported_visibility, wanted_visibilities
 from libdnsapi._sources.pipelines.zone_ids import ZoneIDFilter
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns.dnsprovider import (
-    DEFAULT_TTL,
-    DomainFilter,
-    PipelineDefaults,
-)
+from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL, DomainFilter, PipelineDefaults
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns._hostnames import WILDCARD, canonical
 from libdnsapi.dns._pipeline_filters import pipeline_filter_problems

@@ -19,9 +19,7 @@ from libdnsapi._sources.objects.readings import DEFAULT, WITHOUT_PIPELINE, Readi
 from libdnsapi._sources.objects.targets import Targets
 from libdnsapi._sources.pipelines.regex_filter import RegexFilter
 from libdnsapi._sources.pipelines.selection import PipelineSelection
-from libdnsapi._sources.pipelines.visibility import (
-    Visibility,
-)
+from libdnsapi._sources.pipelines.visibility import Visibility
 from libdnsapi._sources.pipelines.zone_ids import ZoneIDFilter
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns._adoption import MarkerSettings
@@ -29,10 +27,7 @@ from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
-from libdnsapi.api.externaldns.dnsprovider import (
-    DEFAULT_TTL,
-    pipeline_resource,
-)
+from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL, pipeline_resource
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.dns._hostnames import WILDCARD, domains_around
