@@ -64,6 +64,8 @@ class HostIndex:
         """Index the record sets of a whole zone."""
         self.names: dict[str, set[str]] = {}
         """These names by their host."""
+        self._hosts_below: dict[str, set[str]] = {}
+        """These hosts by each name above them."""
         self.uncovered: UncoveredHosts | None = None
         """Kept only for a leader or follower, and with `spec.activePassive`."""
         for name, record_sets in (records or {}).items():
@@ -78,21 +80,45 @@ class HostIndex:
             host = host_of(name)
             was_indexed = host in self.names
             self._put(name, types)
-            if name.startswith("*."):
-                affected.update(*self.names.values())
-            elif was_indexed or host in self.names:
+            if was_indexed or host in self.names:
                 affected.update(self.names.get(host, ()))
-                affected.update(filter(old.__contains__, (f"*.{above}" for above in ancestors(host))))
+                affected.update(_find_wildcards_above(host, old))
+
+            # A name, and a wildcard directly below it, decide which wildcard would answer for the hosts below it.
+            top = name.removeprefix("*.")
+            if top in self._hosts_below:
+                for host_below in self._hosts_below[top]:
+                    affected.update(self.names[host_below])
+                affected.update(_find_wildcards_above(name, old))
         return affected
 
     def _put(self, name: str, types: Collection[str]) -> None:
         host = host_of(name)
         if types and (host != name or ADDRESS_TYPES.isdisjoint(types)):
-            self.names.setdefault(host, set()).add(name)
+            if host not in self.names:
+                self._add_host(host)
+            self.names[host].add(name)
         elif host in self.names:
             self.names[host].discard(name)
             if not self.names[host]:
-                del self.names[host]
+                self._remove_host(host)
+
+    def _add_host(self, host: str) -> None:
+        self.names[host] = set()
+        for above in ancestors(host):
+            self._hosts_below.setdefault(above, set()).add(host)
+
+    def _remove_host(self, host: str) -> None:
+        del self.names[host]
+        for above in ancestors(host):
+            self._hosts_below[above].discard(host)
+            if not self._hosts_below[above]:
+                del self._hosts_below[above]
+
+
+def _find_wildcards_above(name: str, records: Records) -> list[str]:
+    wildcards = (f"*.{above}" for above in ancestors(name))
+    return [wildcard for wildcard in wildcards if wildcard in records]
 
 
 def _types(record_sets: Iterable[RecordSet]) -> set[str]:

@@ -1,0 +1,27 @@
+"""The warning about an ended wildcard follows each change at once, not only at the next comparison."""
+
+import pytest
+
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.testing.conformance.provider import TestedZone
+from libdnsapi.testing.items import a, leaving, txt
+from tests.libdnsapi.engine._zone.plan.warnings.test_neighbours import warned, zone_with
+
+WILDCARD = a("*", claim="wildcard")
+NOTE = txt("note.shop", claim="note")
+
+
+async def publish(world: TestedZone, *items: JsonObject) -> set[str]:
+    """Return the RecordSets that have the warning afterwards."""
+    await world.set_items(*items)
+    await world.run()
+    return {name for name, warning in warned(world).items() if warning.startswith("EndsWildcard")}
+
+
+@pytest.mark.parametrize("between", [a("shop", claim="between"), txt("*.shop", claim="between")], ids=["host", "*"])
+async def test_a_record_between_the_wildcard_and_the_host_ends_the_warning_while_it_exists(between: JsonObject) -> None:
+    world, _ = await zone_with()
+
+    assert await publish(world, WILDCARD, NOTE) == {"wildcard", "note"}
+    assert await publish(world, WILDCARD, NOTE, between) == set()
+    assert await publish(world, WILDCARD, NOTE, leaving(between)) == {"wildcard", "note"}
