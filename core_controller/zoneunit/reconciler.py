@@ -1,6 +1,6 @@
 """One pass over one unit: take the changed names, gather, plan, apply; names that failed are marked again."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -11,8 +11,7 @@ from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
 from core_controller.zoneunit.plan.actions import Action, SetFinalizers, WriteRecordSetStatus, WriteZoneStatus
-from core_controller.zoneunit.plan.deletion.due import find_due_items, find_ending_items, next_look, watch_webhook_until
-from core_controller.zoneunit.plan.deletion.outages import reports_outage
+from core_controller.zoneunit.plan.deletion import schedule
 from core_controller.zoneunit.plan.ownership.quota_previews import read_takeover_facts
 from core_controller.zoneunit.plan.removed_kinds import without_removed
 from core_controller.zoneunit.probes.namespace_probe import NamespaceProbe
@@ -65,25 +64,32 @@ class CoreReconciler:
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Run one pass. If a write fails, raise its error and mark its names again, after all others."""
-        now = self._take(key)
+        names = self._take(key)
         try:
-            snapshot, is_deferred = await self._snapshot(key, now)
+            snapshot, is_deferred = await self._snapshot(key, names)
             self._set_timers(without_removed(snapshot))
             decided = plan(snapshot)
             failed = await self._carry_out(key, snapshot, decided)
         except BaseException:
-            self._dirty.mark(key, now)
+            self._dirty.mark(key, names)
             raise
         self._queue_for_quotas(snapshot, decided, failed)
+
+        again: list[str] = []
         if decided.requeue_after is not None:
-            self._dirty.mark_waiting(key, now)
-        again = () if decided.requeue_after is not None else decided.awaiting
-        concerned = _names_of(snapshot, failed.concerned) if failed is not None else ()
-        if again or concerned:
-            self._dirty.mark(key, (*again, *concerned))
+            self._dirty.mark_waiting(key, names)
+        else:
+            again += decided.awaiting
+        if failed is not None:
+            again += _names_of(snapshot, failed.concerned)
+        if again:
+            self._dirty.mark(key, again)
+
         if failed is not None:
             raise failed.cause from failed
-        delay = decided.requeue_after or (NEXT_LOOK if self._dirty.has_waiting(key) else None)
+        delay = decided.requeue_after
+        if not delay:
+            delay = NEXT_LOOK if self._dirty.has_waiting(key) else None
         return Deferred(delay) if is_deferred else Result(delay)
 
     def _queue_for_quotas(self, snapshot: UnitSnapshot, decided: UnitPlan, failed: PartlyFailedError | None) -> None:
@@ -108,35 +114,71 @@ class CoreReconciler:
                 self._queue.add(snapshot.key)
 
     async def _snapshot(self, key: ObjectKey, names: tuple[str, ...]) -> tuple[UnitSnapshot, bool]:
-        """Read the caches, and say whether a deletion waits at the barrier. If one passes, read its Zone again.
+        """Return the planner's input, and whether a deletion waits at the barrier. Most passes need only the caches."""
+        snapshot = await self._gatherer.snapshot(key, names, self._clock.now())
+        checks = schedule.find_checks(snapshot)
 
-        The webhook is asked first, because that can take long.
-        """
-        snapshot, checks = await self._gatherer.snapshot(key, names, self._clock.now()), self._applier.live_checks
-        due = {group.name: checks.drop_unreadable(find_due_items(snapshot, group)) for group in snapshot.groups}
-        allowed = [items for name, items in due.items() if self._barrier.allows((key, name), items)]
-        compared = frozenset[ObjectKey]().union(*allowed)
-        must_ask = reports_outage(snapshot) or (compared and watch_webhook_until(snapshot))
-        webhook = await self._probe.ask(key) if must_ask else None
+        # The caches may lack a RecordSet that wants the name of a due record.
+        compared, is_deferred = self._pass_barrier(key, checks.due)
+
+        # No delay may end while nobody can apply a RecordSet again. A warning in the status may be from before a
+        # restart, so it is checked too. The webhooks are asked before the Zone is read, because that can take long.
+        must_ask = checks.reports_outage or (compared and checks.ending)
+        answer = await self._probe.ask(key) if must_ask else None
+
+        # Somebody else's webhook, such as a policy engine's, can shut out single namespaces.
         unanswered = frozenset[str]()
         if compared and snapshot.zone is not None:
-            ending = [item for item in find_ending_items(snapshot) if item.key in compared]
+            ending = [item for item in checks.ending if item.key in compared]
             unanswered = await self._namespaces.find_unanswered(snapshot.zone, ending)
-        if compared and await checks.refresh_zone(key):
-            snapshot = replace(await self._gatherer.snapshot(key, names, self._clock.now()), compared=compared)
-        webhook = replace(webhook or self._probe.known, unanswered=unanswered, resumed_at=self._resumed_at())
-        snapshot = replace(snapshot, webhook=replace(webhook, namespaces=dict(self._namespaces.unreachable)))
+
+        # The caches may lack a pause or a hold. If the Zone cannot be read, nothing counts as compared or is due.
+        if compared and await self._applier.live_checks.refresh_zone(key):
+            snapshot = await self._gatherer.snapshot(key, names, self._clock.now())
+            snapshot = replace(snapshot, compared=compared)
+
+        webhook = replace(
+            answer or self._probe.known,
+            unanswered=unanswered,
+            resumed_at=self._resumed_at(),
+            namespaces=dict(self._namespaces.unreachable),
+        )
+        snapshot = replace(snapshot, webhook=webhook)
+
+        # A team can forge the annotation by which a record outlives its namespace.
         snapshot = await with_policy_marks(self._client, snapshot)
-        return await with_removals(self._client, snapshot), len(allowed) < len(due)
+        # A RecordSet that goes only because its CRD is removed must keep its record.
+        snapshot = await with_removals(self._client, snapshot)
+        return snapshot, is_deferred
+
+    def _pass_barrier(self, key: ObjectKey, due: Mapping[str, list[ObjectKey]]) -> tuple[frozenset[ObjectKey], bool]:
+        """Return the due items for which the caches were compared with the API server, and whether others must wait.
+
+        The barrier also hears of the names without due items, because that ends their earlier requests.
+        """
+        compared = set[ObjectKey]()
+        is_deferred = False
+        for name, items in due.items():
+            readable = self._applier.live_checks.drop_unreadable(items)
+            if self._barrier.allows((key, name), readable):
+                compared |= readable
+            else:
+                is_deferred = True
+        return frozenset(compared), is_deferred
 
     def _set_timers(self, snapshot: UnitSnapshot) -> None:
+        """Arrange for the passes and probes that no watch event would cause."""
+        wanted = schedule.find_timers(snapshot)
         timers = self._timers.pop(snapshot.key, None) or NameTimers()
-        for group in snapshot.groups:
-            timers.put(group.name, next_look(snapshot, group))
-        if (until := watch_webhook_until(snapshot)) is not None and snapshot.zone is not None:
-            self._probe.watch(snapshot.key, until)
-            for item in find_ending_items(snapshot):
+        for name, next_look in wanted.next_looks.items():
+            timers.put(name, next_look)
+
+        # An outage that ends just before a record is due has also taken the time to apply its RecordSet again.
+        if wanted.probe_until is not None and snapshot.zone is not None:
+            self._probe.watch(snapshot.key, wanted.probe_until)
+            for item in wanted.ending:
                 self._namespaces.watch(snapshot.zone, item)
+
         following = snapshot.zone.status.following if snapshot.zone is not None else None
         if following is not None and following.until is not None and following.until > snapshot.now:
             self._queue.add_after(snapshot.key, following.until - snapshot.now)

@@ -151,7 +151,7 @@
   new: 'if True:'
   provider: rfc2136
 - rule: A waiting record stays until it is due
-  function: core.plan.deletion.due:_seems_due
+  function: core.plan.deletion.due:seems_due
   old: 'item.deletion_due_at <= snapshot.now'
   new: 'True'
   provider: rfc2136
@@ -189,7 +189,7 @@
 - rule: Core asks for the webhook before a record is due
   function: core.reconciler:CoreReconciler._snapshot
   old: ask(key) if must_ask
-  new: ask(key) if reports_outage(snapshot)
+  new: ask(key) if checks.reports_outage
   provider: protected-outage
   story: test_an_outage_that_begins_just_before_a_record_is_due_keeps_it
 - rule: A delay outlasts the outage of a namespace's policy engine
@@ -218,7 +218,7 @@
   story: test_an_outage_that_begins_just_before_a_record_is_due_keeps_it
 - rule: Core notices an outage that ends before a record is due
   function: core.reconciler:CoreReconciler._set_timers
-  old: self._probe.watch(snapshot.key, until)
+  old: self._probe.watch(snapshot.key, wanted.probe_until)
   new: pass
   provider: protected-outage
   story: test_an_outage_that_ends_just_before_a_record_is_due_keeps_it
