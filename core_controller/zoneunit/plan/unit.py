@@ -5,10 +5,12 @@ The order of a deletion: the claims with an item and the waiting records go firs
 the ZoneUnit and at last the Zone. A missing object never proves anything.
 """
 
+from collections.abc import Iterable
+
 from core_controller.zoneunit.plan.acceptance.follower_serving import WAY_OUT, with_servers
 from core_controller.zoneunit.plan.acceptance.zones import keeps, zone_target
 from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedger, SetFinalizers
-from core_controller.zoneunit.plan.deletion.withdrawals import awaited, waiting_message
+from core_controller.zoneunit.plan.deletion.withdrawals import find_awaited_delegation, waiting_message
 from core_controller.zoneunit.snapshot import ObjectUsage, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
@@ -60,7 +62,8 @@ def _head_edit(snapshot: UnitSnapshot, core: Verdict | None) -> EditLedger | Non
     Zone in trouble can be paused. So do the added name servers, so that a follower can leave it. A ZoneUnit that is
     being deleted follows only the Zone that is deleted with it.
     """
-    unit, zone = snapshot.unit, snapshot.zone
+    unit = snapshot.unit
+    zone = snapshot.zone
     if unit is None:
         return None
     wants_finalizer = not unit.metadata.deleting and ZONEUNIT_FINALIZER not in unit.metadata.finalizers
@@ -118,17 +121,20 @@ def _slice_repairs(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:
 
 def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
     """Return the Programmed condition of a Zone that waits for deletions of RecordSets or its ledger, or None."""
-    zone, unit = snapshot.zone, snapshot.unit
+    zone = snapshot.zone
+    unit = snapshot.unit
     if zone is None or (unit is not None and not keeps(unit, zone)):
         return None
-    if zone.metadata.deleting and _is_in_use(snapshot):
+    if not zone.metadata.deleting:
+        is_ledger_deleted = unit is not None and unit.metadata.deleting
+        return _deleted_ledger(snapshot) if is_ledger_deleted else None
+
+    if _is_in_use(snapshot):
         return pending(_remaining(snapshot))
-    if zone.metadata.deleting:
-        parent = awaited(zone, unit, snapshot.parents) if unit is not None else None
-        return pending(waiting_message(zone, unit, parent)) if parent is not None else _leaving(snapshot)
-    if unit is None or not unit.metadata.deleting:
-        return None
-    return _deleted_ledger(snapshot)
+    if unit is not None:
+        if parent := find_awaited_delegation(zone, unit, snapshot.parents):
+            return pending(waiting_message(zone, unit, parent))
+    return _leaving(snapshot)
 
 
 def _leaving(snapshot: UnitSnapshot) -> Verdict | None:
@@ -136,7 +142,7 @@ def _leaving(snapshot: UnitSnapshot) -> Verdict | None:
     own = snapshot.own_partner
     if own is None or own.unit is None or not snapshot.zone_deleting:
         return None
-    if not any(own.name in one.members for one in snapshot.serving_partners.zones.values()):
+    if not any(own.name in partner.members for partner in snapshot.serving_partners.zones.values()):
         return None
     followers = ", ".join(own.members[1:]) if own.name == own.leader else own.name
     return pending(f"The Zone waits until Leaving is over; see status.following of {followers or own.name}. {WAY_OUT}")
@@ -163,31 +169,39 @@ def _remaining(snapshot: UnitSnapshot) -> str:
             "The Zone waits for the records of deleted RecordSets. To keep them, apply the RecordSets again. To delete "
             f"them now, run `kubectl dns confirm {snapshot.key}`."
         )
-    some = ", ".join(str(key) for key in snapshot.holders[:NAMED])
+    named = ", ".join(str(key) for key in snapshot.holders[:NAMED])
     more = f" and {len(snapshot.holders) - NAMED} more" if len(snapshot.holders) > NAMED else ""
-    return f"The Zone waits for its RecordSets. Delete or move them first: {some}{more}."
+    return f"The Zone waits for its RecordSets. Delete or move them first: {named}{more}."
 
 
 def deletion_actions(snapshot: UnitSnapshot) -> tuple[Action, ...]:
-    """Return the next steps of a deletion; none while nothing is being deleted.
+    """Return the next steps of a deletion; none while nothing is being deleted."""
+    return (*_emptied_slices(snapshot), *_plan_unit_deletion(snapshot))
 
-    A Zone is deleted without a ZoneUnit that belongs to another Zone.
-    """
-    zone, unit = snapshot.zone, snapshot.unit
-    emptied = _emptied_slices(snapshot)
+
+def _plan_unit_deletion(snapshot: UnitSnapshot) -> tuple[Action, ...]:
+    """Return the next step in the deletion of the ZoneUnit and its Zone."""
+    zone = snapshot.zone
+    unit = snapshot.unit
     if unit is None:
-        return (*emptied, *_ownerless_slices(snapshot), *zone_release(zone, unplaced=True))
+        return (*_ownerless_slices(snapshot), *zone_release(zone, unplaced=True))
+
+    # A ZoneUnit that belongs to another Zone is not deleted with this one.
     if zone is not None and not keeps(unit, zone):
         released = _unit_release(snapshot) if unit.metadata.deleting else ()
-        return (*emptied, *zone_release(zone, unplaced=False), *released)
-    if zone is not None and zone.metadata.deleting and (awaited(zone, unit, snapshot.parents) or _leaving(snapshot)):
-        return emptied
+        return (*zone_release(zone, unplaced=False), *released)
+
+    if zone is not None and zone.metadata.deleting:
+        if find_awaited_delegation(zone, unit, snapshot.parents):
+            return ()  # a delegation to a deleted zone can be taken over
+        if _leaving(snapshot):
+            return ()  # resolvers may still ask the name servers of a Zone that served together with another
+
     if unit.metadata.deleting:
-        return (*emptied, *_unit_release(snapshot))
-    if zone is not None and zone.metadata.deleting and not _is_in_use(snapshot):
-        meta = unit.metadata
-        return (*emptied, DeleteLedger(LedgerRef(snapshot.key), meta.uid, meta.resource_version))
-    return emptied
+        return _unit_release(snapshot)
+    if snapshot.zone_deleting and not _is_in_use(snapshot):
+        return (DeleteLedger(LedgerRef(snapshot.key), unit.metadata.uid, unit.metadata.resource_version),)
+    return ()
 
 
 def _is_in_use(snapshot: UnitSnapshot) -> bool:
@@ -205,54 +219,61 @@ def _is_abandoned(snapshot: UnitSnapshot) -> bool:
 
 def _provider_holds(finalizers: tuple[str, ...]) -> bool:
     """Return True if one of these finalizers belongs to a provider's controller."""
-    return any(f.endswith(PROVIDER_FINALIZER_SUFFIX) and f != ZONEUNIT_FINALIZER for f in finalizers)
+    return any(name.endswith(PROVIDER_FINALIZER_SUFFIX) and name != ZONEUNIT_FINALIZER for name in finalizers)
 
 
 def zone_release(zone: Zone | None, *, unplaced: bool) -> tuple[SetFinalizers, ...]:
     """Return the removal of core's finalizer from a deleted Zone; `unplaced`: no ledger was seen."""
     if zone is None or not zone.metadata.deleting or ZONE_FINALIZER not in zone.metadata.finalizers:
         return ()
-    left = tuple(f for f in zone.metadata.finalizers if f != ZONE_FINALIZER)
+    left = tuple(name for name in zone.metadata.finalizers if name != ZONE_FINALIZER)
     meta = zone.metadata
     return (SetFinalizers(ZONES, zone.key, left, meta.resource_version, meta.uid, unplaced),)
 
 
 def _unit_release(snapshot: UnitSnapshot) -> tuple[Action, ...]:
-    unit, zone = snapshot.unit, snapshot.zone
+    """Return the next step that lets a deleted ZoneUnit go: its slices first, then core's finalizer."""
+    unit = snapshot.unit
+    zone = snapshot.zone
     if unit is None or _provider_holds(unit.metadata.finalizers):
-        return ()
+        return ()  # the provider's controller needs the slices to clean up
     if zone is not None and snapshot.holders:
         return ()  # the records of live claims stay published
     if zone is not None and not zone.metadata.deleting and snapshot.is_removed(unit):
         return ()  # only the ledger knows which zone is this Zone's
     if snapshot.slices:
-        return tuple(action for usage in snapshot.slices for action in _slice_release(usage))
+        return _release_slices(snapshot.slices)
     if ZONEUNIT_FINALIZER not in unit.metadata.finalizers:
         return ()
     return (EditLedger(LedgerRef(snapshot.key), remove_finalizer=True),)
 
 
-def _slice_release(usage: ObjectUsage) -> tuple[Action, ...]:
-    if _provider_holds(usage.finalizers):
-        return ()
-    if not usage.deleting:
-        return (DeleteLedger(usage.ref, usage.uid, usage.resource_version),)
-    return (EditLedger(usage.ref, remove_finalizer=True),) if ZONEUNIT_FINALIZER in usage.finalizers else ()
+def _release_slices(slices: Iterable[ObjectUsage]) -> tuple[Action, ...]:
+    """Return the next step for each slice that no provider's controller holds: its deletion, then its release."""
+    actions: list[Action] = []
+    for usage in slices:
+        if _provider_holds(usage.finalizers):
+            continue
+        if not usage.deleting:
+            actions.append(DeleteLedger(usage.ref, usage.uid, usage.resource_version))
+        elif ZONEUNIT_FINALIZER in usage.finalizers:
+            actions.append(EditLedger(usage.ref, remove_finalizer=True))
+    return tuple(actions)
 
 
 def _ownerless_slices(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     """Return the finalizer removals for ZoneUnitSlices that are being deleted after their ZoneUnit."""
-    return tuple(action for usage in snapshot.slices if usage.deleting for action in _slice_release(usage))
+    return _release_slices(usage for usage in snapshot.slices if usage.deleting)
 
 
 def _emptied_slices(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     """Return the actions that delete empty slices and then remove their finalizers."""
     empty = [usage for usage in snapshot.slices if not usage.items and not usage.entries]
-    return (
-        *(DeleteLedger(usage.ref, usage.uid, usage.resource_version) for usage in empty if not usage.deleting),
-        *(
-            EditLedger(usage.ref, remove_finalizer=True)
-            for usage in empty
-            if usage.deleting and ZONEUNIT_FINALIZER in usage.finalizers
-        ),
-    )
+    deletions = []
+    releases = []
+    for usage in empty:
+        if not usage.deleting:
+            deletions.append(DeleteLedger(usage.ref, usage.uid, usage.resource_version))
+        elif ZONEUNIT_FINALIZER in usage.finalizers:
+            releases.append(EditLedger(usage.ref, remove_finalizer=True))
+    return (*deletions, *releases)

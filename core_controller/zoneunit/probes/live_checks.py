@@ -15,7 +15,7 @@ import structlog
 from core_controller.zoneunit.indexes.caches import CoreCaches, observe_claim
 from core_controller.zoneunit.indexes.delegations import parent_claims, parent_zones
 from core_controller.zoneunit.plan.actions import UnitPlan
-from core_controller.zoneunit.plan.deletion.withdrawals import awaited
+from core_controller.zoneunit.plan.deletion.withdrawals import find_awaited_delegation
 from core_controller.zoneunit.probes.namespace_checks import confirm_namespaces
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -87,7 +87,10 @@ class LiveChecks:
             for key in await self._ledgers.delegating(parent.key, name):
                 with suppress(NotFoundError):
                     observe_claim(self._caches.record_sets, key, await self._client.get(RECORD_SETS, key))
-        if awaited(child, self._caches.units.fitting(child.key), parent_claims(self._caches, child)) is not None:
+        if (
+            find_awaited_delegation(child, self._caches.units.fitting(child.key), parent_claims(self._caches, child))
+            is not None
+        ):
             raise ConflictError(409, "Conflict", f"Zone {child.key} has a delegation that the cache did not show")
 
 

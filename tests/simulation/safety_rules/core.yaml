@@ -327,7 +327,7 @@
 # Child Zones
 - rule: A deleted child waits for its delegation
   story: test_a_child_keeps_its_hosted_zone_while_a_paused_parent_delegates_to_it
-  function: core.plan.deletion.withdrawals:awaited
+  function: core.plan.deletion.withdrawals:find_awaited_delegation
   old: if is_true(
   new: if True or is_true(
   provider: route53

@@ -173,14 +173,14 @@
   provider: dnssec
   story: test_a_rollover_waits_for_a_ds_that_is_cached_with_a_higher_ttl
 - rule: A DS is withdrawn when its child wants none
-  function: core.plan.deletion.withdrawals:_ds_ends
+  function: core.plan.deletion.dnssec:must_withdraw_ds
   old: if needs_no_ds(facts)
   new: if False
   provider: dnssec
   seed: 8
 - rule: A DS is withdrawn before its delegation moves
-  function: core.plan.deletion.withdrawals:_ds_ends
-  old: return moves and
+  function: core.plan.deletion.dnssec:must_withdraw_ds
+  old: return is_moving and
   new: return False and
   provider: dnssec
   story: test_a_delegation_moves_between_signed_zones

@@ -5,7 +5,8 @@ order is: the child's RecordSets go, the parent's item is marked as deleted, the
 only then the child's ledger is deleted. The delegating RecordSet stays and waits for a new child. A zone that
 other clusters use is not deleted, and keeps its delegation.
 
-A DS with `rdata.fromZone` is withdrawn in the same way, and also when it would no longer fit the child.
+A DS with `rdata.fromZone` is withdrawn in the same way, and also when it would no longer fit the child
+(`dnssec.py`).
 """
 
 from collections.abc import Iterable
@@ -14,83 +15,74 @@ from dataclasses import replace
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import (
     child_ends,
-    child_values,
     has_values_of,
     is_ds,
-    needs_no_ds,
-    own_report,
     points_at,
 )
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome, outcome_in
-from core_controller.zoneunit.plan.acceptance.record_sets import zone_refuses
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
+from core_controller.zoneunit.plan.deletion.dnssec import must_withdraw_ds
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, without_finalizer
-from core_controller.zoneunit.plan.ownership.items import is_served, newest_places
+from core_controller.zoneunit.plan.ownership.items import newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.waits import removal
 from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
-from libdnsapi.dns._child_zones import name_servers
-from libdnsapi.dns._dnssec import fits
 from libdnsapi.ledger._restores import is_in_review
 
 
 def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
-    """Decide about a RecordSet with `fromZone` whose record is withdrawn. Return None if the record stays.
+    """Decide about a RecordSet with `fromZone` whose record is withdrawn. Return None if the record stays."""
+    snapshot = name.snapshot
+    item = place.item
+    if item is None or facts.claim.child_key is None:
+        return None
 
-    The finalizer and Programmed go before the item. Otherwise it would seem lost after a crash, or a new admission.
-    """
-    item, child = place.item, facts.claim.child_key
-    if item is None or child is None:
-        return None
-    if not (item.is_leaving or child_ends(facts, item) or _ds_ends(name, facts, place)):
-        return None
     if not item.is_leaving:
-        outcome = deletion_outcome(name.snapshot, facts.claim)
-        if outcome is not Outcome.DELETED:
-            return ClaimDecision(facts, outcome, place) if isinstance(outcome, Verdict) else None
-        item = withdrawn(name.snapshot, item)
-    if name.snapshot.unit and is_in_review(name.snapshot.unit):  # the end of a restore drops unconfirmed deletions
-        is_needed = bool(facts.child and facts.child.ends) or _ds_ends(name, facts, place)
+        if not child_ends(facts, item) and not must_withdraw_ds(name, facts, place):
+            return None
+        # A withdrawal is a deletion, so it obeys the RecordSet's deletion policy, and waits while that is unclear.
+        outcome = deletion_outcome(snapshot, facts.claim)
+        if isinstance(outcome, Verdict):
+            return ClaimDecision(facts, outcome, place)
+        if outcome is Outcome.RETAINED:
+            return None
+        item = withdrawn(snapshot, item)
+
+    # The end of a restore drops unconfirmed deletions. That is right only for a withdrawal that nothing needs today.
+    if snapshot.unit is not None and is_in_review(snapshot.unit):
+        is_child_ending = facts.child is not None and facts.child.ends
+        is_needed = is_child_ending or must_withdraw_ds(name, facts, place)
         item = transitions.confirm_restored(item, confirmed=is_needed)
+
+    verdict = _describe_withdrawal(facts.claim)
     if item != place.item:
         name.placement.update(place, item)
-    what, when = (
-        ("DS", "is Ready and delegated") if is_ds(facts.claim) else ("delegation", "exists and has name servers")
-    )
-    message = f"The {what} is being withdrawn. It is published again when Zone {child} {when}."
-    verdict = undecided(Reason.ZONE_NOT_RESOLVED, message)
-    if item == place.item and place.is_clean and len(facts.placed) == 1:
+    elif place.is_clean and len(facts.placed) == 1:
+        # The finalizer and Programmed go before the item. Otherwise it would seem lost after a crash, or after a new
+        # admission.
         return ClaimDecision(facts, verdict, finalizers=without_finalizer(facts, unplaced=False))
     return ClaimDecision(facts, verdict, replace(place, item=item), programmed=removal(place.status))
 
 
-def _ds_ends(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
-    """Return True if the child Zone wants no DS, or if the old DS keeps the delegation from moving to that Zone.
-
-    A RecordSet that the parent's rules refuse cannot remove its DS by naming another Zone.
-    """
-    child = facts.child.zone if facts.child is not None else None
-    if child is None or child.status.dnssec is None or not is_ds(facts.claim):
-        return False
-    if place.item and zone_refuses(name.snapshot, facts) and not points_at(facts.claim, place.item, child):
-        return False
-    if needs_no_ds(facts):
-        return True
-    report = own_report(name.snapshot, facts)
-    if not (place.is_marked and child_values(facts) and report and report.dnssec and report.dnssec.ds):
-        return False
-    items = (one.item for one in name.group.items if one.item is not None and one.item.ns and is_served(one.item))
-    moves = not report.reaches(name_servers(child)) and any(has_values_of(one, child) for one in items)
-    return moves and not fits(report.domain_name, report.dnssec.ds, child.status.dnssec.keys)
+def _describe_withdrawal(claim: RecordSet) -> Verdict:
+    if is_ds(claim):
+        what = "DS"
+        when = "is Ready and delegated"
+    else:
+        what = "delegation"
+        when = "exists and has name servers"
+    message = f"The {what} is being withdrawn. It is published again when Zone {claim.child_key} {when}."
+    return undecided(Reason.ZONE_NOT_RESOLVED, message)
 
 
 def withdrawn(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
@@ -106,7 +98,7 @@ def delegates_to(item: RecordSetItem, child: Zone, parent: ObjectKey) -> bool:
     return may_name and has_values_of(item, child)
 
 
-def awaited(child: Zone, unit: ZoneUnit | None, parents: Iterable[ParentClaim]) -> ParentClaim | None:
+def find_awaited_delegation(child: Zone, unit: ZoneUnit | None, parents: Iterable[ParentClaim]) -> ParentClaim | None:
     """Return the first delegation that the ledger of a deleted Zone waits for, or None."""
     if is_true(child.metadata.annotations.get(IGNORE_DELEGATIONS_ANNOTATION)) or is_shared(child, unit):
         return None
@@ -115,21 +107,34 @@ def awaited(child: Zone, unit: ZoneUnit | None, parents: Iterable[ParentClaim]) 
 
 def _delegates(parent: ParentClaim, child: Zone) -> bool:
     """Return whether a claim has a record that delegates to a Zone, or is about to get one, and does not retain it."""
-    claim = parent.claim
     place = newest_places(parent.placed).get(parent.key)
-    if place is not None and place.item is not None and place.item.is_delayed:
-        return delegates_to(place.item, child, parent.zone.key) and not place.is_clean
+    item = place.item if place is not None else None
+    is_deleted = place is not None and place.is_clean
+
+    # In a protected parent, the record outlives its RecordSet.
+    if item is not None and item.is_delayed:
+        return delegates_to(item, child, parent.zone.key) and not is_deleted
+    claim = parent.claim
     if claim is None:
         return False
-    is_leaving = place is not None and place.item is not None and place.item.is_leaving
+
+    # A retained delegation is never withdrawn, so the child would wait for ever.
+    is_leaving = item is not None and item.is_leaving
     if not is_leaving and outcome_in(parent.zone.key, parent.zone, claim) is Outcome.RETAINED:
         return False
+
+    # A follower of the parent answers with its copy until that is deleted too. A copy stays as long as its original.
     if claim.original_key is not None:
-        item = None if place is None or place.is_clean or parent.has_original else place.item
-        return item is not None and has_values_of(item, child)
-    if place is None or place.item is None:
+        if item is None or is_deleted or parent.has_original:
+            return False
+        return has_values_of(item, child)
+
+    # A RecordSet gets its finalizer just before its item.
+    if item is None:
         return claim.child_key == child.key and RECORDSET_FINALIZER in claim.metadata.finalizers
-    return points_at(claim, place.item, child) and not (is_leaving and place.is_clean)
+
+    is_withdrawn = is_leaving and is_deleted
+    return points_at(claim, item, child) and not is_withdrawn
 
 
 def waiting_message(child: Zone, unit: ZoneUnit | None, parent: ParentClaim) -> str:
