@@ -6,10 +6,11 @@ from enum import Enum, auto
 from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.facts.quota_room import QuotaRoom
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
+from core_controller.zoneunit.plan.deletion.claim_deletion import Deletion
 from core_controller.zoneunit.plan.deletion.cleanup import clean_up, evict_duplicates
 from core_controller.zoneunit.plan.deletion.delayed_items import decide_delayed_items
 from core_controller.zoneunit.plan.deletion.delays import after_its_claim
-from core_controller.zoneunit.plan.deletion.deleted_claims import Deletion, decide_deleted
+from core_controller.zoneunit.plan.deletion.deleted_claims import decide_deleted
 from core_controller.zoneunit.plan.deletion.disposables import guard_ordinary_records
 from core_controller.zoneunit.plan.deletion.handovers import (
     hand_over_pipeline_records,
@@ -67,7 +68,7 @@ def _find_owners(name: NameState) -> None:
 
 def _decide_claims_without_item(name: NameState) -> None:
     """Decide about the oldest first. A claim that wants its delayed item back competes like a new one."""
-    outside = (one for one in name.group.claims if newest_place(one) is None or returns_to(one))
+    outside = (candidate for candidate in name.group.claims if newest_place(candidate) is None or returns_to(candidate))
     for facts in sorted(outside, key=age):
         is_deleted = facts.claim.metadata.deleting
         decision = release_without_item(name.snapshot, facts) if is_deleted else decide_newcomer(name, facts)
@@ -76,8 +77,11 @@ def _decide_claims_without_item(name: NameState) -> None:
 
 def _decide_claims_with_item(name: NameState) -> None:
     """Decide about deleted claims last, because they depend on their successors."""
-    for facts in sorted(name.group.claims, key=lambda one: one.claim.metadata.deleting):
-        if facts.claim.key not in name.entering and (place := newest_place(facts)) and place.item:
+    for facts in sorted(name.group.claims, key=lambda facts: facts.claim.metadata.deleting):
+        if facts.claim.key in name.entering:
+            continue
+        place = newest_place(facts)
+        if place is not None and place.item is not None:
             name.decisions[facts.claim.key] = _decide(name, facts, place, place.item)
 
 

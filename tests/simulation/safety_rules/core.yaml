@@ -169,9 +169,9 @@
   provider: cloudflare
   story: test_a_waiting_record_keeps_its_mark_when_its_object_name_is_used_again
 - rule: A waiting record gets a new delay when its successor goes
-  function: core.plan.deletion.delayed_items:_without_successor
-  old: delayed(snapshot, _waiting(name, place, item))
-  new: _waiting(name, place, item)
+  function: core.plan.deletion.delayed_items:_decide_without_successor
+  old: delayed(snapshot, _keep_waiting(name, place, item))
+  new: _keep_waiting(name, place, item)
   provider: route53
   story: test_the_delay_starts_again_when_a_blocked_successor_goes
 - rule: A waiting record is not given to another namespace early

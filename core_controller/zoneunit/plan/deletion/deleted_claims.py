@@ -4,20 +4,25 @@ If none applies, core requests the deletion. From then on, the provider's contro
 """
 
 from collections.abc import Callable
-from typing import NamedTuple
 
-from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import child_ends
 from core_controller.zoneunit.plan.acceptance.deletion_policy import (
     Outcome,
-    can_be_delayed,
     deletion_outcome,
     gets_delay,
     outlives_namespace,
 )
-from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.deletion.choices import apply_choice
-from core_controller.zoneunit.plan.deletion.delayed_items import for_successors
+from core_controller.zoneunit.plan.deletion.claim_deletion import (
+    Deletion,
+    can_wait_without_protection,
+    had_the_item,
+    may_be_reverted,
+    may_wait,
+    record_goes,
+)
+from core_controller.zoneunit.plan.deletion.delayed_items import decide_for_successors
 from core_controller.zoneunit.plan.deletion.delays import delayed, delayed_for_claim, delayed_for_successor
 from core_controller.zoneunit.plan.deletion.due import is_zone_halted
 from core_controller.zoneunit.plan.deletion.releases import waiting_events
@@ -27,11 +32,9 @@ from core_controller.zoneunit.plan.ownership.decisions import (
     ClaimDecision,
     accepted_claim,
     as_released,
-    is_generated,
     is_released,
     without_finalizer,
 )
-from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.readiness import (
     core_refuses,
     distant_successor,
@@ -44,55 +47,24 @@ from core_controller.zoneunit.plan.ownership.successors import (
     foreign_successors,
     holds_predecessor,
     own_successors,
-    provider_refuses,
 )
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, PolicyMark, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict, find_condition
+from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns._adoption import is_preview
-from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
-
-
-class Deletion(NamedTuple):
-    """A deleted RecordSet, and the newest item with its key."""
-
-    name: NameState
-    facts: ClaimFacts
-    place: PlacedItem
-    item: RecordSetItem
-
-    @property
-    def is_own(self) -> bool:
-        """False if the item is left from an earlier RecordSet of this name, for another record set."""
-        return is_item_of(self.item, self.facts.claim)
-
-    def write(self, item: RecordSetItem) -> ClaimDecision:
-        """Change the item. The next pass goes on from there."""
-        if item.is_delayed and self.is_own:  # the Zone's owner may list the uid just as the RecordSet goes
-            item = item.model_copy(update={"record_set_uid": self.facts.claim.metadata.uid})
-        self.name.placement.update(self.place, item)
-        return ClaimDecision(self.facts, None)
-
-    def wait(self, cause: WaitCause, about: ObjectKey) -> ClaimDecision:
-        """Say in the status that the record stays for another RecordSet."""
-        return ClaimDecision(self.facts, None, self.place, programmed=waiting(cause, about))
-
-    def release(self, *events: EmitEvent) -> ClaimDecision:
-        """Let the RecordSet go. Its item stays."""
-        return ClaimDecision(self.facts, None, finalizers=without_finalizer(self.facts, unplaced=False, events=events))
 
 
 def decide_deleted(deletion: Deletion) -> ClaimDecision:
     """Return the decision of the first step that applies."""
-    return next(filter(None, (step(deletion) for step in STEPS)), None) or _delete(deletion)
+    for step in STEPS:
+        if decision := step(deletion):
+            return decision
+    return _delete(deletion)
 
 
 def _pipeline_names_a_successor(deletion: Deletion) -> ClaimDecision | None:
@@ -100,49 +72,60 @@ def _pipeline_names_a_successor(deletion: Deletion) -> ClaimDecision | None:
     name = deletion.name
     if (handover := name.handovers.get(deletion.item.key)) is None:
         return None
-    blocked = next((new for new in handover.successors if core_refuses(name, new)), None)
-    cause, new = (WaitCause.SUCCESSOR, blocked) if blocked else (WaitCause.HANDOVER, handover.successors[0])
-    return _successor_is_entering(deletion) or deletion.wait(cause, new.claim.key)
+    if decision := _successor_is_entering(deletion):
+        return decision
+    for new in handover.successors:
+        if core_refuses(name, new):
+            return deletion.wait(WaitCause.SUCCESSOR, new.claim.key)
+    return deletion.wait(WaitCause.HANDOVER, handover.successors[0].claim.key)
 
 
 def _owner_keeps_the_record(deletion: Deletion) -> ClaimDecision | None:
     """Reserve a record that a protected Zone lists in `keep-records`, unless it is moving to another namespace."""
     name, facts, place, item = deletion
-    if deletion.is_own and is_reserved(item):
+    if not deletion.is_own:
+        return None
+    if is_reserved(item):
         return deletion.release()
+
+    # A reservation for the old namespace would keep the new one out.
     copies = (move.copy for move in name.moves if move.old is facts)
-    moves = any(copy.own_places or not core_refuses(name, copy) for copy in copies)
-    if deletion.is_own and not moves and can_reserve(name.snapshot, facts.claim, place, item):
+    is_moving = any(copy.own_places or not core_refuses(name, copy) for copy in copies)
+    if not is_moving and can_reserve(name.snapshot, facts.claim, place, item):
         return deletion.write(transitions.reserve(item))
     return None
 
 
 def _item_is_delayed(deletion: Deletion) -> ClaimDecision | None:
-    """Release the RecordSet, unless it now retains its record. `delayed_items.py` goes on.
-
-    Without protection, the end of a RecordSet tells scripts that its record is gone. So it stays if it can.
-    """
+    """Release the RecordSet, unless it now retains its record. `delayed_items.py` goes on."""
     name, facts, place, item = deletion
     if not item.is_delayed:
         return None
-    if not _record_goes(deletion) and _had_the_item(facts.claim) and not place.is_clean:
+    owns_record = had_the_item(facts.claim) and not place.is_clean
+
+    # The deletion policy has changed since the delay began. The delay must not delete a record that is to stay.
+    if owns_record and not record_goes(deletion):
         return deletion.write(transitions.cancel_delay(transitions.revoke(item, name.snapshot.now)))
-    if sum(each.item is not None for each in facts.placed) > 1:
+
+    if sum(copy.item is not None for copy in facts.placed) > 1:
         return ClaimDecision(facts, None)  # an old copy would outrank a claim that returns
-    if (
-        name.snapshot.waits_only_for_successor(item)
-        and _had_the_item(facts.claim)
-        and not (place.is_clean or _may_be_reverted(deletion))
-    ):
+
+    # Without protection, the end of a RecordSet tells scripts that its record is gone. So it stays if it can.
+    if owns_record and name.snapshot.waits_only_for_successor(item) and not may_be_reverted(deletion):
         return ClaimDecision(facts, _outcome_is_known(facts), place, programmed=_progress(name.snapshot, place))
-    return deletion.release(*(waiting_events(name.snapshot, facts, place) if deletion.is_own else ()))
+
+    events = waiting_events(name.snapshot, facts, place) if deletion.is_own else ()
+    return deletion.release(*events)
 
 
 def _zone_is_protected(deletion: Deletion) -> ClaimDecision | None:
-    snapshot, item, claim = deletion.name.snapshot, deletion.item, deletion.facts.claim
-    if not (gets_delay(snapshot, item) and _record_goes(deletion)):
+    """Begin the delay, in which the team can notice an accident and apply the RecordSet again."""
+    name, facts, _, item = deletion
+    if not gets_delay(name.snapshot, item) or not record_goes(deletion):
         return None
-    return deletion.write(delayed_for_claim(snapshot, item, claim) if deletion.is_own else delayed(snapshot, item))
+    if not deletion.is_own:
+        return deletion.write(delayed(name.snapshot, item))  # this RecordSet's annotations are about another record
+    return deletion.write(delayed_for_claim(name.snapshot, item, facts.claim))
 
 
 def _successor_is_entering(deletion: Deletion) -> ClaimDecision | None:
@@ -150,26 +133,39 @@ def _successor_is_entering(deletion: Deletion) -> ClaimDecision | None:
     name, facts, place, item = deletion
     if item.is_leaving:
         return None
-    successors = own_successors(name, item) if _may_wait(deletion) else ()
-    members = (each for new in successors if new.claim.spec.set_identifier for each in new.placed)
-    must_wait = is_entering(name, item.key.namespace, place) or may_be_missed(members, place)
-    return ClaimDecision(facts, None) if must_wait else None
+    # If the provider's controller saw the request first, it would delete the record instead of replacing it.
+    if is_entering(name, item.key.namespace, place):
+        return ClaimDecision(facts, None)
+    if not may_wait(deletion):
+        return None
+
+    # The request can name only one successor, but the members of a group may be in several ledger objects.
+    members: list[PlacedItem] = []
+    for new in own_successors(name, item):
+        if new.claim.spec.set_identifier:
+            members += new.placed
+    return ClaimDecision(facts, None) if may_be_missed(members, place) else None
 
 
 def _record_set_makes_way(deletion: Deletion) -> ClaimDecision | None:
     """Let the record wait without its RecordSet. A revert must create that again, and cannot while it terminates."""
     name, _, place, item = deletion
-    if item.yields_to or not (_can_be_delayed(deletion) and _may_be_reverted(deletion)):
+    if item.yields_to:
+        return None  # the provider keeps a yielding record by itself
+    if not can_wait_without_protection(deletion) or not may_be_reverted(deletion):
         return None
     waiting_item = delayed_for_successor(name.snapshot, item)
-    return deletion.write(for_successors(name, place, waiting_item, own_successors(name, item)))
+    return deletion.write(decide_for_successors(name, place, waiting_item, own_successors(name, item)))
 
 
 def _another_namespace_waits(deletion: Deletion) -> ClaimDecision | None:
     """Let the record wait until the guard has counted it, and the other namespace's RecordSet can replace it."""
     name, facts, place, item = deletion
-    if item.is_leaving or name.snapshot.zone_deleting or child_ends(facts, item) or not _can_be_delayed(deletion):
+    if item.is_leaving or not can_wait_without_protection(deletion):
         return None
+    if name.snapshot.zone_deleting or child_ends(facts, item):
+        return None  # a waiting record would hold up the deletion of that Zone
+    # A successor in the record's own namespace comes first, and replaces the record without a delay.
     if place.may_have_record and foreign_successors(name, item) and not own_successors(name, item):
         return deletion.write(delayed_for_successor(name.snapshot, item))
     return None
@@ -182,9 +178,14 @@ def _record_outlives_its_namespace(deletion: Deletion) -> ClaimDecision | None:
         return None
     if item.kept or item.yields_to:
         return deletion.release()
-    is_awaited = any(owner.item.yields_to == item.key.namespace for owner in name.owners)
-    if item.is_leaving or not (place.may_have_record or is_awaited):
+    if item.is_leaving:
+        return None  # the deletion was requested before the namespace ended
+
+    # An item without a record would only block the name, unless another record is being handed over to it.
+    gets_record = any(owner.item.yields_to == item.key.namespace for owner in name.owners)
+    if not place.may_have_record and not gets_record:
         return None
+
     is_undecided = name.snapshot.policy_marks.get(item.key) is PolicyMark.UNKNOWN
     kept = transitions.keep(item, is_undecided=is_undecided)
     return deletion.write(kept.model_copy(update={"record_set_uid": facts.claim.metadata.uid}))
@@ -204,10 +205,15 @@ def _record_moves(deletion: Deletion) -> ClaimDecision | None:
 def _successor_is_refused(deletion: Deletion) -> ClaimDecision | None:
     """Wait for a successor or another member that core refuses. A request to delete is taken back."""
     name, facts, place, item = deletion
-    if place.is_clean or not _may_wait(deletion):
+    if place.is_clean or not may_wait(deletion):
         return None
-    if item.yields_to or (item.is_leaving and not facts.own_places):
-        return None  # the provider keeps a yielding record by itself; an earlier claim's record is not this one's
+    if item.yields_to:
+        return None  # the provider keeps a yielding record by itself
+    if item.is_leaving and not facts.own_places:
+        return None  # an earlier claim's record is not this one's
+
+    # The provider's controller never sees what core refuses. It would delete the record and leave a gap, or send the
+    # traffic of a routing group to the remaining members.
     if successor := refused_successor(name, own_successors(name, item)):
         decision = deletion.wait(WaitCause.SUCCESSOR, successor)
     elif sibling := name.refused_sibling(facts.claim):
@@ -224,13 +230,16 @@ def _policy_is_not_delete(deletion: Deletion) -> ClaimDecision | None:
     outcome = deletion_outcome(name.snapshot, facts.claim)
     if outcome is Outcome.DELETED or place.is_clean or not facts.own_places:
         return None
+    # The request is older than the policy, and its deletion may not have been sent yet.
     if item.is_leaving:
         revoke(name, facts)
         return ClaimDecision(facts, None)
     if outcome is Outcome.RETAINED:
         return _retain(deletion)
+
+    # The policy is unclear, but none would create the record now. Nor may an earlier record wait for this successor.
     is_awaited = _is_at_rest(place) and not place.is_programmed and holds_predecessor(facts, name.group)
-    if item.is_allowed and (is_awaited or not place.may_have_record):  # no policy would create its record now
+    if item.is_allowed and (is_awaited or not place.may_have_record):
         name.placement.update(place, transitions.suspend(item))
     return ClaimDecision(facts, outcome, place)
 
@@ -238,9 +247,10 @@ def _policy_is_not_delete(deletion: Deletion) -> ClaimDecision | None:
 def _owner_chooses_the_deletion(deletion: Deletion) -> ClaimDecision | None:
     """Give a held deletion the delay with which it passes the guard."""
     name, facts, place, item = deletion
-    if item.is_leaving and not place.is_clean and (new := apply_choice(name.snapshot, item, facts.claim.metadata.uid)):
-        return deletion.write(new)
-    return None
+    if not item.is_leaving or place.is_clean:
+        return None
+    chosen = apply_choice(name.snapshot, item, facts.claim.metadata.uid)
+    return deletion.write(chosen) if chosen is not None else None
 
 
 STEPS: tuple[Callable[[Deletion], ClaimDecision | None], ...] = (
@@ -262,10 +272,14 @@ STEPS: tuple[Callable[[Deletion], ClaimDecision | None], ...] = (
 def _delete(deletion: Deletion) -> ClaimDecision:
     """Request the deletion, and release the RecordSet once the provider has deleted the record."""
     name, facts, place, item = deletion
+
+    # The provider's controller waits for the successor that the request names. The first one may be leaving by now.
     successor = distant_successor(own_successors(name, item), place)
-    is_another = not place.is_clean and successor not in (None, item.replaced_by)  # the first may be leaving
+    is_another = not place.is_clean and successor not in (None, item.replaced_by)
     if not item.is_leaving or is_another:
         name.placement.update(place, transitions.request_deletion(item, successor))
+
+    # The RecordSet keeps its finalizer until the record is gone. A copy in another ledger object would be left behind.
     is_whole = all(other.item is None or other.ref == place.ref for other in facts.placed)
     is_over = item.is_leaving and is_whole and place.is_clean
     finalizers = without_finalizer(facts, unplaced=False) if is_over else None
@@ -278,70 +292,25 @@ def _retain(deletion: Deletion) -> ClaimDecision:
     due_in = answer_due_in(place, name.snapshot.now)
     if due_in is not None or not _is_at_rest(place):
         return ClaimDecision(facts, _outcome_is_known(facts), place, due_in=due_in)
+    # The decision is stored first. Without its item, the RecordSet must go even if Retain is taken back.
     if not is_released(facts.claim):
         return ClaimDecision(facts, None, finalizers=as_released(facts))
-    for one in facts.own_places:  # the finalizer goes later: an item without its claim would keep the name for ever
-        name.placement.remove(one)
+    # The finalizer goes later: an item without its claim would keep the name for ever.
+    for own_place in facts.own_places:
+        name.placement.remove(own_place)
     return ClaimDecision(facts, None)
-
-
-def _record_goes(deletion: Deletion) -> bool:
-    snapshot, facts = deletion.name.snapshot, deletion.facts
-    is_deleted = deletion_outcome(snapshot, facts.claim) is Outcome.DELETED and not outlives_namespace(snapshot, facts)
-    return is_deleted or not deletion.is_own
-
-
-def _can_be_delayed(deletion: Deletion) -> bool:
-    is_plain = deletion.is_own and can_be_delayed(deletion.item) and not deletion.item.is_unconfirmed
-    return is_plain and deletion.name.snapshot.protection is None and _record_goes(deletion)
-
-
-def _may_be_reverted(deletion: Deletion) -> bool:
-    """Return True if a published record stays for a successor that core or the provider refuses.
-
-    The sources take a change back under another object name, so their RecordSets need not make way.
-    """
-    name, facts, place, item = deletion
-    if is_generated(facts.claim) or not place.is_marked or place.is_clean or not _may_wait(deletion):
-        return False
-    successors = own_successors(name, item)
-    if refused := refused_successor(name, successors):
-        return (verdict := name.decisions[refused].verdict) is not None and verdict.status is ConditionStatus.FALSE
-    return place.cause == WaitCause.SUCCESSOR and any(map(provider_refuses, successors))
 
 
 def _progress(snapshot: UnitSnapshot, place: PlacedItem) -> Verdict | None:
     """Return Programmed for a RecordSet whose record waits, unless the provider knows the cause."""
     if place.cause != WaitCause.DELETION_DELAY:
         return None
-    if place.item is not None and (successor := successor_of(place.item)) and not place.item.is_leaving:
-        return waiting(WaitCause.SUCCESSOR, ObjectKey(*successor))
+    if place.item is not None and not place.item.is_leaving:
+        if successor := successor_of(place.item):
+            return waiting(WaitCause.SUCCESSOR, ObjectKey(*successor))
     if is_zone_halted(snapshot):
         return waiting(WaitCause.RESUME)
     return waiting(WaitCause.CONFIRMATION if snapshot.holds_deletions(place.item) else WaitCause.CONTROLLER)
-
-
-def _may_wait(deletion: Deletion) -> bool:
-    """Return True if a deleted claim may wait for a successor.
-
-    It may not if its namespace, Zone or child Zone is being deleted, or if it has no record. A wildcard's copy ends
-    with its ACME token.
-    """
-    name, facts, place, item = deletion
-    if facts.namespace_deleting or name.snapshot.zone_deleting or child_ends(facts, item):
-        return False
-    has_record = place.may_have_record or holds_predecessor(facts, name.group)
-    is_copy = is_wildcard_copy(facts.claim.metadata.labels)
-    return has_record and not is_copy and deletion_outcome(name.snapshot, facts.claim) is Outcome.DELETED
-
-
-def _had_the_item(claim: RecordSet) -> bool:
-    """Return True if the item belongs to this claim, which must have core's finalizer and a Programmed condition.
-
-    A released claim fails this test, and so does a later claim of the same key that was never admitted.
-    """
-    has_result = claim.shows_item
-    return has_result and RECORDSET_FINALIZER in claim.metadata.finalizers
 
 
 def _outcome_is_known(facts: ClaimFacts) -> Verdict | None:
