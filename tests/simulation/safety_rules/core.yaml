@@ -438,19 +438,19 @@
 
 # Contests for one name
 - rule: A record stays until the other namespace has entered
-  function: core.plan.deletion.handovers:_patient
-  old: name.snapshot.now < entry_deadline(name.snapshot, item)
+  function: core.plan.deletion.handovers:_select_staying_items
+  old: now < entry_deadline(name.snapshot, record.item)
   new: 'False'
   provider: contests
   story: test_a_record_goes_back_without_a_gap_if_its_new_owner_leaves_before_reads_show_the_hand_over
 - rule: An immediate deletion does not wait for the delay of another record
-  function: core.plan.deletion.handovers:_patient
-  old: if is_soon or
-  new: if True or
+  function: core.plan.deletion.handovers:_select_staying_items
+  old: 'if are_free_soon:'
+  new: 'if True:'
   provider: contests
   seed: 10
 - rule: The oldest RecordSet gets a free name
-  function: core.plan.deletion.handovers:offer_due_records
+  function: core.plan.deletion.handovers:_list_candidates
   old: age(new))
   new: new.claim.key)
   seed: 32
@@ -508,7 +508,7 @@
   provider: quotas
   seed: 11
 - rule: The oldest of two waiting namespaces gets the name
-  function: core.plan.deletion.handovers:offer_due_records
+  function: core.plan.deletion.handovers:_list_candidates
   old: (live_place(new) is None, age(new))
   new: (live_place(new) is None, new.claim.key)
   provider: contests
