@@ -345,10 +345,11 @@ class UnitSnapshot:
     @property
     def is_equal(self) -> bool:
         """Whether a follower is known to have all records of its leader's zone."""
-        found, leader = self.progress, self.leader_unit.status.zone if self.leader_unit is not None else None
-        if found is None or leader is None or leader.unmanaged is None:
+        progress = self.progress
+        leader = self.leader_unit.status.zone if self.leader_unit is not None else None
+        if progress is None or leader is None or leader.unmanaged is None:
             return False
-        return not (found.frozen or found.is_under_way or found.differing or leader.unmanaged.count)
+        return not (progress.frozen or progress.is_under_way or progress.differing or leader.unmanaged.count)
 
     @property
     def protection(self) -> Protection | None:
@@ -373,17 +374,23 @@ class UnitSnapshot:
 
     def holds_deletions(self, item: RecordSetItem | None = None) -> bool:
         """Return True while deletions wait for a confirmation, unless the guard ignores this item."""
-        is_ending = self.zone_deleting or (self.unit is not None and self.unit.metadata.deleting)
-        if item is not None and item.disposable and not (item.is_unconfirmed or is_ending):
-            return False
+        if item is not None and item.disposable:
+            # The mark does not cover a deletion from a backup, or the deletion of the whole Zone.
+            is_ending = self.zone_deleting or (self.unit is not None and self.unit.metadata.deleting)
+            if not item.is_unconfirmed and not is_ending:
+                return False
         target = self.unit.status.zone if self.unit is not None else None
         return target is not None and target.held_deletions is not None
 
     def ends_wait_of(self, item: RecordSetItem) -> bool:
         """Return True if the Zone's owner has ended an item's delay."""
-        choices = read_choices(self.zone.metadata.annotations) if item.skips_delay and self.zone else {}
-        if is_chosen(item.waiting_since, choices, unconfirmed=item.is_unconfirmed):
-            return True
+        # A released deletion is chosen too, but only a confirmed one skips its delay.
+        if item.skips_delay and self.zone is not None:
+            choices = read_choices(self.zone.metadata.annotations)
+            if is_chosen(item.waiting_since, choices, unconfirmed=item.is_unconfirmed):
+                return True
+
+        # A confirmation covers no deletion that began after it.
         ended = ended_until(self.ended_waits, item.name)
         return ended is not None and item.waiting_since is not None and item.waiting_since <= ended
 

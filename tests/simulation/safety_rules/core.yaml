@@ -480,8 +480,8 @@
   provider: shifts
 - rule: A record stays reserved without the annotation
   function: core.plan.deletion.reservations:is_to_keep
-  old: (is_listed or bool(item.reserved))
-  new: is_listed
+  old: 'if item.reserved:'
+  new: 'if False:'
   provider: deadlines
   seed: 3
 - rule: No new record enters a full quota

@@ -11,18 +11,27 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 
 def apply_choice(snapshot: UnitSnapshot, item: RecordSetItem, uid: str = "") -> RecordSetItem | None:
     """Return an item with the delay that the owner chose, or None. An item without a delay needs its claim's uid."""
-    choices = read_choices(snapshot.zone.metadata.annotations) if snapshot.zone is not None else {}
-    if not choices or snapshot.zone_deleting or not can_be_chosen(item):
+    if snapshot.zone is None:
         return None
+    choices = read_choices(snapshot.zone.metadata.annotations)
+    if not choices:
+        return None
+    # Only a confirmation of the whole Zone covers these deletions.
+    if snapshot.zone_deleting or not can_be_chosen(item):
+        return None
+
     deletion = identify_deletion(item.key, item.waiting_since or uid)
-    for at, choice in choices.items():
-        if at != item.waiting_since and deletion in choice.released:
+    for chosen_at, choice in choices.items():
+        if chosen_at == item.waiting_since:
+            continue  # the item has its delay from this choice, and a choice works once
+        if deletion in choice.released:
+            # A record that leaves a hold must not go at once: its team gets time to notice a mistake.
             delay = max(DEFAULT_DELAY, snapshot.protection.delay) if snapshot.protection else DEFAULT_DELAY
             waiting = delayed(snapshot, transitions.revoke(item, snapshot.now), delay)
-            return transitions.release_from_hold(waiting, at)
-        if at != item.waiting_since and deletion in choice.confirmed:
+            return transitions.release_from_hold(waiting, chosen_at)
+        if deletion in choice.confirmed:
             due_at = item.deletion_due_at or snapshot.now.replace(microsecond=0)  # `ends_wait_of` overrides it
-            return transitions.delay(transitions.skip_delay(item), Delay(at, due_at))
+            return transitions.delay(transitions.skip_delay(item), Delay(chosen_at, due_at))
     return None
 
 

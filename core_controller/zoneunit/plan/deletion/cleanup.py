@@ -2,6 +2,7 @@
 
 from collections import Counter
 
+from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.deletion.delays import after_its_claim
 from core_controller.zoneunit.plan.ownership.conflicts import displaced_items
 from core_controller.zoneunit.plan.ownership.items import newest_places
@@ -14,43 +15,55 @@ from libdnsapi.api.names import RECORDSET_FINALIZER
 
 
 def clean_up(name: NameState) -> None:
-    """Remove old copies of moved items and items whose deletion is over; mark items of former claims as deleted.
-
-    The old copy of a moved item goes first: if it outlived the new one it would count as the item again. It goes only
-    once the provider has seen the new copy, because the caches may show a slice that does not exist any more.
-    """
-    snapshot, group, placement = name.snapshot, name.group, name.placement
+    """Remove old copies of moved items and items whose deletion is over; mark items of former claims as deleted."""
+    group = name.group
     newest = newest_places(group.items)
-    places = Counter(placed.item.key for placed in group.items if placed.item is not None)
+    copies = Counter(place.item.key for place in group.items if place.item is not None)
     claims = {facts.claim.key: facts.claim for facts in group.claims}
-    for placed in group.items:
-        if placed.item is None:
+    for place in group.items:
+        item = place.item
+        if item is None:
             continue
-        key = placed.item.key
-        if newest[key] is not placed:
-            if newest[key].is_reported:
-                placement.remove(placed, successor=newest[key])
-            continue
-        was_too_late = (placed.item.is_revoked or placed.item.is_waiting) and placed.is_clean
-        if was_too_late and not placed.item.is_leaving:
-            placement.update(placed, transitions.request_deletion(placed.item))
-        elif group.owners.get(key) is OwnerState.DELETED and not (placed.item.is_leaving or placed.item.is_delayed):
-            placement.update(placed, after_its_claim(snapshot, placed.item))
-        claim, is_over = claims.get(key), placed.is_clean and not group.awaits_followers
-        if placed.item.is_leaving and _is_released(claim, placed.item) and places[key] == 1 and is_over:
-            placement.remove(placed)
+
+        if newest[item.key] is not place:
+            # The old copy of a moved item goes only once the provider has seen the new one, because the caches may
+            # show a slice that does not exist any more.
+            if newest[item.key].is_reported:
+                name.placement.remove(place, successor=newest[item.key])
+        elif not item.is_leaving:
+            _note_missed_deletion(name, place, item)
+        elif _is_deletion_over(name, place) and _is_released(claims.get(item.key), item):
+            # The old copy goes first: if it outlived the new one, it would count as the item again.
+            if copies[item.key] == 1:
+                name.placement.remove(place)
+
+
+def _note_missed_deletion(name: NameState, place: PlacedItem, item: RecordSetItem) -> None:
+    """Update an item without a request to delete, if its record or its RecordSet has gone nevertheless."""
+    if place.is_clean and (item.is_revoked or item.is_waiting):
+        # Core took its request back too late. Only an item with a request can leave the ledger and free its name.
+        name.placement.update(place, transitions.request_deletion(item))
+    elif name.group.owners.get(item.key) is OwnerState.DELETED and not item.is_delayed:
+        # The RecordSet went without core's release, so no other step would ever delete its record.
+        name.placement.update(place, after_its_claim(name.snapshot, item))
+
+
+def _is_deletion_over(name: NameState, place: PlacedItem) -> bool:
+    """Return True if the record is deleted, and all followers know it. After a crash, the item is their only proof."""
+    return place.is_clean and not name.group.awaits_followers
 
 
 def _is_released(claim: RecordSet | None, item: RecordSetItem) -> bool:
     """Return True if a deleted item may leave the ledger.
 
-    A deleted RecordSet or a withdrawn delegation must lose its finalizer first.
+    A deleted RecordSet or a withdrawn delegation must lose its finalizer first. Otherwise its item would seem lost.
     """
     if claim is None or RECORDSET_FINALIZER not in claim.metadata.finalizers:
         return True
-    return not claim.metadata.deleting and (
-        item.is_delayed or claim.child_key is None or claim.spec.type is not item.type
-    )
+    if claim.metadata.deleting:
+        return False
+    is_withdrawn = claim.child_key is not None and claim.spec.type is item.type and not item.is_delayed
+    return not is_withdrawn
 
 
 def evict_duplicates(name: NameState) -> None:

@@ -30,20 +30,31 @@ def entry_deadline(snapshot: UnitSnapshot, item: RecordSetItem) -> datetime:
 
 def after_its_claim(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
     """Return a ledger item with its deletion requested or delayed, for a RecordSet deleted without core's release."""
-    return (
-        delayed(snapshot, item) if item.reserved or gets_delay(snapshot, item) else transitions.request_deletion(item)
-    )
+    # A reserved record is kept on the owner's request, even if the Zone has lost its protection since.
+    if item.reserved or gets_delay(snapshot, item):
+        return delayed(snapshot, item)
+    return transitions.request_deletion(item)
 
 
 def delayed(snapshot: UnitSnapshot, item: RecordSetItem, delay: timedelta | None = None) -> RecordSetItem:
     """Return a ledger item with a deletion delay that begins now. The default is the Zone's delay."""
-    delay = _usual_delay(snapshot, item) if delay is None else delay
-    if snapshot.protection is None and not item.skips_delay and (earlier := delay_in(item)):
-        delay = max(delay, earlier.due_at - earlier.since)  # the end of protection shortens nothing
-    due_at = snapshot.now + delay + (timedelta(seconds=1) - timedelta.resolution if delay else timedelta())
-    due_at = max(due_at, item.deletion_due_at or due_at)
+    if delay is None:
+        delay = _usual_delay(snapshot, item)
+    if snapshot.protection is None and not item.skips_delay:
+        if earlier := delay_in(item):
+            delay = max(delay, earlier.due_at - earlier.since)  # the end of protection shortens nothing
+
+    # The deadline is stored in whole seconds. It is rounded up, and never comes before one that was announced.
+    due_at = snapshot.now + delay
+    if delay:
+        due_at += timedelta(seconds=1) - timedelta.resolution
+    if item.deletion_due_at is not None:
+        due_at = max(due_at, item.deletion_due_at)
+
     # Whatever the clocks say, no earlier request to end the wait may cover this deletion.
-    since = max((snapshot.now, *(at + timedelta.resolution for at in ended_waits(snapshot.ended_waits).values())))
+    since = snapshot.now
+    for ended_at in ended_waits(snapshot.ended_waits).values():
+        since = max(since, ended_at + timedelta.resolution)
     return transitions.delay(item, Delay(since, due_at.replace(microsecond=0)))
 
 

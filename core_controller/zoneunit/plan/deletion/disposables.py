@@ -13,5 +13,8 @@ def guard_ordinary_records(name: NameState) -> None:
     for facts in name.group.claims:
         for place in facts.own_places:
             is_ordinary = facts.is_disposable is False or place.cause == WaitCause.GUARD
-            if is_ordinary and (item := name.placement.find_outcome(place)) and item.disposable:
+            if not is_ordinary:
+                continue
+            item = name.placement.find_outcome(place)
+            if item is not None and item.disposable:
                 name.placement.update(place, transitions.guard(item))

@@ -27,19 +27,25 @@ def fair_time(snapshot: UnitSnapshot) -> timedelta:
 
 def has_time_to_return(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if a waiting record has a delay at all, and its Zone is not being deleted."""
-    zone, delay = snapshot.zone, delay_in(item)
+    zone = snapshot.zone
     if zone is None or zone.metadata.deleting or item.skips_delay:
         return False
+    delay = delay_in(item)
     return delay is not None and delay.since < delay.due_at
 
 
 def is_shut_out(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     """Return True if an item's RecordSet cannot come back now, or its delay ends too soon after a time without core."""
-    state, delay = snapshot.webhook, delay_in(item)
+    state = snapshot.webhook
     if state.unreachable or item.key.namespace in state.namespaces:
         return True
-    if state.resumed_at is None or delay is None or delay.since >= state.resumed_at.replace(microsecond=0):
+
+    # Without a leader nobody made probes, and the API server may have admitted nothing, as with a full etcd.
+    if state.resumed_at is None:
         return False
+    delay = delay_in(item)
+    if delay is None or delay.since >= state.resumed_at.replace(microsecond=0):
+        return False  # the whole delay lies after that time
     return max(delay.due_at, snapshot.now) < state.resumed_at + fair_time(snapshot)
 
 
@@ -57,17 +63,24 @@ def last_stretch_at(snapshot: UnitSnapshot, due_at: datetime) -> datetime:
 def reports_outage(snapshot: UnitSnapshot) -> bool:
     """Return True if the status of a Zone that is not being deleted has the warning. It survives a restart of core."""
     zone = snapshot.zone
-    warnings = zone.status.warnings or () if zone is not None and not zone.metadata.deleting else ()
-    return any(each.reason == WarningReason.WEBHOOK_UNREACHABLE for each in warnings)
+    if zone is None or zone.metadata.deleting:
+        return False
+    return any(warning.reason == WarningReason.WEBHOOK_UNREACHABLE for warning in zone.status.warnings or ())
 
 
 def outage_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:
     """Yield the warning for a Zone whose records wait during an outage."""
-    zone, name = snapshot.zone, snapshot.webhook.unreachable
-    hint = ", and sees the error with `kubectl dns check`" if name else ""
-    if not name and (namespace := min(filter(snapshot.waiting_in, snapshot.webhook.namespaces), default="")):
-        name = f"{snapshot.webhook.namespaces[namespace]} for namespace {namespace}"
-    if name and snapshot.waiting and zone is not None and not zone.metadata.deleting:
+    webhook = snapshot.webhook
+    if webhook.unreachable:
+        name = webhook.unreachable
+        hint = ", and sees the error with `kubectl dns check`"
+    elif namespace := min(filter(snapshot.waiting_in, webhook.namespaces), default=""):
+        name = f"{webhook.namespaces[namespace]} for namespace {namespace}"
+        hint = ""
+    else:
+        return
+
+    if snapshot.waiting and snapshot.zone is not None and not snapshot.zone.metadata.deleting:
         yield Advice(
             WarningReason.WEBHOOK_UNREACHABLE,
             f"The API server cannot call the webhook {name}, so deleted RecordSets cannot be applied again. Their "

@@ -51,12 +51,21 @@ def release_without_item(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimDeci
 
 def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) -> tuple[EmitEvent, ...]:
     """Return the Event that says until when a deleted RecordSet's record stays published."""
-    claim, zone, item = facts.claim, snapshot.zone, place.item
+    item = place.item
+    if item is None:
+        return ()
+    claim = facts.claim
     regarding = reference_to(RECORD_SETS, claim)
-    if item and snapshot.waits_only_for_successor(item) and not place.is_clean and (successor := successor_of(item)):
+
+    successor = successor_of(item) if snapshot.waits_only_for_successor(item) else None
+    if successor is not None and not place.is_clean:
         message = WAITS[WaitCause.SUCCESSOR].message.format(ObjectKey(*successor))
         return (EmitEvent(regarding, warning=True, reason=Reason.PROVIDER_CHANGE_DEFERRED, message=message),)
-    due_at = item.deletion_due_at if item and item.is_waiting and place.is_marked else None
+
+    if not item.is_waiting or not place.is_marked:
+        return ()
+    zone = snapshot.zone
+    due_at = item.deletion_due_at
     if zone is None or due_at is None or due_at <= snapshot.now:
         return ()
     if facts.namespace_deleting or snapshot.waiting_in(claim.key.namespace) > MAX_WAITING_EVENTS:

@@ -37,18 +37,25 @@ def reserve_delayed_items(name: NameState) -> None:
 
 def can_reserve(snapshot: UnitSnapshot, claim: RecordSet, place: PlacedItem, item: RecordSetItem) -> bool:
     """Return True if the Zone's owner keeps the record of a deleted claim, and no deletion can be on its way."""
-    if not _reserves(snapshot) or claim.metadata.uid not in listed_uids(_request(snapshot)) or item.is_unconfirmed:
+    if not _reserves(snapshot) or claim.metadata.uid not in listed_uids(_request(snapshot)):
+        return False
+    if item.is_unconfirmed:
         return False  # `kubectl dns restore` lists the deletions of a backup to release their names
-    if item.is_leaving or place.is_clean or not place.is_marked or answer_due_in(place, snapshot.now) is not None:
+    if place.is_clean or not place.is_marked:
+        return False  # there is no record, so the item would only block the name
+
+    # A deletion that was sent completes. So the request is revoked first, and the provider must have answered that.
+    if item.is_leaving or answer_due_in(place, snapshot.now) is not None:
         return False
     return not (item.is_revoked and place.reason == Reason.PROVIDER_CHANGE_PENDING)
 
 
 def _keep(name: NameState, place: PlacedItem, item: RecordSetItem) -> None:
+    """Take the next step that keeps a waiting record: stop its deletion, then reserve it or leave it unmanaged."""
     if item.is_leaving:
         name.placement.update(place, transitions.revoke(item, name.snapshot.now))
     elif item.is_revoked and not place.is_settled:
-        return
+        return  # the deletion may have been sent
     elif item.reserved or _reserves(name.snapshot):
         name.placement.update(place, transitions.reserve(item))
     else:
@@ -66,12 +73,24 @@ def _request(snapshot: UnitSnapshot) -> str:
 
 def is_to_keep(name: NameState, item: RecordSetItem) -> bool:
     """Return True if the Zone's owner has asked to keep the record of a delayed item, by its time, id or uid."""
-    request, since, uid = _request(name.snapshot), item.waiting_since, item.record_set_uid
-    until = ended_until(request, item.name)
-    is_listed = until is not None and since is not None and since <= until
-    is_listed |= bool(request and since and identify_deletion(item.key, since) in listed_uids(request))
-    is_listed |= uid in listed_uids(request) and all(facts.claim.metadata.uid != uid for facts in name.group.claims)
-    return item.skips_delay != WITHDRAWAL and (is_listed or bool(item.reserved))
+    if item.skips_delay == WITHDRAWAL:
+        return False  # a delegation to a deleted zone can be taken over
+    if item.reserved:
+        return True  # the annotation may be gone by now
+
+    # A time or an id covers only a deletion that the owner has seen, and no later one.
+    request = _request(name.snapshot)
+    since = item.waiting_since
+    if request and since is not None:
+        until = ended_until(request, item.name)
+        if until is not None and since <= until:
+            return True
+        if identify_deletion(item.key, since) in listed_uids(request):
+            return True
+
+    # The owner may list a RecordSet just as it goes. While it exists, `deleted_claims.py` decides.
+    uid = item.record_set_uid
+    return uid in listed_uids(request) and all(facts.claim.metadata.uid != uid for facts in name.group.claims)
 
 
 def is_reserved(item: RecordSetItem) -> bool:
@@ -81,13 +100,12 @@ def is_reserved(item: RecordSetItem) -> bool:
 
 def _is_idle(name: NameState, item: RecordSetItem) -> bool:
     """Return False while a delayed deletion cannot become due: its ledger item gets another key, or has a successor."""
-    if (
-        name.group.owners[item.key] is OwnerState.DELETED
-        or is_copy(name.group, item)
-        or moved_key(item) in name.group.owners
-    ):
-        return False
-    return item.successor_namespace == item.key.namespace and not own_successors(name, item)
+    if name.group.owners[item.key] is OwnerState.DELETED:
+        return False  # a new RecordSet needs the key
+    if is_copy(name.group, item) or moved_key(item) in name.group.owners:
+        return False  # the item exists under both keys
+    is_offered = item.successor_namespace != item.key.namespace
+    return not is_offered and not own_successors(name, item)
 
 
 def _has_successor(name: NameState, item: RecordSetItem) -> bool:

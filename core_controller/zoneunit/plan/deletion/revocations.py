@@ -36,7 +36,9 @@ def answer_due_in(place: PlacedItem, now: datetime) -> timedelta | None:
     if place.item is None or place.item.deletion_revoked_at is None:
         return None
     left = place.item.deletion_revoked_at + ANSWER_TIMEOUT - now
-    return left if not place.has_answer and left > timedelta() else None
+    if place.has_answer or left <= timedelta():
+        return None
+    return left
 
 
 def first_edits(plan: UnitPlan) -> list[Action]:
@@ -45,5 +47,9 @@ def first_edits(plan: UnitPlan) -> list[Action]:
     An edit of another ledger object may end the wait for a successor.
     """
     edits = [action for action in plan.actions if isinstance(action, EditLedger)]
-    parts = [EditLedger(edit.ref, tuple(item for item in edit.upserts if item.is_revoked)) for edit in edits]
-    return [part for part in parts if part.upserts] if len(edits) > 1 else []
+    revocations: list[Action] = []
+    if len(edits) > 1:
+        for edit in edits:
+            if revoked := tuple(item for item in edit.upserts if item.is_revoked):
+                revocations.append(EditLedger(edit.ref, revoked))
+    return revocations
