@@ -1,14 +1,14 @@
 """Reads the caches into one frozen snapshot of a unit; payloads are converted on the way."""
 
 import asyncio
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import replace
 from datetime import datetime
 
 from core_controller.payloads import Payloads
-from core_controller.zoneunit.facts.follower_partners import ServingPartners
 from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.facts.quota_room import QuotaFacts
+from core_controller.zoneunit.gather_followers import add_leader, add_originals, find_unaddressed_servers
 from core_controller.zoneunit.indexes.acme_copies import repeats_own_wildcard
 from core_controller.zoneunit.indexes.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
 from core_controller.zoneunit.indexes.delegations import find_serving_partners, parent_claims, parent_zones, same_domain
@@ -37,7 +37,6 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.contract.versions import Contract
-from libdnsapi.dns._follower_answers import lacks_address
 from libdnsapi.dns._quotas import is_disposable
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.ownership import seniority
@@ -66,7 +65,8 @@ class CoreGatherer:
 
     def all_names(self, key: ObjectKey) -> tuple[str, ...]:
         """Return every owner name that a claim asks for or a ledger object has, for a full pass."""
-        names, outside = set(LedgerEntries(self._caches, key).names()), []
+        names = set(LedgerEntries(self._caches, key).names())
+        outside = []
         has_quotas = self.count_quotas(key) is not None
         for claim in filter(None, map(self._caches.record_sets.fitting, self._claim_keys(key))):
             names.add(claim.spec.name)
@@ -91,22 +91,20 @@ class CoreGatherer:
         Raises UndecodableError if the Zone, the ZoneUnit or one of its slices does not fit its model.
         """
         require_whole_ledger(self._caches.slices, key)
-        zone, unit = self._caches.zones.get(key), self._caches.units.get(key)
+        zone = self._caches.zones.get(key)
+        unit = self._caches.units.get(key)
         contract = self._contract(zone, unit)
         entries = LedgerEntries(self._caches, key)
-        ending = (zone is not None and zone.metadata.deleting) or (unit is not None and unit.metadata.deleting)
+
         view = VisibleZone(zone, self._caches) if zone is not None else None
         groups = await asyncio.gather(*(self._group(entries, key, name, view, contract) for name in sorted(names)))
         if len(groups) > AT_ONCE:  # the sources edit by age, so a failover then writes one ledger object after another
             groups.sort(key=_list_creation_times)
-        unwritable = self._caches.unwritable
+        if zone is not None and zone.leader_key is not None:
+            groups = add_originals(groups, LedgerEntries(self._caches, zone.leader_key))
         serving_partners = find_serving_partners(self._caches, zone, unit)
-        leaves = key.name in serving_partners.zones and serving_partners.is_leaving(serving_partners.zones[key.name])
-        leader = zone.leader_key if zone is not None else None
-        if leader is not None:
-            originals = LedgerEntries(self._caches, leader)
-            groups = [_with_originals(_copy_disposable(group, originals), originals) for group in groups]
-        return UnitSnapshot(
+
+        snapshot = UnitSnapshot(
             key=key,
             now=now,
             zone=zone,
@@ -117,24 +115,47 @@ class CoreGatherer:
             unit=unit,
             usages=self._caches.usages.of(key),
             groups=tuple(groups),
-            holders=self._holders(key, entries) if ending else (),
-            orphans=self._orphans(key, entries) if unit is not None and unit.metadata.deleting else (),
-            parents=tuple(parent_claims(self._caches, zone)) if zone and (zone.metadata.deleting or leaves) else (),
-            same_domain=same_domain(self._caches, zone) if zone else (),
             serving_partners=serving_partners,
-            quotas=counts.gather(groups) if (counts := self.count_quotas(key)) else QuotaFacts(),
-            unaddressed_servers=self._find_unaddressed(serving_partners, key.name),
+            quotas=self._gather_quotas(key, groups),
+            unaddressed_servers=find_unaddressed_servers(self._caches, serving_partners, key.name),
             names_in_use=self._find_names_in_use(key, zone, unit, groups),
-            zones_above=tuple(above for above, _ in parent_zones(self._caches, zone)) if zone is not None else (),
             limits=self._limits,
             other_zones=self._other_zones(groups),
             unwritable=self._unwritable(groups),
-            zone_unwritable=(unwritable.reason(ZONES, key, zone.metadata.uid) if zone else None) or "",
-            leader=self._caches.zones.fitting(leader) if leader else None,
-            leader_unit=self._caches.units.fitting(leader) if leader else None,
             followers=tuple(filter(None, map(self._caches.zones.fitting, self._caches.followers_of(key)))),
-            progress=self._caches.comparisons.progress(zone) if zone and leader else None,
         )
+        if zone is not None:
+            snapshot = self._add_zone_facts(snapshot, zone)
+            snapshot = add_leader(self._caches, snapshot, zone)
+        return self._add_remaining_items(snapshot, entries)
+
+    def _add_zone_facts(self, snapshot: UnitSnapshot, zone: Zone) -> UnitSnapshot:
+        """Add the Zones above and beside a Zone, and why its finalizer could not be written."""
+        # The delegations to a Zone matter only when its name servers are about to stop answering.
+        partner = snapshot.own_partner
+        is_leaving = partner is not None and snapshot.serving_partners.is_leaving(partner)
+        return replace(
+            snapshot,
+            parents=tuple(parent_claims(self._caches, zone)) if zone.metadata.deleting or is_leaving else (),
+            same_domain=same_domain(self._caches, zone),
+            zones_above=tuple(above for above, _ in parent_zones(self._caches, zone)),
+            zone_unwritable=self._caches.unwritable.reason(ZONES, snapshot.key, zone.metadata.uid) or "",
+        )
+
+    def _add_remaining_items(self, snapshot: UnitSnapshot, entries: LedgerEntries) -> UnitSnapshot:
+        """Add what is left in the ledger of a deleted Zone or unit. Other passes must not read the whole ledger."""
+        is_unit_deleted = snapshot.unit is not None and snapshot.unit.metadata.deleting
+        if not is_unit_deleted and not snapshot.zone_deleting:
+            return snapshot
+        return replace(
+            snapshot,
+            holders=self._holders(snapshot.key, entries),
+            orphans=self._orphans(snapshot.key, entries) if is_unit_deleted else (),
+        )
+
+    def _gather_quotas(self, key: ObjectKey, groups: Collection[NameGroup]) -> QuotaFacts:
+        counts = self.count_quotas(key)
+        return counts.gather(groups) if counts is not None else QuotaFacts()
 
     def _find_names_in_use(
         self, key: ObjectKey, zone: Zone | None, unit: ZoneUnit | None, groups: Iterable[NameGroup]
@@ -164,53 +185,56 @@ class CoreGatherer:
             found.note_items(name, items)
         return found
 
-    def _find_unaddressed(self, serving_partners: ServingPartners, follower: str) -> tuple[str, ...]:
-        if not (
-            (own := serving_partners.zones.get(follower))
-            and serving_partners.wants(own)
-            and (leader := serving_partners.zones.get(own.leader))
-        ):
-            return ()
-        entries, domain = LedgerEntries(self._caches, leader.zone.key), leader.zone.spec.domain_name
-
-        def types_at(name: str) -> list[str]:
-            return [one.item.type for one in entries.of_name(name) if one.item and one.is_marked]
-
-        return tuple(one for one in sorted(own.servers | leader.servers) if lacks_address(one, domain, types_at))
-
     def _unwritable(self, groups: Iterable[NameGroup]) -> dict[ObjectKey, str]:
-        known, claims = self._caches.unwritable, (facts.claim for group in groups for facts in group.claims)
-        found = ((claim.key, known.reason(RECORD_SETS, claim.key, claim.metadata.uid)) for claim in claims)
-        return {key: reason for key, reason in found if reason is not None}
+        reasons = {}
+        for group in groups:
+            for facts in group.claims:
+                reason = self._caches.unwritable.reason(RECORD_SETS, facts.claim.key, facts.claim.metadata.uid)
+                if reason is not None:
+                    reasons[facts.claim.key] = reason
+        return reasons
 
     def _contract(self, zone: Zone | None, unit: ZoneUnit | None) -> Contract | None:
-        named_by = zone.spec.provider if zone is not None else unit.spec.provider if unit is not None else None
-        if named_by is None:
+        if zone is not None:
+            name = zone.spec.provider.name
+        elif unit is not None:
+            name = unit.spec.provider.name
+        else:
             return None
-        provider = self._caches.providers.fitting(ObjectKey("", named_by.name))
+        provider = self._caches.providers.fitting(ObjectKey("", name))
         return self._payloads.contract(provider) if provider is not None else None
 
     async def _group(
         self, entries: LedgerEntries, unit: ObjectKey, name: str, view: VisibleZone | None, contract: Contract | None
     ) -> NameGroup:
+        """Return the claims and the items of one owner name."""
         keys = self._caches.record_sets.by_index(BY_ZONE_AND_NAME, unit_and_name(unit, name))
         claims = [claim for key in keys if (claim := self._claim(key)) is not None]
-        items = entries.of_name(name)
-        delayed = {each.item.key.namespace for each in items if each.item is not None and each.item.is_delayed}
-        completed = {each.item.key for each in items if each.item is not None and each.is_clean}
+        places = entries.of_name(name)
+        items = [place.item for place in places if place.item is not None]
+
+        waiting_namespaces = {item.key.namespace for item in items if item.is_delayed}
+        facts = [await self._facts(entries, claim, view, contract, waiting_namespaces) for claim in claims]
         return NameGroup(
             name=name,
-            claims=tuple([await self._facts(entries, claim, view, contract, delayed) for claim in claims]),
-            items=items,
-            owners={placed.item.key: self._owner(unit, placed.item) for placed in items if placed.item is not None},
-            unreadable=frozenset(each.item.key for each in items if each.item and self._is_unreadable(each.item.key)),
-            ending=self._ending(view.zone, name, items) if view is not None else (),
-            awaits_followers=bool(completed)
-            and self._caches.comparisons.awaits(name, completed, self._caches.followers_of(unit)),
+            claims=tuple(facts),
+            items=places,
+            owners={item.key: self._owner(unit, item) for item in items},
+            unreadable=frozenset(item.key for item in items if self._is_unreadable(item.key)),
+            ending=self._find_ending_children(view.zone, name, items) if view is not None else (),
+            awaits_followers=self._awaits_followers(unit, name, places),
         )
 
-    def _ending(self, parent: Zone, name: str, items: Iterable[PlacedItem]) -> tuple[Zone, ...]:
-        if not any(each.item and each.item.is_delayed and each.item.type in ("NS", "DS") for each in items):
+    def _awaits_followers(self, unit: ObjectKey, name: str, places: Iterable[PlacedItem]) -> bool:
+        """Return True if a follower has yet to act on a completed deletion at this name."""
+        completed = {place.item.key for place in places if place.item is not None and place.is_clean}
+        if not completed:
+            return False
+        return self._caches.comparisons.awaits(name, completed, self._caches.followers_of(unit))
+
+    def _find_ending_children(self, parent: Zone, name: str, items: Iterable[RecordSetItem]) -> tuple[Zone, ...]:
+        """Return the Zones at this name whose ledger is deleted next, if a delegation waits for its deletion here."""
+        if not any(item.is_delayed and item.type in ("NS", "DS") for item in items):
             return ()
         zones = self._caches.zones
         children = filter(None, map(zones.fitting, zones.by_index(BY_DOMAIN, fqdn(name, parent.spec.domain_name))))
@@ -222,7 +246,7 @@ class CoreGatherer:
         claim: RecordSet,
         view: VisibleZone | None,
         contract: Contract | None,
-        delayed: set[str],
+        waiting_namespaces: set[str],
     ) -> ClaimFacts:
         zone = view.zone if view is not None else None
         namespace = self._caches.namespaces.fitting(ObjectKey("", claim.metadata.namespace))
@@ -240,7 +264,7 @@ class CoreGatherer:
             repeats_own_wildcard=view is not None and repeats_own_wildcard(claim, view),
             has_wrong_ds=view is not None and view.has_wrong_ds(claim),
             is_disposable=None if zone is None or labels is None else is_disposable(zone, claim.key.namespace, labels),
-            comes_back=claim.key.namespace in delayed,
+            comes_back=claim.key.namespace in waiting_namespaces,
             not_copied=self._caches.comparisons.warnings(claim, self._caches.followers_of(claim.zone_key)),
         )
         if view is None or facts.child is None or is_ds(claim):
@@ -251,7 +275,8 @@ class CoreGatherer:
         key = claim.child_key
         if key is None or parent is None or child_problem(claim) is not None:
             return None
-        domain, zone = fqdn(claim.spec.name, parent.spec.domain_name), self._caches.zones.fitting(key)
+        domain = fqdn(claim.spec.name, parent.spec.domain_name)
+        zone = self._caches.zones.fitting(key)
         is_deleted = zone is not None and zone.metadata.deleting and zone.spec.domain_name == domain
         serving_partners = find_serving_partners(self._caches, zone, self._caches.units.fitting(key))
         return ChildZone(
@@ -268,15 +293,24 @@ class CoreGatherer:
             unit = self._caches.units.get(zone.key)
         except UndecodableError:
             return False
-        entries = LedgerEntries(self._caches, zone.key)
-        is_empty = unit is not None and keeps(unit, zone) and not self._holders(zone.key, entries)
-        waits = any(usage.delays.summary for usage in self._caches.usages.of(zone.key))
-        return is_empty and not waits and is_shared(zone, unit) is False
+        if unit is None or not keeps(unit, zone):
+            return False  # a missing ledger proves nothing
+
+        # The records that the Zone still publishes need its delegation.
+        if self._holders(zone.key, LedgerEntries(self._caches, zone.key)):
+            return False
+        if any(usage.delays.summary for usage in self._caches.usages.of(zone.key)):
+            return False
+        return is_shared(zone, unit) is False  # None: the provider has not reported yet
 
     def _other_zones(self, groups: Iterable[NameGroup]) -> dict[ObjectKey, Zone]:
-        seen = [facts.visibility for group in groups for facts in group.claims]
-        others = {other.key for each in seen for other in (each.belongs_to, each.delegates_past) if other is not None}
-        return {key: zone for key in others if (zone := self._caches.zones.fitting(key)) is not None}
+        keys = set[ObjectKey]()
+        for group in groups:
+            for facts in group.claims:
+                for other in (facts.visibility.belongs_to, facts.visibility.delegates_past):
+                    if other is not None:
+                        keys.add(other.key)
+        return {key: zone for key in keys if (zone := self._caches.zones.fitting(key)) is not None}
 
     def _owner(self, unit: ObjectKey, item: RecordSetItem) -> OwnerState:
         """Return whether the claim of an item still exists."""
@@ -311,12 +345,13 @@ class CoreGatherer:
         Kept and delayed items are left out, because other rules decide when they are removed.
         """
         asking = set(self._claim_keys(unit))
-        return tuple(
-            placed
-            for placed in entries.all()
-            if placed.item is not None and placed.item.key not in asking and not self._is_unreadable(placed.item.key)
-            if not (placed.item.kept or placed.item.is_delayed)
-        )
+        orphans = []
+        for placed in entries.all():
+            if placed.item is None or placed.item.key in asking or self._is_unreadable(placed.item.key):
+                continue
+            if not (placed.item.kept or placed.item.is_delayed):
+                orphans.append(placed)
+        return tuple(orphans)
 
     def _is_unreadable(self, key: ObjectKey) -> bool:
         """Return True if a claim exists but cannot be parsed, as after a downgrade. Its item then stays unchanged."""
@@ -325,26 +360,6 @@ class CoreGatherer:
         except UndecodableError:
             return True
         return False
-
-
-def _copy_disposable(group: NameGroup, leader: LedgerEntries) -> NameGroup:
-    """Tell the copies in a follower whether their originals are disposable."""
-    marks = {one.item.key: bool(one.item.disposable) for one in leader.of_name(group.name) if one.item}
-    pairs = ((facts, facts.claim.original_key) for facts in group.claims)
-    claims = (replace(facts, is_disposable=marks.get(key)) if key else facts for facts, key in pairs)
-    return replace(group, claims=tuple(claims))
-
-
-def _with_originals(group: NameGroup, leader: LedgerEntries) -> NameGroup:
-    """Tell the overrides in a follower who has their name. A copy still knows that if the leader is lost."""
-    claims = [facts.claim for facts in group.claims]
-    if all(claim.has_copy_key for claim in claims):
-        return group
-    places = [one for one in leader.of_name(group.name) if one.may_have_record and not one.is_clean]
-    group = replace(group, at_leader=tuple(one.item for one in places if one.item))
-    published = ((one.item.key, one.item.type) for one in leader.of_name(group.name) if one.item and one.is_marked)
-    originals = (*published, *((key, claim.spec.type) for claim in claims if (key := claim.original_key)))
-    return replace(group, claims=tuple(replace(facts, originals=originals) for facts in group.claims))
 
 
 def _list_creation_times(group: NameGroup) -> list[datetime]:
