@@ -79,7 +79,7 @@ class CoreApplier:
         await self.live_checks.confirm(unit, plan)
         unsafe = await self._unsafe_releases(unit, plan)
         late: list[Failure] = [(release, _unseen(release)) for release in unsafe]
-        finalizers = [a for a in plan.actions if isinstance(a, SetFinalizers) and a not in unsafe]
+        finalizers = [action for action in plan.actions if isinstance(action, SetFinalizers) and action not in unsafe]
         # These are the finalizers of other claims than those that enter the ledger now.
         with self._expecting(plan):
             failures, unset = await asyncio.gather(
@@ -122,10 +122,15 @@ class CoreApplier:
         releases = [action for action in plan.actions if isinstance(action, SetFinalizers) and action.unplaced]
         claims = frozenset(action.key for action in releases if action.resource is RECORD_SETS)
         in_ledger = await self._ledgers.having(unit, claims)
-        exists = len(claims) < len(releases) and await self._ledgers.exists(unit)
-        return tuple(
-            action for action in releases if (action.key in in_ledger if action.resource is RECORD_SETS else exists)
-        )
+        releases_zone = len(claims) < len(releases)
+        has_ledger = releases_zone and await self._ledgers.exists(unit)
+
+        unsafe = []
+        for action in releases:
+            is_unsafe = action.key in in_ledger if action.resource is RECORD_SETS else has_ledger
+            if is_unsafe:
+                unsafe.append(action)
+        return tuple(unsafe)
 
     async def _write_finalizers(
         self, unit: ObjectKey, finalizers: Sequence[SetFinalizers], postpone: Postpone

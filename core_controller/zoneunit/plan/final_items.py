@@ -37,12 +37,17 @@ def _is_alone(group: NameGroup, facts: ClaimFacts) -> bool:
 
 def _is_new_or_edited(facts: ClaimFacts) -> bool:
     """Return True if a claim is new or edited, and has no item in a special state such as leaving or restored."""
+    if facts.claim.metadata.deleting:
+        return False
     generation = facts.claim.metadata.generation
-    return not facts.claim.metadata.deleting and all(
-        place.item is not None
-        and place.item.is_allowed
-        and not (place.foreign or place.item.is_leaving or place.item.returned or place.item.restored)
-        and place.generation < generation
-        and (place.status is None or (place.status.observed_generation or 0) < generation)
-        for place in facts.placed
-    )
+    for place in facts.placed:
+        item = place.item
+        if item is None or place.foreign:
+            return False
+        if not item.is_allowed or item.is_leaving or item.returned or item.restored:
+            return False
+        if place.generation >= generation:
+            return False
+        if place.status is not None and (place.status.observed_generation or 0) >= generation:
+            return False
+    return True

@@ -33,9 +33,12 @@ CONVERSION_RETRY = timedelta(seconds=30)
 
 def plan(snapshot: UnitSnapshot) -> UnitPlan:
     """Plan one pass over a ZoneUnit. The plan is deterministic, and empty if nothing needs to change."""
-    released, snapshot = tuple(releases(snapshot)), without_removed(snapshot)
+    # What goes only with its CRD loses its finalizer, and counts as missing from here on.
+    released = tuple(releases(snapshot))
+    snapshot = without_removed(snapshot)
     core = _core_verdict(snapshot)
     verdicts = _zone_verdicts(snapshot, core)
+
     room = QuotaRoom(snapshot.quotas.used, snapshot.quotas.queued)
     placement, decided = _decide_names(snapshot, verdicts, room)
     # Only the decisions show who needs room. If the order of the names has favoured newer ones, decide again.
@@ -43,26 +46,29 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
     if by_age.granted != room.granted:
         room = by_age
         placement, decided = _decide_names(snapshot, verdicts, room)
+
     edits = _merged((*unit_edits(snapshot, core), *placement.actions()))
     actions: tuple[Action, ...] = (
         *released,
         *_zone_actions(snapshot, core),
-        *(d.finalizers for _, d in decided if d.finalizers is not None),
+        *(decision.finalizers for _, decision in decided if decision.finalizers is not None),
         *edits,
         *(() if edits else deletion_actions(snapshot)),
         *status_writes(snapshot, core, decided),
     )
     if is_restoring(snapshot):
         return _restore_first(snapshot, core, actions)
-    deletes = any(isinstance(action, DeleteLedger) and not action.ref.is_slice for action in actions)
-    children = tuple(child for _, decision in decided for child in _followed_children(decision))
-    awaiting = _awaiting(snapshot, decided)
+
+    deletes_unit = any(isinstance(action, DeleteLedger) and not action.ref.is_slice for action in actions)
+    children: list[Zone] = []
+    for _, decision in decided:
+        children += _followed_children(decision)
     return UnitPlan(
         actions,
-        _requeue(core, decided),
-        awaiting,
-        (*children, *_changed_partners(snapshot)),
-        snapshot.zone if deletes else None,
+        requeue_after=_requeue(core, decided),
+        awaiting=_awaiting(snapshot, decided),
+        children=(*children, *_changed_partners(snapshot)),
+        undelegated=snapshot.zone if deletes_unit else None,
         namespaces=assumed_namespaces(snapshot.groups),
         left_waiting=_left_waiting(decided),
         final=frozenset(final_items(decided, placement)),
@@ -72,7 +78,10 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
 
 def _decide_names(snapshot: UnitSnapshot, zone: ZoneVerdicts, room: QuotaRoom) -> tuple[ItemPlacement, Decided]:
     placement = ItemPlacement(snapshot.key, snapshot.limits, {usage.ref: usage for usage in snapshot.usages})
-    decided = [(group, one) for group in snapshot.groups for one in decide_name(snapshot, zone, group, placement, room)]
+    decided: Decided = []
+    for group in snapshot.groups:
+        for decision in decide_name(snapshot, zone, group, placement, room):
+            decided.append((group, decision))
     return placement, decided
 
 
@@ -96,17 +105,18 @@ def _restore_first(snapshot: UnitSnapshot, core: Verdict | None, actions: tuple[
 def _changed_partners(snapshot: UnitSnapshot) -> Iterator[Zone]:
     """Yield the Zone and its twins if this pass changes which of them serve together."""
     if snapshot.unit is not None and with_servers(snapshot, snapshot.unit.spec.zone) != snapshot.unit.spec.zone:
-        yield from (one.zone for one in snapshot.serving_partners.zones.values())
+        yield from (partner.zone for partner in snapshot.serving_partners.zones.values())
 
 
 def _followed_children(decision: ClaimDecision) -> Iterator[Zone]:
     """Yield a RecordSet's child Zone and its twins if this pass changes or withdraws the delegation to it."""
-    facts, item = decision.facts, decision.place.item if decision.place is not None else None
+    facts = decision.facts
+    item = decision.place.item if decision.place is not None else None
     if facts.child is None or facts.child.zone is None or item is None:
         return
     stored = [(values_in(place.item), place.item.is_leaving) for place in facts.placed if place.item is not None]
     if (values_in(item), item.is_leaving) not in stored:
-        yield from [one.zone for one in facts.child.serving_partners.zones.values()] or [facts.child.zone]
+        yield from [partner.zone for partner in facts.child.serving_partners.zones.values()] or [facts.child.zone]
 
 
 def _core_verdict(snapshot: UnitSnapshot) -> Verdict | None:
@@ -133,16 +143,21 @@ def _zone_actions(snapshot: UnitSnapshot, core: Verdict | None) -> tuple[Action,
 
     A Zone with a ledger gets the finalizer even if it is refused, as after a restore.
     """
-    zone, accepts = snapshot.zone, core is not None and core.is_true
+    zone = snapshot.zone
     if zone is None or zone.metadata.deleting:
         return ()
+
+    is_accepted = core is not None and core.is_true
     if snapshot.zone_unwritable:
-        accepts = accept_zone(snapshot, zone).is_true  # the finalizer is tried again
-    if not accepts and (snapshot.unit is None or not keeps(snapshot.unit, zone)):
+        is_accepted = accept_zone(snapshot, zone).is_true  # the finalizer is tried again
+    if not is_accepted and (snapshot.unit is None or not keeps(snapshot.unit, zone)):
         return ()
+
     if ZONE_FINALIZER not in zone.metadata.finalizers:
         return (_add_zone_finalizer(zone),)
-    created = create_unit(snapshot, zone) if accepts and snapshot.unit is None else None
+    if not is_accepted or snapshot.unit is not None:
+        return ()
+    created = create_unit(snapshot, zone)
     return (created,) if created is not None else ()
 
 
@@ -160,28 +175,31 @@ def _merged(edits: tuple[EditLedger, ...]) -> tuple[EditLedger, ...]:
     return tuple(merged.values())
 
 
-def _both(one: EditLedger, other: EditLedger) -> EditLedger:
+def _both(first: EditLedger, second: EditLedger) -> EditLedger:
     """Merge two edits of the same object. Removing the finalizer wins over adding it."""
-    removes = one.remove_finalizer or other.remove_finalizer
+    removes = first.remove_finalizer or second.remove_finalizer
     return EditLedger(
-        one.ref,
-        (*one.upserts, *other.upserts),
-        (*one.removals, *other.removals),
-        add_finalizer=(one.add_finalizer or other.add_finalizer) and not removes,
+        first.ref,
+        (*first.upserts, *second.upserts),
+        (*first.removals, *second.removals),
+        add_finalizer=(first.add_finalizer or second.add_finalizer) and not removes,
         remove_finalizer=removes,
-        adopt=one.adopt or other.adopt,
-        head=one.head or other.head,
-        remaining=(*one.remaining, *other.remaining),
-        restored_at=one.restored_at or other.restored_at,
+        adopt=first.adopt or second.adopt,
+        head=first.head or second.head,
+        remaining=(*first.remaining, *second.remaining),
+        restored_at=first.restored_at or second.restored_at,
     )
 
 
 def _requeue(core: Verdict | None, decided: Decided) -> timedelta | None:
     """Return when a decision is due, or when to retry a conversion service. No watch event shows either."""
-    away = Reason.PROVIDER_CONVERSION_UNAVAILABLE
-    reasons = {d.verdict.reason for _, d in decided if d.verdict is not None} | ({core.reason} if core else set())
-    waits = (CONVERSION_RETRY if away in reasons else None, *(d.due_in for _, d in decided))
-    return min(filter(None, waits), default=None)
+    reasons = {decision.verdict.reason for _, decision in decided if decision.verdict is not None}
+    if core is not None:
+        reasons.add(core.reason)
+    waits = [decision.due_in for _, decision in decided if decision.due_in]
+    if Reason.PROVIDER_CONVERSION_UNAVAILABLE in reasons:
+        waits.append(CONVERSION_RETRY)
+    return min(waits, default=None)
 
 
 def _awaiting(snapshot: UnitSnapshot, decided: Decided) -> tuple[str, ...]:

@@ -17,9 +17,12 @@ def releases(snapshot: UnitSnapshot) -> Iterator[SetFinalizers]:
     """Yield the removal of core's finalizer from Zones and RecordSets that are deleted only with their CRD."""
     if snapshot.is_removed(snapshot.zone):
         yield from zone_release(snapshot.zone, unplaced=False)
-    for facts in (facts for group in snapshot.groups for facts in group.claims if _is_missing(snapshot, facts)):
-        if (release := without_finalizer(facts, unplaced=False)) is not None:
-            yield release
+    for group in snapshot.groups:
+        for facts in group.claims:
+            if not _is_missing(snapshot, facts):
+                continue
+            if (release := without_finalizer(facts, unplaced=False)) is not None:
+                yield release
 
 
 def without_removed(snapshot: UnitSnapshot) -> UnitSnapshot:
@@ -37,10 +40,12 @@ def _is_missing(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
 
     In a deleted Zone the item would be lost with the ledger, so the record is retained instead.
     """
-    return snapshot.is_removed(facts.claim) and not any(
-        each is not None and each.metadata.deleting and not snapshot.is_removed(each)
-        for each in (snapshot.zone, snapshot.unit)
-    )
+    if not snapshot.is_removed(facts.claim):
+        return False
+    for zone_or_unit in (snapshot.zone, snapshot.unit):
+        if zone_or_unit is not None and zone_or_unit.metadata.deleting and not snapshot.is_removed(zone_or_unit):
+            return False
+    return True
 
 
 def _group(snapshot: UnitSnapshot, group: NameGroup) -> NameGroup:

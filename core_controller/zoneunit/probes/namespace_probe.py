@@ -45,7 +45,10 @@ class NamespaceProbe:
         mark: Callable[[ObjectKey, Iterable[str]], None],
     ) -> None:
         """Start without outages. `changed` is called when one begins or ends, and `mark` asks for a pass."""
-        self._client, self._clock, self._changed, self._mark = client, clock, changed, mark
+        self._client = client
+        self._clock = clock
+        self._changed = changed
+        self._mark = mark
         self._watches: dict[str, _Watch] = {}
         self._running: dict[str, asyncio.Task[None]] = {}
         self._room = asyncio.Semaphore(SLOW_IN_ALL)
@@ -56,20 +59,28 @@ class NamespaceProbe:
         """Ask regularly in an item's namespace until it is due."""
         until = item.deletion_due_at or self._clock.now()
         watch = self._watches.setdefault(item.key.namespace, _Watch(zone, item.key, until))
-        watch.zone, watch.key, watch.until = zone, item.key, max(until, watch.until)
+        watch.zone = zone
+        watch.key = item.key
+        watch.until = max(until, watch.until)
 
     async def find_unanswered(self, zone: Zone, due: Sequence[RecordSetItem]) -> frozenset[str]:
         """Ask in the namespaces of these items, and return those without a current answer."""
         for item in due:
             self.watch(zone, item)
-        now, watches = self._clock.monotonic(), {item.key.namespace: self._watches[item.key.namespace] for item in due}
-        old = [name for name, watch in watches.items() if watch.trusted_until <= now and name not in self.unreachable]
-        if tasks := self._start_probes(old):
+        now = self._clock.monotonic()
+        watches = {item.key.namespace: self._watches[item.key.namespace] for item in due}
+
+        # A known outage needs no new answer, because it keeps the records anyway.
+        stale = [name for name, watch in watches.items() if watch.trusted_until <= now and name not in self.unreachable]
+        if tasks := self._start_probes(stale):
             with suppress(TimeoutError):  # slow ones go on
                 await bounded(self._clock, SLOW_AFTER, asyncio.wait(tasks))
-        unanswered = frozenset(name for name in old if watches[name].trusted_until <= now)
-        for item in (item for item in due if item.key.namespace in unanswered):
-            watches[item.key.namespace].waiting.add((zone.key, item.name))
+
+        # A late answer causes a new pass over these names.
+        unanswered = frozenset(name for name in stale if watches[name].trusted_until <= now)
+        for item in due:
+            if item.key.namespace in unanswered:
+                watches[item.key.namespace].waiting.add((zone.key, item.name))
         return unanswered
 
     async def run(self) -> None:

@@ -17,13 +17,17 @@ async def with_removals(client: Kubernetes, snapshot: UnitSnapshot) -> UnitSnaps
     """Add to a snapshot which objects are deleted only with their CRD. Without a new deletion, no request is made."""
     if any(map(_has_lost_successor, snapshot.groups)) and (await read_definition(client, RECORD_SETS)).is_removed:
         snapshot = replace(snapshot, lacks_record_sets=True)
-    deleted = [(kind, each.metadata) for kind, each in _objects(snapshot) if each and each.metadata.deleting]
+
+    deleted = [(kind, found.metadata) for kind, found in _objects(snapshot) if found and found.metadata.deleting]
     if not deleted:
         return snapshot
     definitions = {kind: await read_definition(client, kind) for kind in dict(deleted)}
+
+    # A deleted ledger deletes the records of items without a RecordSet. These may be missing only with their CRD.
     if snapshot.orphans and (await read_definition(client, RECORD_SETS)).is_removed:
         snapshot = replace(snapshot, orphans=())
-    return replace(snapshot, removed=frozenset(each.uid for kind, each in deleted if definitions[kind].took(each)))
+    removed = frozenset(metadata.uid for kind, metadata in deleted if definitions[kind].took(metadata))
+    return replace(snapshot, removed=removed)
 
 
 def _has_lost_successor(group: NameGroup) -> bool:
@@ -36,12 +40,15 @@ def _has_lost_successor(group: NameGroup) -> bool:
 def _objects(snapshot: UnitSnapshot) -> Iterator[tuple[ResourceType, KubernetesObject | None]]:
     yield ZONES, snapshot.zone
     yield ZONE_UNITS, snapshot.unit
-    yield from ((ZONES, zone) for group in snapshot.groups for zone in group.ending)
-    for facts in (facts for group in snapshot.groups for facts in group.claims):
-        if not _is_requested(facts):
-            yield RECORD_SETS, facts.claim
-        if facts.child is not None:
-            yield ZONES, facts.child.zone
+    for group in snapshot.groups:
+        for zone in group.ending:
+            yield ZONES, zone
+    for group in snapshot.groups:
+        for facts in group.claims:
+            if not _is_requested(facts):
+                yield RECORD_SETS, facts.claim
+            if facts.child is not None:
+                yield ZONES, facts.child.zone
 
 
 def _is_requested(facts: ClaimFacts) -> bool:

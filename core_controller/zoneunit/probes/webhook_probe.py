@@ -52,7 +52,8 @@ class WebhookProbe:
 
     def watch(self, zone: ObjectKey, until: datetime) -> None:
         """Ask regularly until this time."""
-        self._zone, self._until = zone, max(until, self._until or until)
+        self._zone = zone
+        self._until = max(until, self._until or until)
         self._is_needed.set()
 
     async def run(self) -> None:

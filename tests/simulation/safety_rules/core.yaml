@@ -378,7 +378,7 @@
 - rule: A removed CRD deletes no record
   story: test_records_outlive_the_crd_of_record_sets
   function: core.probes.removed_kinds:with_removals
-  old: definitions[kind].took(each)
+  old: definitions[kind].took(metadata)
   new: 'False'
   provider: cloudflare
 
