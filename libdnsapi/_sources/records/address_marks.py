@@ -1,6 +1,7 @@
 """Marks the RecordSets that keep an address beyond the grace time, so that their status can warn of it. Pure."""
 
-from libdnsapi._sources.records.plan import Create, HostPlan, HostSnapshot, Mark, is_as_made
+from libdnsapi._sources.records.object_names import is_as_made
+from libdnsapi._sources.records.plan import Create, HostPlan, HostSnapshot, Mark
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 
 

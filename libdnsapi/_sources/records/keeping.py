@@ -9,7 +9,9 @@ from dataclasses import replace
 
 from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import Pipeline
-from libdnsapi._sources.records.plan import Create, Delete, HostPlan, HostSnapshot, Mark, is_as_made, still_serves
+from libdnsapi._sources.records.deletions import still_serves
+from libdnsapi._sources.records.object_names import is_as_made
+from libdnsapi._sources.records.plan import Create, Delete, HostPlan, HostSnapshot, Mark
 from libdnsapi._sources.records.published import (
     competes,
     contributors_of,

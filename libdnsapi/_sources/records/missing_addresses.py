@@ -32,7 +32,7 @@ class MissingAddresses:
     """The pipeline no longer selects them. That cause has its own grace time."""
 
 
-def missing_addresses(
+def find_missing_addresses(
     old: RecordSet, wanted: Desired, table: PipelineTable, others: Sequence[RecordSet]
 ) -> MissingAddresses:
     """Return for whom a RecordSet stays. `others` are the RecordSets of its name, with members that people wrote."""

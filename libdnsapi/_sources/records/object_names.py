@@ -13,12 +13,17 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from libdnsapi._sources.records.published import SetKey, competes, has_record, is_ready
+from libdnsapi._sources.records.published import SetKey, competes, contributors_of, has_record, is_ready
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, ProviderRef
 from libdnsapi.api.externaldns._labels import hashed
-from libdnsapi.api.externaldns.names import FIRST_OWNER_ANNOTATION, HOSTNAME_ANNOTATION, OWNER_ANNOTATION
+from libdnsapi.api.externaldns.names import (
+    CONTRIBUTORS_ANNOTATION,
+    FIRST_OWNER_ANNOTATION,
+    HOSTNAME_ANNOTATION,
+    OWNER_ANNOTATION,
+)
 from libdnsapi.api.meta import ObjectKey
 
 _NOT_IN_NAMES = re.compile(r"[^a-z0-9.-]+")
@@ -72,6 +77,16 @@ def object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
 def has_own_name(record_set: RecordSet) -> bool:
     """Return True if a RecordSet has a name that we generate. A user's copy has a different name."""
     return record_set.metadata.name in replace(identity_of(record_set), owner=first_owner(record_set)).names()
+
+
+def is_as_made(record_set: RecordSet) -> bool:
+    """Return True unless a RecordSet is a user's copy.
+
+    A copy has another name, or contributors in another namespace.
+    """
+    named = CONTRIBUTORS_ANNOTATION in record_set.metadata.annotations
+    is_elsewhere = named and not contributors_of(record_set)
+    return has_own_name(record_set) and not is_elsewhere
 
 
 def is_made_for(record_set: RecordSet, identity: RecordIdentity) -> bool:

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from libdnsapi._sources.objects.endpoints import interchangeable
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.pipelines.routing import route
-from libdnsapi._sources.records.object_names import first_owner, identity_of
-from libdnsapi._sources.records.plan import Action, Delete, HostSnapshot, Mark, is_as_made
+from libdnsapi._sources.records.object_names import first_owner, identity_of, is_as_made
+from libdnsapi._sources.records.plan import Action, Delete, HostSnapshot, Mark
 from libdnsapi._sources.records.published import comes_from, has_record, is_live, pipeline_key, set_key
 from libdnsapi._sources.records.recordsets import Desired
 from libdnsapi.api.dns.recordset import RecordSet

@@ -16,17 +16,8 @@ from libdnsapi._sources.records.address_marks import plan_address_marks
 from libdnsapi._sources.records.keeping import plan_keeping
 from libdnsapi._sources.records.object_names import has_own_name
 from libdnsapi._sources.records.orphans import inheritances
-from libdnsapi._sources.records.plan import (
-    Action,
-    Create,
-    Delete,
-    HostPlan,
-    HostSnapshot,
-    Update,
-    difference,
-    in_order,
-    plan_desired,
-)
+from libdnsapi._sources.records.plan import Action, Create, Delete, HostPlan, HostSnapshot, Update, in_order
+from libdnsapi._sources.records.planner import build_patch, plan_desired
 from libdnsapi._sources.records.published import pipeline_key
 from libdnsapi._sources.records.recordsets import DesiredRecordSet, desired
 from libdnsapi._sources.records.tls_wildcards import mark_published
@@ -118,7 +109,7 @@ def _onto(creation: Create, preview: RecordSet | None) -> Action | None:
     """Return the actions that give a RecordSet its wanted content, when a preview with this key may already exist."""
     if preview is None:
         return creation
-    patch = {} if preview.metadata.deleting else difference(preview, creation.desired)
+    patch = {} if preview.metadata.deleting else build_patch(preview, creation.desired)
     return Update(preview.key, patch, preview.metadata.resource_version, creation.desired) if patch else None
 
 

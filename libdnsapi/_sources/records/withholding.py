@@ -58,7 +58,7 @@ def why_gone(record_set: RecordSet, wanted: Desired) -> str:
     return f"{' and '.join(others)} takes its place" if others else "no object asks for it any more"
 
 
-def unpublished(
+def report_unpublished(
     name: str, wanted: Desired, existing: Iterable[RecordSet], table: PipelineTable
 ) -> list[tuple[SourceKey, SourceFinding]]:
     """Report to each object why a name that it requests is not published."""

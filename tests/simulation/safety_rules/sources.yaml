@@ -87,13 +87,13 @@
   provider: sources
 - rule: A protected Zone keeps the last address of a load balancer
   story: test_a_name_answers_for_as_long_as_only_its_address_is_missing
-  function: source_rules.records.plan:_keep_address
+  function: source_rules.records.keepers:_keep_address
   old: not snapshot.keeps_addresses
   new: 'True'
   provider: protected-sources
 - rule: A record stays for an object that waits for its address
   story: test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address
-  function: source_rules.records.plan:_stays_for_successors
+  function: source_rules.records.deletions:_stays_for_successors
   old: wait in snapshot.waited
   new: 'True'
   provider: sources
@@ -105,24 +105,24 @@
   provider: sources
 - rule: The sources leave a copy of their RecordSet alone
   seed: 3
-  function: source_rules.records.plan:_unwanted
-  old: ' or not is_as_made(record_set)'
-  new: ''
+  function: source_rules.records.deletions:_decide_unwanted
+  old: not is_as_made(record_set)
+  new: 'False'
   provider: sources
 - rule: A narrowed domain filter deletes nothing
   seed: 1
-  function: source_rules.records.plan:_unwanted
+  function: source_rules.records.deletions:_decide_unwanted
   old: not still_serves(pipeline, record_set, snapshot.host.hostname)
   new: 'False'
   provider: sources-pipelines
 - rule: The policy create-only edits nothing
   seed: 4
-  function: source_rules.records.plan:_plan_wanted
-  old: wanted.pipeline.policy == "create-only"
+  function: source_rules.records.planner:_plan_update
+  old: new.pipeline.policy == "create-only"
   new: 'False'
   provider: sources-pipelines
 - rule: Only the policy sync deletes
-  function: source_rules.records.plan:_unwanted
+  function: source_rules.records.deletions:_decide_unwanted
   old: pipeline.policy != "sync"
   new: 'False'
   provider: sources-pipelines
