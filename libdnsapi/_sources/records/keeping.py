@@ -5,7 +5,7 @@ whose objects are gone yields to one that needs its place. Across namespaces, th
 grace time: an object may be missing only while it is installed again.
 """
 
-from dataclasses import replace
+from collections.abc import Container
 
 from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import Pipeline
@@ -29,7 +29,7 @@ from libdnsapi.api.externaldns.names import (
     TAKES_KEPT_ANNOTATION,
     YIELDS_TO_ANNOTATION,
 )
-from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns._addresses import ADDRESS_TYPES
 
@@ -40,19 +40,26 @@ def plan_keeping(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired) -> Non
     A RecordSet that the plan already writes is left for the next plan.
     """
     written = {action.key for action in plan.actions if not isinstance(action, Create)}
-    keys = {one.key for one in wanted.record_sets}
+    wanted_keys = {new.key for new in wanted.record_sets}
     for old in snapshot.existing:
-        key, meta = pipeline_key(old), old.metadata
+        key = pipeline_key(old)
         pipeline = snapshot.table.get(key) if key is not None else None
-        if pipeline is None or meta.deleting or old.key in written:
+        if pipeline is None or old.metadata.deleting or old.key in written:
             continue
-        notes = _annotations(pipeline)
-        if old.key in keys and _takes_kept(plan, old, pipeline, snapshot):
-            notes[TAKES_KEPT_ANNOTATION] = "true"
-        if old.key not in keys and (successors := _find_successors(plan, old, pipeline, snapshot, wanted)):
-            plan.actions.append(_yielding(old, pipeline, snapshot.host.hostname, successors[0]))
-        elif any(meta.annotations.get(name) != value for name, value in notes.items()) and is_as_made(old):
-            plan.actions.append(Mark(old.key, {"annotations": notes}, meta.resource_version))
+
+        annotations = _annotations(pipeline)
+        if old.key in wanted_keys:
+            if _takes_kept(plan, old, pipeline, snapshot):
+                annotations[TAKES_KEPT_ANNOTATION] = "true"
+        elif _may_yield(old, pipeline, snapshot):
+            successor = _find_successor(plan, old, pipeline, snapshot, wanted_keys)
+            if successor is not None:
+                plan.actions.append(_build_handover(old, pipeline, snapshot.host.hostname, successor))
+                continue
+
+        is_outdated = any(old.metadata.annotations.get(name) != value for name, value in annotations.items())
+        if is_outdated and is_as_made(old):
+            plan.actions.append(Mark(old.key, {"annotations": annotations}, old.metadata.resource_version))
 
 
 def _annotations(pipeline: Pipeline) -> JsonObject:
@@ -61,37 +68,64 @@ def _annotations(pipeline: Pipeline) -> JsonObject:
     return {POLICY_ANNOTATION: policy, YIELDS_TO_ANNOTATION: None, GRACE_SPENT_ANNOTATION: None}
 
 
-def _find_successors(
-    plan: HostPlan, old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot, wanted: Desired
-) -> list[RecordSet]:
-    """Return the RecordSets that may now replace an upsert-only RecordSet that has lost its source objects."""
-    present = {*snapshot.unseen, *(str(one.source) for one in snapshot.endpoints)}
-    if pipeline.policy != "upsert-only" or not snapshot.complete or present.intersection(contributors_of(old)):
-        return []
-    if not still_serves(pipeline, old, snapshot.host.hostname) or not is_as_made(old):
-        return []
-    keys = {one.key for one in wanted.record_sets}
-    others = [one for one in snapshot.existing if one.key in keys]
+def _may_yield(old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot) -> bool:
+    """Return True for an upsert-only RecordSet that has lost all its source objects."""
+    if pipeline.policy != "upsert-only":
+        return False  # Under create-only no record is replaced, and sync has its own rules (`deletions`).
+    if not snapshot.complete:
+        return False  # Its object may not have been read yet.
+    present = {*snapshot.unseen, *(str(endpoint.source) for endpoint in snapshot.endpoints)}
+    if present.intersection(contributors_of(old)):
+        return False  # An object that is held, or still asks for the name, must not lose it to another.
+    if not still_serves(pipeline, old, snapshot.host.hostname):
+        return False  # A narrowed domain filter must not delete what it leaves out.
+    return is_as_made(old)  # A user's copy is not ours to delete.
+
+
+def _find_successor(
+    plan: HostPlan, old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot, wanted_keys: Container[ObjectKey]
+) -> RecordSet | None:
+    """Return the first RecordSet of the same pipeline that may now take the place of one without source objects."""
+    # Another namespace gets the name only if nobody here has asked for it during the grace time.
     if not snapshot.endpoints and _has_waited(plan, old, pipeline, snapshot):
-        others = list(snapshot.rivals)
-    return [one for one in others if pipeline_key(one) == pipeline.key and _needs_place(one, old, pipeline)]
+        candidates = list(snapshot.rivals)
+    else:
+        candidates = [record_set for record_set in snapshot.existing if record_set.key in wanted_keys]
+    for candidate in candidates:
+        if pipeline_key(candidate) == pipeline.key and _needs_place(candidate, old, pipeline):
+            return candidate
+    return None
 
 
 def _needs_place(new: RecordSet, old: RecordSet, pipeline: Pipeline) -> bool:
     """Return True if only a conflict with the old RecordSet blocks the new one. Core checks for conflicts last."""
+    if new.metadata.deleting:
+        return False  # The old record would go, and nothing would follow it.
     # A team can write any host name into the annotations. Core's verdict is about the name in the spec.
-    if new.metadata.deleting or (new.zone_key, new.spec.name) != (old.zone_key, old.spec.name):
+    if (new.zone_key, new.spec.name) != (old.zone_key, old.spec.name):
         return False
     if pipeline.lets_coexist(old.spec.provider, new.spec.type, old.spec.type):
-        return False
-    has_its_type = new.spec.type is old.spec.type
-    # In a protected Zone, all addresses of a name belong to one namespace.
-    are_addresses = new.spec.type in ADDRESS_TYPES and old.spec.type in ADDRESS_TYPES
-    has_one_owner = has_its_type or (are_addresses and pipeline.protects(old.zone_key))
-    if competes(old, new.zone_key, set_key(new)) or (has_one_owner and new.key.namespace != old.key.namespace):
+        return False  # Both can be published, so the old one is not in the way.
+
+    # Without core's verdict, a RecordSet that the Zone refuses anyway could end the old record.
+    if competes(old, new.zone_key, set_key(new)):
         return _says(new, Reason.RECORD_SET_CONFLICT)
+    if new.key.namespace != old.key.namespace and _must_share_namespace(new, old, pipeline):
+        return _says(new, Reason.RECORD_SET_CONFLICT)
+
+    # Core accepts two members of one group, but the provider may not, such as two primaries.
+    if new.spec.type is not old.spec.type:
+        return False
     is_kept_out = _says(new, Reason.PROVIDER_CONFLICT) or is_passive(new)
-    return has_its_type and is_kept_out and needs_place_of(new.spec.to_json(), old)
+    return is_kept_out and needs_place_of(new.spec.to_json(), old)
+
+
+def _must_share_namespace(new: RecordSet, old: RecordSet, pipeline: Pipeline) -> bool:
+    """Return True for members of one group, and for addresses in a protected Zone: they belong to one namespace."""
+    if new.spec.type is old.spec.type:
+        return True
+    are_addresses = new.spec.type in ADDRESS_TYPES and old.spec.type in ADDRESS_TYPES
+    return are_addresses and pipeline.protects(old.zone_key)
 
 
 def _takes_kept(plan: HostPlan, new: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot) -> bool:
@@ -112,11 +146,18 @@ def _says(record_set: RecordSet, reason: Reason) -> bool:
     return any(one.reason == reason for one in record_set.status.conditions)
 
 
-def _yielding(old: RecordSet, pipeline: Pipeline, hostname: str, successor: RecordSet) -> Delete:
-    meta, why = old.metadata, f"RecordSet {successor.key} takes its place"
-    deletion = Delete(
-        old.key, meta.uid, meta.resource_version, contributors_of(old), pipeline, old.spec.type, hostname, why
-    )
-    return replace(
-        deletion, successors=(successor.key,), identifier=set_key(old).identifier, yields_to=successor.key.namespace
+def _build_handover(old: RecordSet, pipeline: Pipeline, hostname: str, successor: RecordSet) -> Delete:
+    """Return the deletion after which core keeps the record until the successor's namespace replaces it."""
+    return Delete(
+        old.key,
+        old.metadata.uid,
+        old.metadata.resource_version,
+        contributors_of(old),
+        pipeline,
+        old.spec.type,
+        hostname,
+        why=f"RecordSet {successor.key} takes its place",
+        successors=(successor.key,),
+        identifier=set_key(old).identifier,
+        yields_to=successor.key.namespace,
     )

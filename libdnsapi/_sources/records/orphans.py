@@ -24,51 +24,81 @@ from libdnsapi.api.externaldns.names import (
     PIPELINE_LABEL,
     POLICY_ANNOTATION,
 )
-from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.meta import JsonObject, ObjectKey
 
 
-def inheritances(snapshot: HostSnapshot, wanted: Desired, every: PipelineTable) -> Iterator[Action]:
+def plan_inheritances(snapshot: HostSnapshot, wanted: Desired, all_pipelines: PipelineTable) -> Iterator[Action]:
     """Yield the actions that give a deleted pipeline's RecordSets to another pipeline, and delete duplicates.
 
-    These actions come before all others. `every` also has the previews, which inherit nothing.
+    These actions come before all others. `all_pipelines` also has the previews, which inherit nothing.
     """
-    standing = [one for one in snapshot.existing if not one.metadata.deleting]
-    keys = {one.key for one in wanted.record_sets}
+    standing = [record_set for record_set in snapshot.existing if not record_set.metadata.deleting]
+    wanted_keys = {new.key for new in wanted.record_sets}
     for old in standing:
-        key, meta = pipeline_key(old), old.metadata
+        key = pipeline_key(old)
         if key is None:
             continue
-        if (pipeline := every.get(key)) is None:
-            successors = [
-                one for one in snapshot.table.candidates(meta.namespace) if one.key.namespace == key.namespace
-            ]
-            successor = next((one for one in successors if _would_make(one, old, snapshot)), None)
+        pipeline = all_pipelines.get(key)
+        if pipeline is None:
+            successor = _find_successor(old, key, snapshot)
             if successor is not None and is_as_made(old):
-                yield Mark(old.key, _passed_to(successor, old), meta.resource_version)
-        elif old.key not in keys and _is_spare(old, pipeline, standing):
-            yield Delete(old.key, meta.uid, meta.resource_version, (), pipeline, old.spec.type)
+                yield Mark(old.key, _passed_to(successor, old), old.metadata.resource_version)
+        elif old.key not in wanted_keys and _is_spare(old, pipeline, standing):
+            yield Delete(old.key, old.metadata.uid, old.metadata.resource_version, (), pipeline, old.spec.type)
+
+
+def _find_successor(old: RecordSet, deleted_pipeline: ObjectKey, snapshot: HostSnapshot) -> Pipeline | None:
+    """Return the first pipeline that may inherit a RecordSet."""
+    for pipeline in snapshot.table.candidates(old.metadata.namespace):
+        if pipeline.key.namespace != deleted_pipeline.namespace:
+            continue  # A team's pipeline must not inherit from the cluster's, nor the reverse.
+        if _would_make(pipeline, old, snapshot):
+            return pipeline
+    return None
 
 
 def _would_make(successor: Pipeline, old: RecordSet, snapshot: HostSnapshot) -> bool:
-    """Return True if an object asks a pipeline for this record set or its replacement, even without an address now."""
-    own = set_key(old)
-    if own.type not in successor.selection.types or old.zone_key not in {zone.key for zone in successor.zones}:
+    """Return True if an object asks a pipeline for this record set or its replacement, even without an address now.
+
+    A pipeline that inherited any other RecordSet could delete it as unwanted.
+    """
+    old_key = set_key(old)
+    if old_key.type not in successor.selection.types:
         return False
-    if not snapshot.endpoints:  # a pipeline that never deletes would have kept it
+    if old.zone_key not in {zone.key for zone in successor.zones}:
+        return False
+
+    if not snapshot.endpoints:
+        # Nobody asks for the name, but a pipeline that never deletes would have kept it too.
         was_kept = POLICY_ANNOTATION in old.metadata.annotations and snapshot.complete
         return was_kept and successor.policy != "sync" and successor.covers(snapshot.host.hostname)
-    asking = (one for one in snapshot.endpoints if own.type in interchangeable(one.type))
-    fitting = (one for one in asking if one.options.routing.identifier == own.identifier or comes_from(old, one.source))
-    return any(place.pipeline is successor for one in fitting for place in route(one, snapshot.table).placements)
+
+    for endpoint in snapshot.endpoints:
+        if old_key.type not in interchangeable(endpoint.type):
+            continue
+        if endpoint.options.routing.identifier != old_key.identifier and not comes_from(old, endpoint.source):
+            continue  # It asks for another member of the group.
+        if any(placement.pipeline is successor for placement in route(endpoint, snapshot.table).placements):
+            return True
+    return False
 
 
 def _is_spare(old: RecordSet, pipeline: Pipeline, standing: list[RecordSet]) -> bool:
-    """Return True for a duplicate RecordSet that a pipeline created before it inherited the published one."""
+    """Return True for a duplicate RecordSet that a pipeline created before it inherited the published one.
+
+    A duplicate is deleted under every policy, so it must not be what answers, nor a user's copy.
+    """
     if old.zone_key in pipeline.duplicates:
         return not is_live(old) and is_as_made(old)
-    inherited = (one for one in standing if FIRST_OWNER_ANNOTATION in one.metadata.annotations and has_record(one))
-    published_originals = (one for one in inherited if identity_of(one) == identity_of(old))
-    return not has_record(old) and any(map(is_as_made, published_originals)) and is_as_made(old)
+    if has_record(old):
+        return False
+    for other in standing:
+        is_inherited = FIRST_OWNER_ANNOTATION in other.metadata.annotations
+        if not is_inherited or not has_record(other):
+            continue
+        if identity_of(other) == identity_of(old) and is_as_made(other):
+            return is_as_made(old)
+    return False
 
 
 def _passed_to(successor: Pipeline, old: RecordSet) -> JsonObject:

@@ -15,7 +15,7 @@ from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.records.address_marks import plan_address_marks
 from libdnsapi._sources.records.keeping import plan_keeping
 from libdnsapi._sources.records.object_names import has_own_name
-from libdnsapi._sources.records.orphans import inheritances
+from libdnsapi._sources.records.orphans import plan_inheritances
 from libdnsapi._sources.records.plan import Action, Create, Delete, HostPlan, HostSnapshot, Update, in_order
 from libdnsapi._sources.records.planner import build_patch, plan_desired
 from libdnsapi._sources.records.published import pipeline_key
@@ -54,7 +54,7 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
     real = replace(snapshot, endpoints=endpoints, table=publishing, existing=published)
     plan = plan_desired(real, wanted)
     plan.wanted = [*plan.wanted, *compared]
-    if first := in_order(inheritances(real, wanted, table)):
+    if first := in_order(plan_inheritances(real, wanted, table)):
         return replace(plan, actions=first)  # these writes queue the name again
     plan_keeping(plan, real, wanted)
     plan_address_marks(plan, real)

@@ -10,7 +10,7 @@ from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi._sources.pipelines.routing import route
 from libdnsapi._sources.records.published import comes_from, competes, pipeline_key
-from libdnsapi._sources.records.recordsets import Desired
+from libdnsapi._sources.records.recordsets import Desired, DesiredRecordSet
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 
@@ -28,13 +28,29 @@ def find_waiting_successors(
     The RecordSet stays for them. Otherwise it would be deleted without a replacement.
     """
     types = interchangeable(old.spec.type)
-    asking = [one for one in endpoints if one.type in types]
-    near = [one for one in wanted.record_sets if one.zone == old.zone_key and one.type in types]
-    is_replaced = any(not old.spec.set_identifier or competes(old, one.zone, one.set_key) for one in near)
-    if is_replaced or any(comes_from(old, one.source) for one in asking):
-        return set()
-    served = {source for one in wanted.record_sets if one.type in types for source in one.contributors}
-    return {one.source for one in asking if one.source not in served and _may_follow(one, old, table)}
+    alike = [new for new in wanted.record_sets if new.type in types]
+    if any(_replaces(new, old) for new in alike):
+        return set()  # The old record must not keep out an object that can publish now.
+
+    asking = [endpoint for endpoint in endpoints if endpoint.type in types]
+    if any(comes_from(old, endpoint.source) for endpoint in asking):
+        return set()  # It is not abandoned, so the rules for its own object decide (`keepers`).
+
+    served: set[SourceKey] = set()
+    for new in alike:
+        served.update(new.contributors)
+    successors = set()
+    for endpoint in asking:
+        if endpoint.source not in served and _may_follow(endpoint, old, table):
+            successors.add(endpoint.source)
+    return successors
+
+
+def _replaces(new: DesiredRecordSet, old: RecordSet) -> bool:
+    """Return True if a RecordSet of a like type takes an old one's place. Another member of its group does not."""
+    if new.zone != old.zone_key:
+        return False
+    return not old.spec.set_identifier or competes(old, new.zone, new.set_key)
 
 
 def _may_follow(endpoint: SourceEndpoint, old: RecordSet, table: PipelineTable) -> bool:
