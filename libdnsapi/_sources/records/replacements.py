@@ -21,7 +21,9 @@ from libdnsapi.dns.exclusions import allows_beside_cname, dns_excludes
 def find_objects_without_replacement(old: RecordSet, wanted: Desired, succession: Succession) -> set[SourceKey]:
     """Return the objects for which a RecordSet must stay, although none asks for it any more."""
     pipeline = pipeline_key(old)
-    requests = wanted.requests.get((pipeline, old.zone_key), []) if pipeline is not None else []
+    if pipeline is None:
+        return set()
+    requests = wanted.requests.get((pipeline, old.zone_key), [])
     in_zone = [new for new in wanted.record_sets if new.zone == old.zone_key]
 
     # The name gets a new address, and the old record must not keep that out.
@@ -32,7 +34,7 @@ def find_objects_without_replacement(old: RecordSet, wanted: Desired, succession
     for source in {request.source for request in requests if comes_from(old, request.source)}:
         replacements = _find_replacements(old, source, requests, in_zone)
         if replacements is None:
-            continue
+            continue  # The object has given up this record.
         if not any(_can_follow(new, old, succession) for new in replacements):
             waiting.add(source)
     return waiting
@@ -51,16 +53,25 @@ def _find_replacements(
     like_types = interchangeable(old.spec.type)
 
     if any(request.type in like_types for request in own_requests):
-        givers = {source}
-        if all(request.written is False for request in own_requests):
-            # Another object's annotation `target` is meant to override the addresses in this object's status.
-            givers |= {request.source for request in requests if request.written}
-        return [new for new in in_zone if new.type in like_types and not givers.isdisjoint(new.contributors)]
+        givers = _find_givers(source, own_requests, requests)
+        alike = [new for new in in_zone if new.type in like_types]
+        return [new for new in alike if not givers.isdisjoint(new.contributors)]
 
     # A CNAME that becomes a TXT record, or the reverse, is replaced too.
     if any(dns_excludes(request.type, old.spec.type) for request in own_requests):
         return [new for new in in_zone if source in new.contributors]
     return None
+
+
+def _find_givers(
+    source: SourceKey, own_requests: Sequence[SourceEndpoint], requests: Sequence[SourceEndpoint]
+) -> set[SourceKey]:
+    """Return the objects whose records count as the replacement that one object asks for."""
+    givers = {source}
+    if all(request.written is False for request in own_requests):
+        # Another object's annotation `target` is meant to override the addresses in this object's status.
+        givers |= {request.source for request in requests if request.written}
+    return givers
 
 
 def _can_follow(new: DesiredRecordSet, old: RecordSet, succession: Succession) -> bool:

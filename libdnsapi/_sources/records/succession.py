@@ -52,48 +52,73 @@ class Succession:
 
     def may_go(self, old: RecordSet) -> bool:
         """Return True if the successors of a RecordSet are ready, so that it may be deleted."""
-        near = self._in_its_zone(old)
-        if not all(one.key in self.existing or one.key in self.created for one in near):
-            return False
-        # A Zone that refuses IPv6 or text holds up no IPv4 address.
-        needed = [one for one in near if one.type is RecordType.A] or near
-        if self._guards_a_record(old) and not all(_is_admitted(self.existing.get(one.key)) for one in needed):
-            return False
-        if not all(self._can_replace(one, old) for one in self._renamed(old)):
-            return False
-        far = [self.existing.get(one.key) for one in self._in_other_zones(old)]
+        in_its_zone = self._in_its_zone(old)
+        for new in in_its_zone:
+            if new.key not in self.existing and new.key not in self.created:
+                return False  # Core keeps the old record only for a successor that exists.
+
+        if self._guards_a_record(old):
+            # A Zone that refuses IPv6 or text holds up no IPv4 address.
+            ipv4 = [new for new in in_its_zone if new.type is RecordType.A]
+            for new in ipv4 or in_its_zone:
+                if not _is_admitted(self.existing.get(new.key)):
+                    return False  # The Zone may refuse it, and the name would have neither record.
+
+        for new in self._renamed(old):
+            if not self._can_replace(new, old):
+                return False  # The group would lack this object's member for a while.
+
         # Each Zone has its own role, and a passive successor does not replace an answer.
         is_enough = is_ready if is_passive(old) or not has_record(old) else is_live
-        return all(one is not None and is_enough(one) for one in far)
+        for new in self._in_other_zones(old):
+            stored = self.existing.get(new.key)
+            if stored is None or not is_enough(stored):
+                return False
+        return True
 
     def is_reachable(self, old: RecordSet, pipeline: Pipeline) -> bool:
         """Return False if a successor is in a Zone below the old one, and resolvers may not get there."""
-        new = [zone for one in self._in_other_zones(old) for zone in one.pipeline.zones if zone.key == one.zone]
-        own = (zone for zone in pipeline.zones if zone.key == old.zone_key)
-        return all(delegates(parent, child) for parent in own for child in new if is_above(parent, child))
+        new_zones = []
+        for new in self._in_other_zones(old):
+            new_zones += [zone for zone in new.pipeline.zones if zone.key == new.zone]
+        old_zones = [zone for zone in pipeline.zones if zone.key == old.zone_key]
+        for parent in old_zones:
+            for child in new_zones:
+                if is_above(parent, child) and not delegates(parent, child):
+                    return False
+        return True
 
     def findings(self, hostname: str, waiting: Sequence[RecordSet]) -> list[tuple[SourceKey, SourceFinding]]:
         """Report why objects' new records are not published. `waiting` are RecordSets that may not be deleted yet."""
         replaced = [(old, self.successors(old)) for old in waiting]
         replaced += [(old, self._in_its_zone(old)) for old in self.existing.values() if old.metadata.deleting]
         findings = []
-        for one in self.wanted:
-            types = sorted({str(set_key(old)) for old, successors in replaced if one in successors and has_record(old)})
-            if types and (cause := _obstacle(self.existing.get(one.key))) is not None:
-                note = (
-                    f"{one.set_key.at(hostname)} is not published, so the old {' and '.join(types)} record stays."
-                    f" RecordSet {one.key.name}: {cause.message}"
-                )
-                findings += [
-                    (source, SourceFinding(cause.reason, note, report_after_delay=True)) for source in one.contributors
-                ]
+        for new in self.wanted:
+            old_types = set()
+            for old, successors in replaced:
+                if new in successors and has_record(old):
+                    old_types.add(str(set_key(old)))
+            if not old_types:
+                continue
+            cause = _obstacle(self.existing.get(new.key))
+            if cause is None:
+                continue
+            note = (
+                f"{new.set_key.at(hostname)} is not published, so the old {' and '.join(sorted(old_types))} record"
+                f" stays. RecordSet {new.key.name}: {cause.message}"
+            )
+            finding = SourceFinding(cause.reason, note, report_after_delay=True)
+            findings += [(source, finding) for source in new.contributors]
         return findings
 
     def kept_by_policy(self, old: RecordSet) -> list[tuple[SourceKey, SourceFinding]]:
         """Report to objects with a changed set identifier that the pipeline's policy keeps the old RecordSet."""
+        if old.metadata.deleting:
+            return []
         findings = []
-        for one in () if old.metadata.deleting else self._in_its_zone(old) + self._renamed(old):
-            pipeline, is_changed = one.pipeline, one.set_key.identifier != set_key(old).identifier
+        for one in self._in_its_zone(old) + self._renamed(old):
+            pipeline = one.pipeline
+            is_changed = one.set_key.identifier != set_key(old).identifier
             if is_changed and pipeline.policy != "sync" and pipeline.key == pipeline_key(old):
                 note = (
                     f"{set_key(old).at(old.spec.name)} stays published: the policy {pipeline.policy} deletes nothing."
@@ -107,9 +132,15 @@ class Succession:
 
     def left_behind(self, old: RecordSet) -> list[tuple[SourceKey, SourceFinding]]:
         """Report to objects that their RecordSet stays in a Zone that their pipeline no longer uses."""
-        own = (one for one in self.wanted if one.pipeline.key == pipeline_key(old) and not old.metadata.deleting)
-        moved = (one for one in own if old.zone_key not in {zone.key for zone in one.pipeline.zones})
-        sources = {source for one in moved for source in one.contributors if comes_from(old, source)}
+        if old.metadata.deleting:
+            return []
+        sources: set[SourceKey] = set()
+        for new in self.wanted:
+            if new.pipeline.key != pipeline_key(old):
+                continue
+            if old.zone_key not in {zone.key for zone in new.pipeline.zones}:
+                sources.update(source for source in new.contributors if comes_from(old, source))
+
         note = (
             f"RecordSet {old.key.name} stays published in Zone {old.zone_key} and gets no more updates, because the"
             " pipeline no longer uses that Zone. Delete the RecordSet to remove the record"
@@ -128,28 +159,43 @@ class Succession:
 
     def _renamed(self, old: RecordSet) -> list[DesiredRecordSet]:
         """Return the members that replace an old member. If some of them conflict with it, return only these."""
-        own = set_key(old)
-        group = (one for one in self.wanted if own.identifier and (one.zone, one.type) == (old.zone_key, own.type))
-        later = [
-            one for one in group if one.set_key.identifier not in ("", own.identifier) and self._moved_to(one, old)
-        ]
-        return [one for one in later if needs_place_of(one.spec, old)] or later
+        old_key = set_key(old)
+        if not old_key.identifier:
+            return []
+        later = []
+        for new in self.wanted:
+            if new.zone != old.zone_key or new.type != old_key.type:
+                continue
+            is_other_member = new.set_key.identifier not in ("", old_key.identifier)
+            if is_other_member and self._moved_to(new, old):
+                later.append(new)
+        conflicting = [new for new in later if needs_place_of(new.spec, old)]
+        return conflicting or later
 
-    def _can_replace(self, one: DesiredRecordSet, old: RecordSet) -> bool:
-        found = self.existing.get(one.key)
-        if found is not None and is_ready(found):
+    def _can_replace(self, new: DesiredRecordSet, old: RecordSet) -> bool:
+        """Return True if a new member is ready, or cannot become so while the old member exists."""
+        stored = self.existing.get(new.key)
+        if stored is not None and is_ready(stored):
             return True
-        if (refusal := _obstacle(old)) is not None and refusal.reason == Reason.PROVIDER_INVALID_REQUEST:
-            return _is_admitted(found)  # the new member may wait for the refused one
-        cause = _obstacle(found)
-        return cause is not None and cause.reason == Reason.PROVIDER_CONFLICT and needs_place_of(one.spec, old)
+
+        refusal = _obstacle(old)
+        if refusal is not None and refusal.reason == Reason.PROVIDER_INVALID_REQUEST:
+            return _is_admitted(stored)  # The new member may wait for the refused one.
+
+        cause = _obstacle(stored)
+        if cause is None or cause.reason != Reason.PROVIDER_CONFLICT:
+            return False
+        # If the conflict is with another record, deleting the old member would not let the new one in.
+        return needs_place_of(new.spec, old)
 
     def _in_other_zones(self, old: RecordSet) -> list[DesiredRecordSet]:
         """Return the successors in another Zone of the same pipeline, or else of one that the object moved to."""
-        own = [one for one in self.wanted if one.pipeline.key == pipeline_key(old)]
-        if own:
-            return [] if any(one.zone == old.zone_key for one in own) else _of_same_visibility(old, own)
-        return [one for one in self.wanted if one.zone != old.zone_key and self._moved_to(one, old)]
+        of_its_pipeline = [new for new in self.wanted if new.pipeline.key == pipeline_key(old)]
+        if not of_its_pipeline:
+            return [new for new in self.wanted if new.zone != old.zone_key and self._moved_to(new, old)]
+        if any(new.zone == old.zone_key for new in of_its_pipeline):
+            return []  # The name does not leave this Zone.
+        return _of_same_visibility(old, of_its_pipeline)
 
     def _moved_to(self, one: DesiredRecordSet, old: RecordSet) -> bool:
         """Return True if a source object moved from the old RecordSet to this one, which it requested later.
@@ -161,7 +207,8 @@ class Succession:
         found = self.existing.get(one.key)
         if found is None:
             return True
-        before, after = old.metadata.creation_timestamp, found.metadata.creation_timestamp
+        before = old.metadata.creation_timestamp
+        after = found.metadata.creation_timestamp
         return before is not None and after is not None and before < after
 
     def _guards_a_record(self, old: RecordSet) -> bool:
@@ -171,8 +218,15 @@ class Succession:
 
 def needs_place_of(spec: JsonObject, old: RecordSet) -> bool:
     """Return True if two members cannot be in one group."""
-    (policy, place), (old_policy, old_place) = _policy(spec), _policy(old.spec.to_json())
-    return policy != old_policy or (place == old_place and (place is not None or spec.get("ttl") != old.spec.ttl))
+    policy, place = _policy(spec)
+    old_policy, old_place = _policy(old.spec.to_json())
+    if policy != old_policy:
+        return True  # A group has one routing policy.
+    if place != old_place:
+        return False
+    if place is not None:
+        return True  # Both want one place, such as that of the primary.
+    return spec.get("ttl") != old.spec.ttl  # Members without a place, such as weighted ones, need the same TTL.
 
 
 def _policy(spec: JsonObject) -> tuple[str | None, object]:
@@ -204,7 +258,11 @@ def _is_admitted(record_set: RecordSet | None) -> bool:
 
 def _obstacle(record_set: RecordSet | None) -> Condition | None:
     """Return the condition that says why a RecordSet is not published, unless the cause is temporary."""
-    conditions = record_set.status.conditions if record_set else ()
-    both = (find_condition(conditions, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED))
+    if record_set is None:
+        return None
     harmless = PASSING | {Reason.PASSIVE}
-    return next((one for one in both if one is not None and not one.is_true and one.reason not in harmless), None)
+    for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
+        condition = find_condition(record_set.status.conditions, type_)
+        if condition is not None and not condition.is_true and condition.reason not in harmless:
+            return condition
+    return None
