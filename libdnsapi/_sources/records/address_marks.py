@@ -3,6 +3,7 @@
 from libdnsapi._sources.records.object_names import is_as_made
 from libdnsapi._sources.records.plan import Create, HostPlan, HostSnapshot, Mark
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
+from libdnsapi.api.meta import JsonObject
 
 
 def plan_address_marks(plan: HostPlan, snapshot: HostSnapshot) -> None:
@@ -12,14 +13,15 @@ def plan_address_marks(plan: HostPlan, snapshot: HostSnapshot) -> None:
     """
     written = {action.key for action in plan.actions if not isinstance(action, Create)}
     for old in snapshot.existing:
-        meta, lacking = old.metadata, plan.kept_for.get(old.key, ())
-        is_marked = KEPT_WITHOUT_ADDRESS_ANNOTATION in meta.annotations
-        if is_marked:
-            changes = snapshot.complete and not lacking
+        lacking = plan.kept_for.get(old.key, ())
+        if KEPT_WITHOUT_ADDRESS_ANNOTATION in old.metadata.annotations:
+            mark = None
+            is_due = snapshot.complete and not lacking
         else:
-            changes = any(str(source) not in snapshot.unseen for source in lacking)
-        if changes and not meta.deleting and old.key not in written and is_as_made(old):
-            value = None if is_marked else "true"
-            plan.actions.append(
-                Mark(old.key, {"annotations": {KEPT_WITHOUT_ADDRESS_ANNOTATION: value}}, meta.resource_version)
-            )
+            mark = "true"
+            is_due = any(str(source) not in snapshot.unseen for source in lacking)
+        if not is_due or old.metadata.deleting or old.key in written:
+            continue
+        if is_as_made(old):
+            metadata: JsonObject = {"annotations": {KEPT_WITHOUT_ADDRESS_ANNOTATION: mark}}
+            plan.actions.append(Mark(old.key, metadata, old.metadata.resource_version))

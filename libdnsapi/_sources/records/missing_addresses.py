@@ -36,21 +36,34 @@ def find_missing_addresses(
     old: RecordSet, wanted: Desired, table: PipelineTable, others: Sequence[RecordSet]
 ) -> MissingAddresses:
     """Return for whom a RecordSet stays. `others` are the RecordSets of its name, with members that people wrote."""
-    found, key = MissingAddresses(), pipeline_key(old)
+    missing = MissingAddresses()
+    without_address = []
+    for endpoint, _ in wanted.withheld:
+        if endpoint.lack is MissingValue.ADDRESS and comes_from(old, endpoint.source):
+            without_address.append(endpoint)
+    if not without_address or old.metadata.deleting or old.spec.type not in TARGET_TYPES:
+        return missing
+
+    # The old address may become somebody else's. So it stays only in a protected Zone, and only as the last answer.
+    key = pipeline_key(old)
     pipeline = table.get(key) if key is not None else None
-    asking = [one for one, _ in wanted.withheld if one.lack is MissingValue.ADDRESS and comes_from(old, one.source)]
-    if not asking or pipeline is None or old.metadata.deleting or old.spec.type not in TARGET_TYPES:
-        return found
-    if not pipeline.protects(old.zone_key) or _is_answered(old, wanted, others):
-        return found
-    for one in (replace(each, type=old.spec.type) for each in asking):
-        if one.type not in pipeline.selection.types or pipeline.selection.taken(one) is None:
-            found.filtered |= {(one.source, cause) for cause in (unselected(one, pipeline).withheld,) if cause}
-        elif _asks(one, pipeline, table):
-            found.kept.add(one.source)
-    if found.kept:
-        found.filtered.clear()  # another Gateway of the route is not selected
-    return found
+    if pipeline is None or not pipeline.protects(old.zone_key):
+        return missing
+    if _is_answered(old, wanted, others):
+        return missing
+
+    for endpoint in without_address:
+        # Without an address, the object's type is unknown. The filters are asked about the type that it had.
+        request = replace(endpoint, type=old.spec.type)
+        if request.type not in pipeline.selection.types or pipeline.selection.taken(request) is None:
+            cause = unselected(request, pipeline).withheld
+            if cause is not None:
+                missing.filtered |= {(request.source, cause)}
+        elif _asks(request, pipeline, table):
+            missing.kept.add(request.source)
+    if missing.kept:
+        missing.filtered.clear()  # another Gateway of the route is not selected
+    return missing
 
 
 def warnings(
@@ -76,13 +89,25 @@ def _asks(endpoint: SourceEndpoint, pipeline: Pipeline, table: PipelineTable) ->
 
 def _is_answered(old: RecordSet, wanted: Desired, others: Sequence[RecordSet]) -> bool:
     """Return True if an object with an address replaces a RecordSet, or another RecordSet answers its clients."""
-    near = [one for one in wanted.record_sets if one.zone == old.zone_key and one.type in TARGET_TYPES]
-    if any(competes(old, one.zone, one.set_key) for one in near):
-        return True
-    keys = {one.key for one in near}
-    in_zone = (one for one in others if one.zone_key == old.zone_key and one.spec.type in TARGET_TYPES)
-    current = (one for one in in_zone if one.key in keys or (old.spec.set_identifier and pipeline_key(one) is None))
-    return any(is_ready(one) and not one.metadata.deleting and _answers_all(one.spec.to_json()) for one in current)
+    wanted_keys = set()
+    for new in wanted.record_sets:
+        if new.zone != old.zone_key or new.type not in TARGET_TYPES:
+            continue
+        if competes(old, new.zone, new.set_key):
+            return True
+        wanted_keys.add(new.key)
+
+    for other in others:
+        if other.zone_key != old.zone_key or other.spec.type not in TARGET_TYPES:
+            continue
+        is_written_member = bool(old.spec.set_identifier) and pipeline_key(other) is None
+        if other.key not in wanted_keys and not is_written_member:
+            continue  # Nobody asks for it either. Two such RecordSets must not let each other go.
+        if not is_ready(other) or other.metadata.deleting:
+            continue
+        if _answers_all(other.spec.to_json()):
+            return True
+    return False
 
 
 def _answers_all(spec: JsonObject) -> bool:

@@ -1,6 +1,6 @@
 """Keeps a record for the grace time if its object still asks for it, but a change elsewhere prevents that. Pure."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import (
@@ -30,24 +30,31 @@ def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set
     pipeline = table.get(key) if key is not None else None
     if pipeline is None or pipeline.policy != "sync":
         return set()
-    is_left_out = record_set.spec.type not in pipeline.selection.types
-    return {
-        (one.source, one.withheld)
-        for one, only in wanted.withheld
-        if one.withheld is not None
-        and not one.withheld.over
-        and one.is_for(pipeline.reading)
-        and only in (None, key)
-        and comes_from(record_set, one.source)
-        and (is_left_out or (one.source, key) not in wanted.published_in or targets_of(record_set) & set(one.values))
-    }
+
+    is_type_left_out = record_set.spec.type not in pipeline.selection.types
+    held = set()
+    for endpoint, only_in in wanted.withheld:
+        cause = endpoint.withheld
+        if cause is None or cause.over:
+            continue
+        # A cause that applies to other pipelines must not delay the deletions of this one.
+        if not endpoint.is_for(pipeline.reading) or only_in not in (None, key):
+            continue
+        if not comes_from(record_set, endpoint.source):
+            continue
+        loses_all = is_type_left_out or (endpoint.source, key) not in wanted.published_in
+        if loses_all or targets_of(record_set) & set(endpoint.values):
+            held.add((endpoint.source, cause))
+    return held
 
 
 def why_gone(record_set: RecordSet, wanted: Desired) -> str:
     """Return why a RecordSet is deleted."""
-    lost = (one.withheld for one, _ in wanted.withheld if comes_from(record_set, one.source))
-    if (cause := next(filter(None, lost), None)) is not None:
-        return cause.ended or cause.note
+    for endpoint, _ in wanted.withheld:
+        cause = endpoint.withheld
+        if cause is not None and comes_from(record_set, endpoint.source):
+            return cause.ended or cause.note
+
     own = set_key(record_set)
     replacing = set()
     for new in wanted.record_sets:
@@ -59,23 +66,23 @@ def why_gone(record_set: RecordSet, wanted: Desired) -> str:
 
 
 def report_unpublished(
-    name: str, wanted: Desired, existing: Iterable[RecordSet], table: PipelineTable
+    name: str, wanted: Desired, existing: Sequence[RecordSet], table: PipelineTable
 ) -> list[tuple[SourceKey, SourceFinding]]:
     """Report to each object why a name that it requests is not published."""
     first: dict[SourceKey, SourceEndpoint] = {}
-    for one, _ in wanted.withheld:
-        if one.withheld not in (None, ALREADY_REPORTED) and (
-            one.source not in first or _rank(first[one.source]) > _rank(one)
-        ):
-            first[one.source] = one
-    has_it = {source for source, _ in wanted.published_in}
-    has_it |= {source for source in first for record_set in existing if comes_from(record_set, source)}
-    return [
-        (source, finding)
-        for source, one in first.items()
-        if source not in has_it
-        for finding in _reasons(name, one, table)
-    ]
+    for endpoint, _ in wanted.withheld:
+        if endpoint.withheld in (None, ALREADY_REPORTED):
+            continue
+        if endpoint.source not in first or _rank(endpoint) < _rank(first[endpoint.source]):
+            first[endpoint.source] = endpoint
+
+    served = {source for source, _ in wanted.published_in}
+    findings = []
+    for source, endpoint in first.items():
+        if source in served or any(comes_from(record_set, source) for record_set in existing):
+            continue
+        findings += [(source, finding) for finding in _reasons(name, endpoint, table)]
+    return findings
 
 
 def _reasons(name: str, one: SourceEndpoint, table: PipelineTable) -> Iterable[SourceFinding]:
@@ -95,4 +102,6 @@ def _reasons(name: str, one: SourceEndpoint, table: PipelineTable) -> Iterable[S
 def _rank(one: SourceEndpoint) -> int:
     """Rank a pipeline's intended exclusions last, so that they do not hide why another pipeline publishes nothing."""
     cause = one.withheld
-    return cause.quiet + (not cause.warning) if cause is not None and cause.reason == NOT_SELECTED else 0
+    if cause is None or cause.reason != NOT_SELECTED:
+        return 0
+    return int(cause.quiet) + int(not cause.warning)
