@@ -5,9 +5,10 @@ a family begins only if every member has it, or if an object asks for it by name
 """
 
 from collections.abc import Collection, Sequence
+from dataclasses import dataclass
 
 from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, TARGET_TYPES, SourceEndpoint
+from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, TARGET_TYPES, SourceEndpoint, SourceKey
 from libdnsapi._sources.records.contents import Content, Merged
 from libdnsapi._sources.records.published import leaves_alias_behind, set_key
 from libdnsapi.api.dns.bodies import RecordType
@@ -17,6 +18,16 @@ from libdnsapi.api.externaldns._differences import Difference
 UNEVEN = "UnevenAddressFamilies"
 UNKNOWN_MEMBER = "\U0010ffff"
 """Stands for the identifier of a deleted member that may still answer. It sorts last, so real ones are named first."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Family:
+    """The wanted members of one address family."""
+
+    type: RecordType
+    members: list[Content]
+    lacking: set[str]
+    """The identifiers of the group's members that do not have this family."""
 
 
 def drop_incomplete_families(
@@ -31,28 +42,78 @@ def drop_incomplete_families(
 
     `waiting` are the identifiers of objects without an address. Unless `complete`, there may be further members.
     """
-    members = [one for one in merged.contents if one.identifier and one.type in ALIAS_TYPES]
+    members = [content for content in merged.contents if content.identifier and content.type in ALIAS_TYPES]
     if not members:
         return
-    keys = {one.key for one in members}
-    wanted = {key.identifier for key in keys}
-    keys |= {key for key in map(set_key, live) if key.type in ALIAS_TYPES and key.identifier not in wanted}
-    everybody = {*waiting, *(key.identifier for key in keys)} - {""}
-    families = {type_: some for type_ in ALIAS_TYPES if (some := [one for one in members if one.type is type_])}
-    lacking = {type_: everybody - {key.identifier for key in keys if key.type is type_} for type_ in families}
-    given = {type_ for type_ in families if (complete and not lacking[type_]) or _is_published(type_, live)}
-    if not given and not any(one.spec.type in ALIAS_TYPES and one.spec.set_identifier in waiting for one in live):
-        given = {min(families, key=lambda type_: len(lacking[type_]))}  # the name needs some answer
-    given |= {one.type for one in members if _is_asked_for(one, endpoints)}
-    for type_, some in families.items():
-        if type_ not in given:
-            merged.contents = [one for one in merged.contents if one not in some]
-            served = {source for one in merged.contents for source in one.contributors}
-            left = {source for one in some for source in one.contributors} - served
-            merged.refused |= {(source, each) for source in left for each in TARGET_TYPES}
-        if without := lacking[type_] - ({*waiting, UNKNOWN_MEMBER} if type_ in given else set()):
-            finding = _finding(endpoints[0].name, type_, min(without), is_published=type_ in given)
-            merged.findings += [(source, finding) for one in members for source in one.contributors]
+    families = _collect_families(members, live, waiting)
+    published = _choose_types(families, live, waiting, complete=complete)
+    published |= {member.type for member in members if _is_asked_for(member, endpoints)}
+
+    for family in families:
+        is_published = family.type in published
+        if is_published:
+            # These members may well have the family, so they are no reason for a warning.
+            lacking = family.lacking - {*waiting, UNKNOWN_MEMBER}
+        else:
+            lacking = family.lacking
+            _drop_family(merged, family)
+        if lacking:
+            finding = _finding(endpoints[0].name, family.type, min(lacking), is_published=is_published)
+            for member in members:
+                merged.findings += [(source, finding) for source in member.contributors]
+
+
+def _collect_families(members: Sequence[Content], live: Sequence[RecordSet], waiting: Collection[str]) -> list[_Family]:
+    """Return the families that at least one wanted member has, IPv4 first."""
+    keys = {member.key for member in members}
+    wanted = {member.identifier for member in members}
+    for record_set in live:
+        # A member that nobody asks for now still answers, for example while its object is held.
+        key = set_key(record_set)
+        if key.type in ALIAS_TYPES and key.identifier not in wanted:
+            keys.add(key)
+    identifiers = {*waiting, *(key.identifier for key in keys)} - {""}
+
+    families = []
+    for type_ in ALIAS_TYPES:
+        of_type = [member for member in members if member.type is type_]
+        if of_type:
+            having = {key.identifier for key in keys if key.type is type_}
+            families.append(_Family(type_, of_type, lacking=identifiers - having))
+    return families
+
+
+def _choose_types(
+    families: Sequence[_Family], live: Sequence[RecordSet], waiting: Collection[str], *, complete: bool
+) -> set[RecordType]:
+    """Return the families that are published even if no object asks for them by name."""
+    chosen = set()
+    for family in families:
+        # Before all objects are read, a member without this family may still appear.
+        all_have_it = complete and not family.lacking
+        if all_have_it or _is_published(family.type, live):
+            chosen.add(family.type)
+    if chosen:
+        return chosen
+
+    for record_set in live:
+        if record_set.spec.type in ALIAS_TYPES and record_set.spec.set_identifier in waiting:
+            return set()  # A member that waits for its address still answers for the name.
+    # The name needs some answer.
+    most_common = min(families, key=lambda family: len(family.lacking))
+    return {most_common.type}
+
+
+def _drop_family(merged: Merged, family: _Family) -> None:
+    """Remove the members of a family. An object that is left with nothing keeps the records that it has."""
+    merged.contents = [content for content in merged.contents if content not in family.members]
+    served: set[SourceKey] = set()
+    for content in merged.contents:
+        served.update(content.contributors)
+    for member in family.members:
+        for source in member.contributors:
+            if source not in served:
+                merged.refused |= {(source, type_) for type_ in TARGET_TYPES}
 
 
 def _is_published(type_: RecordType, live: Sequence[RecordSet]) -> bool:
@@ -61,13 +122,17 @@ def _is_published(type_: RecordType, live: Sequence[RecordSet]) -> bool:
 
 def _is_asked_for(member: Content, endpoints: Sequence[SourceEndpoint]) -> bool:
     """Return True if a person wrote the member's addresses, or named its family."""
-    return any(
-        (one.type is member.type and one.written is not False)
-        or member.type in one.options.alias_types
-        or (one.options.asks_for_ipv6 and member.type is RecordType.AAAA)
-        for one in endpoints
-        if one.source in member.contributors and one.options.routing.identifier == member.identifier
-    )
+    for endpoint in endpoints:
+        options = endpoint.options
+        if endpoint.source not in member.contributors or options.routing.identifier != member.identifier:
+            continue
+        if endpoint.type is member.type and endpoint.written is not False:
+            return True
+        if member.type in options.alias_types:
+            return True
+        if options.asks_for_ipv6 and member.type is RecordType.AAAA:
+            return True
+    return False
 
 
 def _finding(name: str, type_: RecordType, member: str, *, is_published: bool) -> SourceFinding:
