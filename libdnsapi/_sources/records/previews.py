@@ -31,45 +31,75 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
     """Plan the changes to the RecordSets of one host name, both published ones and previews."""
     marked = tuple(mark_published(endpoint, snapshot.existing) for endpoint in snapshot.endpoints)
     snapshot = replace(snapshot, endpoints=marked)
-    table, existing = snapshot.table, {one.key: one for one in snapshot.existing}
-    previews = {key: one for key, one in existing.items() if is_preview(one.spec.adoption)}
-    publishing = replace(table, pipelines={key: one for key, one in table.pipelines.items() if not one.preview})
-    readings = publishing.readings(snapshot.host.namespace, snapshot.host.hostname)
-    endpoints = tuple(one for one in snapshot.endpoints if any(map(one.is_for, readings)))
+    real = _leave_out_previews(snapshot)
     wanted = desired(
         snapshot.host,
-        endpoints,
-        publishing,
+        real.endpoints,
+        real.table,
         snapshot.existing,
         snapshot.naming,
         snapshot.waited,
         complete=snapshot.complete,
         deleted=snapshot.deleted,
     )
-    compared: list[DesiredRecordSet] = []
-    if len(publishing.pipelines) < len(table.pipelines):
-        switched = desired(snapshot.host, snapshot.endpoints, table, snapshot.existing, snapshot.naming)
-        compared, wanted.findings = [one for one in switched.record_sets if one.pipeline.preview], switched.findings
-    published = tuple(one for key, one in existing.items() if key not in previews)
-    real = replace(snapshot, endpoints=endpoints, table=publishing, existing=published)
+
+    # A preview shows the state after the switch, so its RecordSets and all findings come from all pipelines together.
+    wanted_previews: list[DesiredRecordSet] = []
+    if len(real.table.pipelines) < len(snapshot.table.pipelines):
+        switched = desired(snapshot.host, snapshot.endpoints, snapshot.table, snapshot.existing, snapshot.naming)
+        wanted_previews = [new for new in switched.record_sets if new.pipeline.preview]
+        wanted.findings = switched.findings
+
     plan = plan_desired(real, wanted)
-    plan.wanted = [*plan.wanted, *compared]
-    if first := in_order(plan_inheritances(real, wanted, table)):
-        return replace(plan, actions=first)  # these writes queue the name again
+    plan.wanted = [*plan.wanted, *wanted_previews]
+    if inheritances := in_order(plan_inheritances(real, wanted, snapshot.table)):
+        return replace(plan, actions=inheritances)  # these writes queue the name again
     plan_keeping(plan, real, wanted)
     plan_address_marks(plan, real)
-    plan.findings += [finding for one in compared if one.key in existing.keys() - previews for finding in _stuck(one)]
-    asked = [*plan.actions, *(Create(one) for one in compared if one.key in previews or one.key not in existing)]
-    actions = [
-        _onto(action, previews.pop(action.desired.key, None)) if isinstance(action, Create) else action
-        for action in asked
-    ]
-    waiting = _waiting_for_owner(snapshot)
-    plan.awaits_switch = bool(waiting)
-    actions = [action for action in actions if not (isinstance(action, Update) and action.key in waiting)]
-    actions += [_deletion(one, snapshot) for one in previews.values() if snapshot.complete]
-    plan.actions = in_order(action for action in actions if action is not None)
+
+    published_keys = {record_set.key for record_set in real.existing}
+    for new in wanted_previews:
+        if new.key in published_keys:
+            plan.findings += _stuck(new)
+        else:
+            plan.actions.append(Create(new))
+    _fit_to_existing_previews(plan, snapshot)
     return plan
+
+
+def _leave_out_previews(snapshot: HostSnapshot) -> HostSnapshot:
+    """Return a snapshot without previews, their RecordSets, and the endpoints that only they read."""
+    pipelines = {key: pipeline for key, pipeline in snapshot.table.pipelines.items() if not pipeline.preview}
+    table = replace(snapshot.table, pipelines=pipelines)
+    readings = table.readings(snapshot.host.namespace, snapshot.host.hostname)
+    endpoints = tuple(endpoint for endpoint in snapshot.endpoints if any(map(endpoint.is_for, readings)))
+    existing = {record_set.key: record_set for record_set in snapshot.existing}
+    published = tuple(record_set for record_set in existing.values() if not is_preview(record_set.spec.adoption))
+    return replace(snapshot, endpoints=endpoints, table=table, existing=published)
+
+
+def _fit_to_existing_previews(plan: HostPlan, snapshot: HostSnapshot) -> None:
+    """Turn the creation of a RecordSet that exists as a preview into an update, and delete all other previews."""
+    unclaimed = {old.key: old for old in snapshot.existing if is_preview(old.spec.adoption)}
+    waiting = _find_waiting_previews(snapshot)
+    plan.awaits_switch = bool(waiting)
+
+    actions: list[Action] = []
+    for planned in plan.actions:
+        action: Action | None = planned
+        if isinstance(planned, Create) and planned.desired.key in unclaimed:
+            action = _update_preview(unclaimed.pop(planned.desired.key), planned.desired)
+        if isinstance(action, Update) and action.key in waiting:
+            continue  # Ended now, it would take the name from the owner that the preview has shown.
+        if action is not None:
+            actions.append(action)
+
+    # Before all sources are read, an object may still ask for one of the others.
+    if snapshot.complete:
+        for preview in unclaimed.values():
+            if deletion := _delete_preview(preview, snapshot):
+                actions.append(deletion)
+    plan.actions = in_order(actions)
 
 
 def is_preview_owner(record_set: RecordSet) -> bool:
@@ -80,14 +110,23 @@ def is_preview_owner(record_set: RecordSet) -> bool:
     return is_preview(record_set.spec.adoption) or not is_current(accepted, metadata.generation)
 
 
-def _waiting_for_owner(snapshot: HostSnapshot) -> set[ObjectKey]:
+def _find_waiting_previews(snapshot: HostSnapshot) -> set[ObjectKey]:
     """Return the previews that must not end yet, because their name's owner in another namespace is being switched."""
-    others = (one for one in snapshot.preview_owners if one.key.namespace != snapshot.host.namespace)
-    # Nobody ever ends a preview that a team has only marked as ours, and its annotations can name any host.
-    owners = (one for one in others if has_own_name(one) and _is_switched(one, snapshot.table))
-    places = {(owner.zone_key, owner.spec.name) for owner in owners}
-    previews = (one for one in snapshot.existing if is_preview(one.spec.adoption) and not is_preview_owner(one))
-    return {preview.key for preview in previews if (preview.zone_key, preview.spec.name) in places}
+    owned_names = set()
+    for owner in snapshot.preview_owners:
+        if owner.key.namespace == snapshot.host.namespace:
+            continue
+        # Nobody ever ends a preview that a team has only marked as ours, and its annotations can name any host.
+        if has_own_name(owner) and _is_switched(owner, snapshot.table):
+            owned_names.add((owner.zone_key, owner.spec.name))
+
+    waiting = set()
+    for record_set in snapshot.existing:
+        if not is_preview(record_set.spec.adoption) or is_preview_owner(record_set):
+            continue
+        if (record_set.zone_key, record_set.spec.name) in owned_names:
+            waiting.add(record_set.key)
+    return waiting
 
 
 def _is_switched(record_set: RecordSet, table: PipelineTable) -> bool:
@@ -105,17 +144,21 @@ def _stuck(wanted: DesiredRecordSet) -> list[tuple[SourceKey, SourceFinding]]:
     return [(source, SourceFinding("NotUpdatedInPreview", note)) for source in wanted.contributors]
 
 
-def _onto(creation: Create, preview: RecordSet | None) -> Action | None:
-    """Return the actions that give a RecordSet its wanted content, when a preview with this key may already exist."""
-    if preview is None:
-        return creation
-    patch = {} if preview.metadata.deleting else build_patch(preview, creation.desired)
-    return Update(preview.key, patch, preview.metadata.resource_version, creation.desired) if patch else None
-
-
-def _deletion(preview: RecordSet, snapshot: HostSnapshot) -> Action | None:
-    meta, key = preview.metadata, pipeline_key(preview)
-    if meta.deleting or key is None or not has_own_name(preview):
+def _update_preview(preview: RecordSet, wanted: DesiredRecordSet) -> Update | None:
+    """Return the update that gives a preview's RecordSet its wanted state, or None if there is nothing to write."""
+    if preview.metadata.deleting:
         return None
+    patch = build_patch(preview, wanted)
+    return Update(preview.key, patch, preview.metadata.resource_version, wanted) if patch else None
+
+
+def _delete_preview(preview: RecordSet, snapshot: HostSnapshot) -> Delete | None:
+    """Return the deletion of a preview that nobody asks for. It has no record, so it goes even without its pipeline."""
+    meta = preview.metadata
+    key = pipeline_key(preview)
+    if meta.deleting or key is None:
+        return None
+    if not has_own_name(preview):
+        return None  # A user's copy is not ours to delete.
     pipeline = snapshot.table.get(key) or Pipeline(key, owner_id="")
     return Delete(meta.key, meta.uid, meta.resource_version, (), pipeline, preview.spec.type)
