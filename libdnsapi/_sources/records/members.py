@@ -5,7 +5,7 @@ members of its type exclude each other, as do a CNAME and other types. Then the 
 object's. The other objects keep what they have, so a name switches only when all its objects ask for that.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 
 from libdnsapi._sources.objects.endpoints import SourceEndpoint, interchangeable
@@ -28,7 +28,11 @@ def merge_members(
     standing: dict[str, list[RecordSet]] = {}
     for record_set in live:
         standing.setdefault(set_key(record_set).identifier, []).append(record_set)
-    given_up = [one for identifier, some in standing.items() if identifier not in groups for one in some]
+    given_up: list[RecordSet] = []
+    for identifier, record_sets in standing.items():
+        if identifier not in groups:
+            given_up += record_sets
+
     merged = Merged()
     for identifier, same in groups.items():
         # An object that changes its identifier keeps its precedence and its IPv6 alias.
@@ -36,7 +40,8 @@ def merge_members(
         part = merge(name, placement, same, (*standing.get(identifier, ()), *earlier))
         merged.findings += part.findings
         merged.refused |= part.refused
-        merged.contents += [_member(merged, name, one, same) if identifier else one for one in part.contents]
+        for content in part.contents:
+            merged.contents.append(_member(merged, name, content, same) if identifier else content)
     if len(groups) > 1:
         _settle(merged, name, groups, {set_key(one): has_record(one) for one in live})
     return merged
@@ -73,19 +78,35 @@ def _settle(merged: Merged, name: str, groups: dict[str, list[SourceEndpoint]], 
         units.setdefault((content.identifier, interchangeable(content.type)), []).append(content)
 
     def rank(unit: list[Content]) -> tuple[object, ...]:
-        states = [live[one.key] for one in unit if one.key in live]
-        return not any(states), not states, min(map(age, groups[unit[0].identifier])), unit[0].identifier
+        """Put first what may have a record, then what has a RecordSet, then the oldest object's."""
+        exists = any(content.key in live for content in unit)
+        may_have_record = any(live.get(content.key) for content in unit)
+        identifier = unit[0].identifier
+        return not may_have_record, not exists, min(map(age, groups[identifier])), identifier
 
     winners: dict[tuple[RecordType, bool], Content] = {}
     merged.contents = []
     for unit in sorted(units.values(), key=rank):
-        lost = {one.key: other for one in unit for other in winners.values() if other.key.excludes(one.key)}
-        for one in unit:
-            if lost and (one.key in lost or one.key not in live):
-                _refuse(merged, name, one, lost.get(one.key) or next(iter(lost.values())))
+        lost_to = _find_conflicts(unit, winners.values())
+        for content in unit:
+            if content.key in lost_to:
+                _refuse(merged, name, content, lost_to[content.key])
+            elif lost_to and content.key not in live:
+                # It does not start without the other address of its identifier.
+                _refuse(merged, name, content, next(iter(lost_to.values())))
             else:
-                merged.contents.append(one)
-                winners.setdefault((one.type, bool(one.identifier)), one)
+                merged.contents.append(content)
+                winners.setdefault((content.type, bool(content.identifier)), content)
+
+
+def _find_conflicts(contents: list[Content], winners: Collection[Content]) -> dict[SetKey, Content]:
+    """Return the record sets that a winner excludes, each with the last such winner."""
+    lost_to = {}
+    for content in contents:
+        for winner in winners:
+            if winner.key.excludes(content.key):
+                lost_to[content.key] = winner
+    return lost_to
 
 
 def _refuse(merged: Merged, name: str, content: Content, winner: Content) -> None:

@@ -58,20 +58,33 @@ class RecordIdentity:
         return [readable[: OBJECT_NAME_MAX_LENGTH - len(suffix)].rstrip(".-") + suffix for suffix in suffixes]
 
 
-def object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
+def choose_object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
     """Return the name of a wanted RecordSet; `existing` are our RecordSets of its host name."""
-    found = {one.metadata.name: one for one in existing}
-    staying = {name: one for name, one in found.items() if not one.metadata.deleting}
-    inherited = [name for name, one in staying.items() if FIRST_OWNER_ANNOTATION in one.metadata.annotations]
+    by_name = {record_set.metadata.name: record_set for record_set in existing}
+    staying = {name: record_set for name, record_set in by_name.items() if not record_set.metadata.deleting}
+    inherited = [name for name in staying if FIRST_OWNER_ANNOTATION in staying[name].metadata.annotations]
+    # An inherited RecordSet has its first owner's name, but may belong to another pipeline now.
     names = [name for name in identity.names() if name not in inherited] or identity.names()
-    own = [name for name in inherited if is_made_for(staying[name], identity)]
-    if own := own + [name for name in names if name in staying]:
-        return max(own, key=lambda name: (is_ready(staying[name]), has_record(staying[name])))
-    is_waiting = any(has_record(found[name]) for name in names if name in found)
-    # Without the identifier: a member may also wait for a successor that has another one.
-    if is_waiting and any(competes(one, identity.zone, SetKey(identity.type)) for one in staying.values()):
-        return next((name for name in names if name not in found), names[0])
+
+    in_use = [name for name in inherited if is_made_for(staying[name], identity)]
+    in_use += [name for name in names if name in staying]
+    if in_use:
+        # A creation whose answer was lost can leave two. The other one is deleted, so choose the one that answers.
+        return max(in_use, key=lambda name: (is_ready(staying[name]), has_record(staying[name])))
+
+    if _needs_spare_name(identity, [by_name[name] for name in names if name in by_name], staying.values()):
+        for name in names:
+            if name not in by_name:
+                return name
     return names[0]
+
+
+def _needs_spare_name(identity: RecordIdentity, deleted: Iterable[RecordSet], staying: Iterable[RecordSet]) -> bool:
+    """Return True if a deleted RecordSet of this identity keeps its record, and so its name, for a successor."""
+    if not any(has_record(record_set) for record_set in deleted):
+        return False
+    # Without the identifier: a member may also wait for a successor that has another one.
+    return any(competes(record_set, identity.zone, SetKey(identity.type)) for record_set in staying)
 
 
 def has_own_name(record_set: RecordSet) -> bool:

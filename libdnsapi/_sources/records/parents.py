@@ -34,23 +34,42 @@ class Parents:
     findings: list[SourceFinding] = field(default_factory=list)
 
 
-def parents_of(name: str, child: ZonePlacement, existing: Sequence[RecordSet], waited: frozenset[Wait]) -> Parents:
+def choose_parents(name: str, child: ZonePlacement, existing: Sequence[RecordSet], waited: frozenset[Wait]) -> Parents:
     """Return the parent Zones that must also publish a child Zone's host name. `waited` are the waits that are over."""
-    pipeline, found = child.pipeline, Parents()
-    above = [one for one in _above(child) if one.visibility is child.zone.visibility is Visibility.PUBLIC]
+    parents = Parents()
+    if child.zone.visibility is not Visibility.PUBLIC:
+        return parents
+    above = [zone for zone in _above(child) if zone.visibility is Visibility.PUBLIC]
     for parent in above:
-        made = [one for one in existing if has_own_name(one)]  # a user's copy never goes
-        own, below = (standing_in(pipeline.key, zone.key, made) for zone in (parent, child.zone))
+        made = [record_set for record_set in existing if has_own_name(record_set)]  # a user's copy never goes
+        in_parent = standing_in(child.pipeline.key, parent.key, made)
         delegated = delegates(parent, child.zone, above)
-        is_clear = is_one_choice([one for one in above if one.domain == parent.domain])
-        gets_it = bool(own) or (delegated is False and is_clear and needs_delegation(child, existing))
-        if own and delegated and below and all(map(is_live, below)) and pipeline.policy == "sync":
-            wait = _ttl(parent.key, max(one.spec.ttl or pipeline.ttl for one in own))
-            found.waits.add(wait)
-            gets_it = wait not in waited
-        found.zones += [parent] if gets_it else []
-        found.findings += [_undelegated(name, parent, child.zone, in_both=gets_it)] if delegated is False else []
-    return found
+
+        if not in_parent:
+            # None means that the delegation is not known yet. That is no reason to publish a name in another Zone.
+            is_only_choice = is_one_choice([zone for zone in above if zone.domain == parent.domain])
+            gets_name = delegated is False and is_only_choice and needs_delegation(child, existing)
+        elif delegated and _may_leave_parent(child, made):
+            # The parent's records stay for one more TTL, while resolvers change over to the child.
+            wait = _ttl(parent.key, max(record_set.spec.ttl or child.pipeline.ttl for record_set in in_parent))
+            parents.waits.add(wait)
+            gets_name = wait not in waited
+        else:
+            gets_name = True
+
+        if gets_name:
+            parents.zones.append(parent)
+        if delegated is False:
+            parents.findings.append(_undelegated(name, parent, child.zone, in_both=gets_name))
+    return parents
+
+
+def _may_leave_parent(child: ZonePlacement, made: Sequence[RecordSet]) -> bool:
+    """Return True if the child Zone answers for a name, and the pipeline may delete the parent's records."""
+    if child.pipeline.policy != "sync":
+        return False  # The parent's records would stay, and get no more updates.
+    in_child = standing_in(child.pipeline.key, child.zone.key, made)
+    return bool(in_child) and all(is_live(record_set) for record_set in in_child)
 
 
 def is_taken_above(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
@@ -70,10 +89,16 @@ def head_start(child: ZonePlacement, existing: Sequence[RecordSet]) -> set[Wait]
 
 
 def _has_lost_in(parents: Sequence[TargetZone], child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
-    pipeline = child.pipeline.key
-    own = [one for zone in parents for one in standing_in(pipeline, zone.key, existing)]
-    lost = (any(each.reason == Reason.RECORD_SET_CONFLICT for each in one.status.conditions) for one in own)
-    return bool(own) and all(lost) and not standing_in(pipeline, child.zone.key, existing)
+    """Return True if all our RecordSets in these parents have lost the name to others, and the child has none yet."""
+    in_parents: list[RecordSet] = []
+    for zone in parents:
+        in_parents += standing_in(child.pipeline.key, zone.key, existing)
+    if not in_parents:
+        return False
+    for record_set in in_parents:
+        if not any(condition.reason == Reason.RECORD_SET_CONFLICT for condition in record_set.status.conditions):
+            return False
+    return not standing_in(child.pipeline.key, child.zone.key, existing)
 
 
 def needs_delegation(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:

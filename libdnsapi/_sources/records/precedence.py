@@ -1,6 +1,6 @@
 """Chooses between the targets of several objects at one name: annotated ones win, live records stay. Pure."""
 
-from collections.abc import Container
+from collections.abc import Container, Iterable
 from dataclasses import replace
 
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
@@ -41,55 +41,77 @@ def precedence(
     Endpoints that are `unable` to be published at the name displace no others.
     """
     writers = {one.source for one in endpoints if one.written and one not in unable}
-    written, findings = _written_first(name, endpoints, live, writers)
-    leading, more = _without_newcomers(name, placement, written, live)
+    written, findings = _prefer_written(name, endpoints, live, writers)
+    leading, more = _drop_newcomers(name, placement, written, live)
     return leading, findings + more
 
 
-def _written_first(
+def _prefer_written(
     name: str, endpoints: tuple[SourceEndpoint, ...], live: tuple[RecordSet, ...], writers: set[SourceKey]
 ) -> tuple[tuple[SourceEndpoint, ...], Findings]:
     """Drop addresses that come from an object's status if another object annotates a target for the name.
 
     A new host name target never replaces live addresses or an alias, even if it is annotated.
     """
-    left_out = [one for one in endpoints if writers and one.written is False and one.source not in writers]
-    addresses = [one for one in live if one.spec.type in ALIAS_TYPES]
-    stands = any(comes_from(record_set, one.source) for one in left_out for record_set in addresses)
-    is_new = not any(comes_from(record_set, writer) for writer in writers for record_set in live)
-    if stands and is_new and all(one.type is RecordType.CNAME for one in endpoints if one.written):
+    if not writers:
         return endpoints, []
-    note = f"{name}: the target set by {min(map(str, writers), default='')} is used, not this object's address"
-    findings = [(one.source, SourceFinding("TargetOfAnotherObject", note, warning=False)) for one in left_out]
-    return tuple(one for one in endpoints if one not in left_out), findings
+    left_out = [endpoint for endpoint in endpoints if endpoint.written is False and endpoint.source not in writers]
+
+    live_addresses = [record_set for record_set in live if record_set.spec.type in ALIAS_TYPES]
+    ends_live_addresses = any(_contributes(endpoint.source, live_addresses) for endpoint in left_out)
+    writers_are_new = not any(_contributes(writer, live) for writer in writers)
+    writes_only_hosts = all(endpoint.type is RecordType.CNAME for endpoint in endpoints if endpoint.written)
+    if ends_live_addresses and writers_are_new and writes_only_hosts:
+        return endpoints, []
+
+    note = f"{name}: the target set by {min(map(str, writers))} is used, not this object's address"
+    finding = SourceFinding("TargetOfAnotherObject", note, warning=False)
+    staying = tuple(endpoint for endpoint in endpoints if endpoint not in left_out)
+    return staying, [(endpoint.source, finding) for endpoint in left_out]
 
 
-def _without_newcomers(
+def _contributes(source: SourceKey, record_sets: Iterable[RecordSet]) -> bool:
+    return any(comes_from(record_set, source) for record_set in record_sets)
+
+
+def _drop_newcomers(
     name: str, placement: ZonePlacement, endpoints: tuple[SourceEndpoint, ...], live: tuple[RecordSet, ...]
 ) -> tuple[tuple[SourceEndpoint, ...], Findings]:
     """Drop the records that would replace a live CNAME or alias while an object still asks for it.
 
     Only an address from that object's own status replaces it: no person has asked for both.
     """
-    leads = [one for one in live if target_of(one) is not None]
-    hosts = {one.source for one in endpoints if one.type is RecordType.CNAME}
-    holders = {source for source in hosts if any(comes_from(one, source) for one in leads)}
+    live_hosts = [record_set for record_set in live if target_of(record_set) is not None]
+    asking_for_host = {endpoint.source for endpoint in endpoints if endpoint.type is RecordType.CNAME}
+    holders = {source for source in asking_for_host if _contributes(source, live_hosts)}
     if not holders:
         return endpoints, []
-    has_cname = any(one.spec.type is RecordType.CNAME for one in leads)
-    taken = select_excluded_by_cname(placement, RecordType) if has_cname else {one.spec.type for one in leads}
-    is_published, holder = any(map(has_record, leads)), min(map(str, holders))
+
+    taken_types = _find_taken_types(placement, live_hosts)
+    is_published = any(has_record(record_set) for record_set in live_hosts)
+    first_holder = min(map(str, holders))
     staying: list[SourceEndpoint] = []
     findings: Findings = []
     for endpoint in endpoints:
-        may_replace = endpoint.source in holders and (endpoint.written is False or not is_published)
-        if endpoint.type is RecordType.CNAME or endpoint.type not in taken or may_replace:
+        if endpoint.type is RecordType.CNAME or endpoint.type not in taken_types:
             staying.append(endpoint)
-        elif endpoint.source in holders:
-            findings.append((endpoint.source, _contradiction(name, placement, endpoint.type)))
+        elif endpoint.source not in holders:
+            # One object must not end the record of another by asking for its name.
+            findings.append((endpoint.source, _report_holder(name, placement, endpoint.type, first_holder)))
+        elif endpoint.written is False or not is_published:
+            staying.append(endpoint)
         else:
-            findings.append((endpoint.source, _report_holder(name, placement, endpoint.type, holder)))
+            # A person has asked for both, and an added entry must not delete what is live.
+            findings.append((endpoint.source, _contradiction(name, placement, endpoint.type)))
     return tuple(staying), findings
+
+
+def _find_taken_types(placement: ZonePlacement, live_hosts: list[RecordSet]) -> set[RecordType]:
+    """Return the types that cannot be published beside these CNAMEs and aliases. An alias takes only its own type."""
+    types = {record_set.spec.type for record_set in live_hosts}
+    if RecordType.CNAME in types:
+        return select_excluded_by_cname(placement, RecordType)
+    return types
 
 
 def _report_holder(name: str, placement: ZonePlacement, type_: RecordType, holder: str) -> SourceFinding:

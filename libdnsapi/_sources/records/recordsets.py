@@ -21,8 +21,8 @@ from libdnsapi._sources.records.entries import entries_annotation, incomplete_so
 from libdnsapi._sources.records.families import drop_incomplete_families
 from libdnsapi._sources.records.kept_ttls import with_kept_ttl
 from libdnsapi._sources.records.members import merge_members
-from libdnsapi._sources.records.object_names import RecordIdentity, object_name
-from libdnsapi._sources.records.parents import head_start, is_taken_above, needs_delegation, parents_of
+from libdnsapi._sources.records.object_names import RecordIdentity, choose_object_name
+from libdnsapi._sources.records.parents import choose_parents, head_start, is_taken_above, needs_delegation
 from libdnsapi._sources.records.pins import Excluded, outside_of_pins
 from libdnsapi._sources.records.precedence import rejoined
 from libdnsapi._sources.records.published import SetKey, competes, settings_annotation, standing_in
@@ -232,7 +232,7 @@ def _with_parents(
         waits = head_start(placement, existing)
         if waits <= waited and not is_taken_above(placement, existing):
             yield placement
-        parents = parents_of(endpoint.name, placement, existing, waited)
+        parents = choose_parents(endpoint.name, placement, existing, waited)
         result.waits |= waits | parents.waits
         excluded = [zone for zone in parents.zones if not zone.passes(endpoint.options.pinned_zone_id)]
         result.findings += [(endpoint.source, finding) for finding in parents.findings if not excluded]
@@ -334,7 +334,7 @@ def _record_set(
         host.hostname, content.type, pipeline.owner_id, zone.key, zone.provider, content.identifier
     )
     return DesiredRecordSet(
-        key=ObjectKey(host.namespace, object_name(identity, existing)),
+        key=ObjectKey(host.namespace, choose_object_name(identity, existing)),
         pipeline=pipeline,
         zone=zone.key,
         contributors=content.contributors,
