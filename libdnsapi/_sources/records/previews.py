@@ -13,13 +13,14 @@ from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.records.address_marks import plan_address_marks
+from libdnsapi._sources.records.desired import desired
 from libdnsapi._sources.records.keeping import plan_keeping
 from libdnsapi._sources.records.object_names import has_own_name
 from libdnsapi._sources.records.orphans import plan_inheritances
 from libdnsapi._sources.records.plan import Action, Create, Delete, HostPlan, HostSnapshot, Update, in_order
 from libdnsapi._sources.records.planner import build_patch, plan_desired
 from libdnsapi._sources.records.published import pipeline_key
-from libdnsapi._sources.records.recordsets import DesiredRecordSet, desired
+from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi._sources.records.tls_wildcards import mark_published
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
 from libdnsapi.api.dns._adoption import is_preview

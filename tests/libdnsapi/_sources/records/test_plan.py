@@ -7,9 +7,9 @@ import pytest
 
 from libdnsapi._sources.objects.endpoints import HostKey, SourceEndpoint, SourceKey
 from libdnsapi._sources.pipelines.visibility import Visibility
+from libdnsapi._sources.records.desired import desired
 from libdnsapi._sources.records.plan import Create, Delete, HostSnapshot, Mark, Orphan, Update
 from libdnsapi._sources.records.previews import plan_host
-from libdnsapi._sources.records.recordsets import desired
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import RECORDSET_FINALIZER

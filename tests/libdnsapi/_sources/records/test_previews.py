@@ -7,9 +7,9 @@ import pytest
 
 from libdnsapi._sources.objects.endpoints import SourceEndpoint
 from libdnsapi._sources.pipelines.model import Pipeline
+from libdnsapi._sources.records.desired import desired
 from libdnsapi._sources.records.plan import Create, Delete, HostSnapshot, Update
 from libdnsapi._sources.records.previews import plan_host
-from libdnsapi._sources.records.recordsets import desired
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.recordset import RecordSet
 from tests.core_controller.zoneunit.objects import condition

@@ -1,0 +1,216 @@
+"""Decides which RecordSets one name of one namespace should have: routes its endpoints, and merges them. Pure."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from libdnsapi._sources.objects.endpoints import HostKey, MissingValue, SourceEndpoint, SourceKey, interchangeable
+from libdnsapi._sources.objects.waits import Wait
+from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
+from libdnsapi._sources.pipelines.routing import Routing, ZonePlacement, published_as, route
+from libdnsapi._sources.pipelines.routing_policies import policy_refusal
+from libdnsapi._sources.pipelines.unselected import unselected
+from libdnsapi._sources.records.coexistence import note_flattening
+from libdnsapi._sources.records.contents import Content
+from libdnsapi._sources.records.families import drop_incomplete_families
+from libdnsapi._sources.records.members import merge_members
+from libdnsapi._sources.records.parents import choose_parents, head_start, is_taken_above
+from libdnsapi._sources.records.pins import outside_of_pins
+from libdnsapi._sources.records.precedence import rejoined
+from libdnsapi._sources.records.published import standing_in
+from libdnsapi._sources.records.recordsets import Desired, build_record_set, without_refused_tags
+from libdnsapi.api._domains import relative_name
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.meta import ObjectKey
+
+
+def desired(  # noqa: PLR0913 — the parts of a snapshot
+    host: HostKey,
+    endpoints: Iterable[SourceEndpoint],
+    table: PipelineTable,
+    existing: Sequence[RecordSet] = (),
+    naming: str = "",
+    waited: frozenset[Wait] = frozenset(),
+    *,
+    complete: bool = True,
+    deleted: Sequence[RecordSet] = (),
+) -> Desired:
+    """Route the endpoints of a name, merge them per pipeline and Zone, and return the RecordSets.
+
+    `existing` are the RecordSets of the name that we made, `naming` the hash of the settings that decide about names.
+    `waited` are the waits that are over. `complete` says that all objects are evaluated. `deleted` are former members
+    whose records still answer.
+    """
+    result = Desired()
+    for placement, requests in _group_by_placement(result, endpoints, table, existing, waited):
+        pipeline = placement.pipeline
+        zone = placement.zone
+        relative = relative_name(host.hostname, zone.domain)
+        live = standing_in(pipeline.key, zone.key, existing)
+        merged = merge_members(relative, note_flattening(placement, relative, requests), rejoined(requests), live)
+        answering = live + standing_in(pipeline.key, zone.key, deleted)
+        drop_incomplete_families(merged, requests, answering, _waiting_members(result, pipeline), complete=complete)
+        result.findings += merged.findings
+        result.unreplaced_types |= merged.refused
+
+        contents = _select_types(result, pipeline, requests, merged.contents)
+        filtered = _collect_contributors(content for content in merged.contents if content not in contents)
+        result.requests[pipeline.key, zone.key] = [request for request in requests if request.source not in filtered]
+        for content in contents:
+            result.record_sets.append(build_record_set(host, placement, content, requests, existing, naming))
+
+    result.record_sets = [without_refused_tags(result, host, new, existing) for new in result.record_sets]
+    _keep_outside_of_pins(result, existing)
+    return result
+
+
+def _group_by_placement(
+    result: Desired,
+    endpoints: Iterable[SourceEndpoint],
+    table: PipelineTable,
+    existing: Sequence[RecordSet],
+    waited: frozenset[Wait],
+) -> Iterable[tuple[ZonePlacement, list[SourceEndpoint]]]:
+    """Return each pipeline and Zone that gets the name, with its endpoints. Note in `result` what cannot be routed."""
+    groups: dict[tuple[ObjectKey, ObjectKey], tuple[ZonePlacement, list[SourceEndpoint]]] = {}
+    other_readers: dict[SourceKey, frozenset[ObjectKey]] = {}
+    for endpoint in endpoints:
+        source = endpoint.source
+        routing = _route_endpoint(result, endpoint, table)
+        if routing.other_readers:
+            other_readers[source] = other_readers.get(source, frozenset()).union(routing.other_readers)
+        if routing.held:
+            result.unchanged_sources.add(source)
+            continue
+        for placement in _with_parents(result, endpoint, routing, existing, waited):
+            _, requests = groups.setdefault((placement.pipeline.key, placement.zone.key), (placement, []))
+            requests.extend(published_as(endpoint, placement.pipeline))
+            result.published_in.add((source, placement.pipeline.key))
+    _keep_in_former_pipelines(result, other_readers)
+    return groups.values()
+
+
+def _route_endpoint(result: Desired, endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
+    """Route an endpoint and note what it keeps. One without values goes only to pipelines with targets for it."""
+    if endpoint.withheld is not None:
+        result.withheld.append((endpoint, None))
+
+    has_own_values = bool(endpoint.values) and endpoint.withheld is None
+    if has_own_values:
+        routing = route(endpoint, table)
+        _note_routing(result, endpoint, routing)
+    elif _has_default_targets(endpoint, table):
+        routing = route(endpoint, table)
+        filled = tuple(placement for placement in routing.placements if placement.pipeline.replaces_targets(endpoint))
+        routing = replace(routing, placements=filled)
+        _note_routing(result, endpoint, routing)
+    else:
+        routing = Routing()
+
+    if endpoint.lack is MissingValue.TARGET and routing.placements:
+        # In the pipelines without default targets, the entry keeps the records that it has.
+        result.accepting_pipelines[endpoint.source] = _collect_pipelines(routing)
+    elif not endpoint.values and endpoint.withheld is None:
+        # A request that cannot be published is no request to delete.
+        result.unreplaced_types.add((endpoint.source, endpoint.type))
+    return routing
+
+
+def _has_default_targets(endpoint: SourceEndpoint, table: PipelineTable) -> bool:
+    """Return True if an endpoint lacks only values, and a pipeline of its name has targets for it."""
+    if endpoint.lack is None:
+        return False
+    pipelines = table.candidates(endpoint.source.namespace)
+    return any(pipeline.replaces_targets(endpoint) and pipeline.covers(endpoint.name) for pipeline in pipelines)
+
+
+def _collect_pipelines(routing: Routing) -> frozenset[ObjectKey]:
+    return frozenset(placement.pipeline.key for placement in routing.placements)
+
+
+def _note_routing(result: Desired, endpoint: SourceEndpoint, routing: Routing) -> None:
+    """Record the findings from routing an endpoint, and which records stay because no pipeline takes it."""
+    source = endpoint.source
+    result.findings += [(source, finding) for finding in routing.findings]
+    result.excluded += [(endpoint, placement) for placement in routing.excluded]
+    result.withheld += [(unselected(endpoint, pipeline), pipeline.key) for pipeline in routing.unselected]
+
+    if routing.unlisted:
+        result.unreplaced_types.add((source, endpoint.type))
+    # The old record may have another type than the request, such as an A record before a host name.
+    types = interchangeable(endpoint.type)
+    for zone in routing.frozen:
+        result.unreplaced_in_zone |= {(source, type_, zone.key) for type_ in types}
+    if routing.frozen and not routing.placements:
+        result.unreplaced_types |= {(source, type_) for type_ in types}
+    if routing.kept:
+        result.accepting_pipelines[source] = _collect_pipelines(routing)
+
+
+def _with_parents(
+    result: Desired, endpoint: SourceEndpoint, found: Routing, existing: Sequence[RecordSet], waited: frozenset[Wait]
+) -> Iterator[ZonePlacement]:
+    """Yield the Zones that get an endpoint, each followed by its parent Zones that resolvers may still ask."""
+    for placement in found.placements:
+        waits = head_start(placement, existing)
+        if waits <= waited and not is_taken_above(placement, existing):
+            yield placement
+        parents = choose_parents(endpoint.name, placement, existing, waited)
+        result.waits |= waits | parents.waits
+        excluded = [zone for zone in parents.zones if not zone.passes(endpoint.options.pinned_zone_id)]
+        result.findings += [(endpoint.source, finding) for finding in parents.findings if not excluded]
+        for zone in parents.zones:
+            if zone in excluded:
+                result.excluded.append((endpoint, ZonePlacement(placement.pipeline, zone)))
+            elif refusal := policy_refusal(endpoint, placement.pipeline, zone):
+                _note_routing(result, endpoint, Routing((placement,), findings=(refusal,), frozen=(zone,)))
+            else:
+                yield ZonePlacement(placement.pipeline, zone)
+
+
+def _keep_in_former_pipelines(result: Desired, named: dict[SourceKey, frozenset[ObjectKey]]) -> None:
+    """Keep a source object's records in earlier pipelines while the rules of those that it now names give it none."""
+    for source in named.keys() - {source for source, _ in result.published_in}:
+        result.accepting_pipelines.setdefault(source, named[source])
+
+
+def _keep_outside_of_pins(result: Desired, existing: Sequence[RecordSet]) -> None:
+    """Keep the records in Zones that a pin excludes, unless another entry of their object is published there."""
+    for endpoint, old, finding in outside_of_pins(result.excluded, existing):
+        near = (one for one in result.record_sets if one.zone == old.zone_key and endpoint.source in one.contributors)
+        if not any(one.type in interchangeable(old.spec.type) for one in near):
+            result.unreplaced_in_zone.add((endpoint.source, old.spec.type, old.zone_key))
+            result.findings.append((endpoint.source, finding))
+
+
+def _waiting_members(result: Desired, pipeline: Pipeline) -> set[str]:
+    """Return the set identifiers of the objects that a pipeline selects, and that have no targets now."""
+    asking = (one for one, only in result.withheld if only is None and not one.values)
+    return {one.options.routing.identifier for one in asking if pipeline.selection.taken(one) is not None}
+
+
+def _select_types(
+    result: Desired, pipeline: Pipeline, endpoints: list[SourceEndpoint], contents: list[Content]
+) -> list[Content]:
+    """Withhold the types that a pipeline leaves out. Only now is it known which host names are aliases."""
+    selected = [content for content in contents if content.type in pipeline.selection.types]
+    if len(selected) == len(contents):
+        return selected
+
+    by_source = {endpoint.source: endpoint for endpoint in endpoints}
+    served = _collect_contributors(selected)
+    for content in contents:
+        if content in selected:
+            continue
+        for source in content.contributors:
+            request = replace(by_source[source], type=content.type)
+            result.withheld.append((unselected(request, pipeline), pipeline.key))
+            if source not in served:
+                result.published_in.discard((source, pipeline.key))
+    return selected
+
+
+def _collect_contributors(contents: Iterable[Content]) -> set[SourceKey]:
+    sources: set[SourceKey] = set()
+    for content in contents:
+        sources.update(content.contributors)
+    return sources
