@@ -5,26 +5,34 @@ Targets of one type are combined. Where a CNAME excludes other records (`coexist
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from datetime import UTC, datetime
 
-from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.cloudflare import with_options
-from libdnsapi._sources.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey, interchangeable
+from libdnsapi._sources.objects.endpoints import SourceEndpoint, SourceKey
 from libdnsapi._sources.objects.underscores import ALLOWED_WITH, owner_problem, target_problems
 from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi._sources.records.adjustments import may_adjust, not_adjusted
 from libdnsapi._sources.records.coexistence import advise_on_conflict, select_excluded_by_cname
+from libdnsapi._sources.records.merged import Content, Merged
 from libdnsapi._sources.records.precedence import precedence
-from libdnsapi._sources.records.published import SetKey, leaves_alias_behind
+from libdnsapi._sources.records.published import leaves_alias_behind
+from libdnsapi._sources.records.route53_aliases import (
+    build_alias,
+    choose_alias_types,
+    find_alias_zone,
+    find_mistyped_zone,
+    is_alias_within,
+    report_ignored_ttl,
+    report_left_ipv6,
+)
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.names import FOLLOWS_ALIAS_ANNOTATION
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._alias_zones import AliasZone, alias_zone, hosted_zone_id
+from libdnsapi.dns._alias_zones import AliasZone
 from libdnsapi.dns._endpoint_entries import body_of
 from libdnsapi.dns.names import APEX, fqdn, record_name_problem
 from libdnsapi.dns.records import content_problems
@@ -42,57 +50,6 @@ _NO_ALIASES = (
     "this zone's provider has no aliases. Give addresses instead, such as in the annotation"
     " external-dns.kubernetes.io/target"
 )
-
-
-@dataclass(frozen=True, slots=True)
-class Content:
-    """The type and spec of a record set, and the objects that it comes from."""
-
-    type: RecordType
-    fields: JsonObject
-    contributors: tuple[SourceKey, ...]
-    follows_alias: bool = False
-    """True for an AAAA alias that no object asks for, and that was taken over with its A alias."""
-    identifier: str = ""
-    refusal: SourceFinding | None = None
-    """Why this content must not be written, or None."""
-
-    @property
-    def key(self) -> SetKey:
-        """The record type and set identifier of this content."""
-        return SetKey(self.type, self.identifier)
-
-
-@dataclass(slots=True)
-class Merged:
-    """The record sets of one name in one Zone, the findings, and the requests that cannot be published."""
-
-    contents: list[Content] = field(default_factory=list)
-    findings: list[tuple[SourceKey, SourceFinding]] = field(default_factory=list)
-    refused: set[tuple[SourceKey, RecordType]] = field(default_factory=set)
-    live: tuple[RecordSet, ...] = ()
-    """The RecordSets that exist at the name. Their values may stay, even if a new RecordSet could not have them."""
-    allows_any_name: bool = False
-    """True if the pipeline publishes every name that a RecordSet may have."""
-
-    def tell(self, sources: Iterable[SourceKey], reason: str, note: str, type_: str = "", step: str = "") -> None:
-        """Add a finding for each of these objects. `type_` is the type that it is about, if it is about one."""
-        finding = SourceFinding(reason, note, subject=Subject(type=type_), step=step)
-        self.findings += [(source, finding) for source in dict.fromkeys(sources)]
-
-    def refuse(
-        self,
-        sources: Iterable[SourceKey],
-        type_: RecordType,
-        reason: str,
-        note: str,
-        difference: Difference | None = None,
-    ) -> None:
-        """Report a mistake in a request. Its objects keep their values even in record sets that others still give."""
-        refused = tuple(sources)
-        finding = SourceFinding(reason, note, difference=difference, subject=Subject(type=type_))
-        self.findings += [(source, finding) for source in dict.fromkeys(refused)]
-        self.refused |= {(source, one) for source in refused for one in interchangeable(type_)}
 
 
 def merge(
@@ -156,22 +113,26 @@ def _fields(type_: RecordType, same: list[SourceEndpoint], pipeline: Pipeline) -
 
 def _can_stand(name: str, placement: ZonePlacement, one: SourceEndpoint) -> bool:
     """Return True if a host name target can be published at a name. At the apex, it must be an alias."""
-    if _mistyped_zone(placement, one.options) is not None:
+    if find_mistyped_zone(placement, one.options) is not None:
         return False
     target = one.values[0]
-    return name != APEX or placement.zone.is_cloudflare or _alias(name, placement, one.options, target) is not None
+    return (
+        name != APEX
+        or placement.zone.is_cloudflare
+        or find_alias_zone(name, placement, one.options, target) is not None
+    )
 
 
 def _is_able(merged: Merged, name: str, placement: ZonePlacement, one: SourceEndpoint, others: set[RecordType]) -> bool:
     """Whether a host name target can be published at a name; if not, add a finding."""
     target, options = one.values[0], one.options
-    if (mistyped := _mistyped_zone(placement, options)) is not None:
+    if (mistyped := find_mistyped_zone(placement, options)) is not None:
         note = f"{name}: the hosted zone {mistyped[:40]!r} is not an id such as Z2FDTNDATAQYW2"
         merged.refuse((one.source,), RecordType.CNAME, "InvalidRecord", note)
         return False
-    if name != APEX or others or placement.zone.is_cloudflare or _is_alias_within(placement, options, target):
+    if name != APEX or others or placement.zone.is_cloudflare or is_alias_within(placement, options, target):
         return True
-    if _alias(name, placement, options, target) is None:
+    if find_alias_zone(name, placement, options, target) is None:
         way_out = _ALIAS_NEEDS if placement.zone.is_route53 else _NO_ALIASES
         note = f"{target} is not published: a zone's apex cannot have a CNAME, and {way_out}"
         merged.refuse((one.source,), RecordType.CNAME, "ApexNeedsAlias", note)
@@ -194,9 +155,9 @@ def _add_host(
     """Add the alias or the CNAME of one host name target."""
     target, same = _chosen(merged, hosts)
     options, sources = same[0].options, [one.source for one in same]
-    if (alias := _alias(name, placement, options, target)) is not None:
+    if (alias := find_alias_zone(name, placement, options, target)) is not None:
         _add_aliases(merged, name, placement, (target, alias, same), others)
-    elif _is_alias_within(placement, options, target):
+    elif is_alias_within(placement, options, target):
         note = f"{name}: the alias to {target} waits until Zone {placement.zone.key} has its hosted zone in its status"
         merged.refuse(sources, RecordType.CNAME, "AliasZoneUnknown", note)
     else:
@@ -232,14 +193,6 @@ def _add_cname(
         _add(merged, name, placement, (RecordType.CNAME, fields), same)
 
 
-def _mistyped_zone(placement: ZonePlacement, options: EndpointOptions) -> str | None:
-    """Return the annotated hosted zone of an alias if it is not a valid id."""
-    given = options.alias_hosted_zone_id
-    if given is None or options.alias is False or not placement.zone.is_route53:
-        return None
-    return given if hosted_zone_id(given) is None else None
-
-
 def _chosen(merged: Merged, hosts: list[SourceEndpoint]) -> tuple[str, list[SourceEndpoint]]:
     """Return the one host name target: the first of the oldest object, and the endpoints that agree with it."""
     target = hosts[0].values[0]
@@ -250,30 +203,6 @@ def _chosen(merged: Merged, hosts: list[SourceEndpoint]) -> tuple[str, list[Sour
         )
         merged.tell((one.source for one in others), "SeveralHostnameTargets", note)
     return target, [one for one in hosts if target in one.values]
-
-
-def _alias(name: str, placement: ZonePlacement, options: EndpointOptions, target: str) -> AliasZone | None:
-    """Return the hosted zone if the target becomes an alias, or None if it stays a CNAME.
-
-    A pipeline that prefers CNAMEs creates an alias only on request and at the apex, where a CNAME is not allowed.
-    """
-    if not placement.zone.is_route53 or options.alias is False:
-        return None
-    asked = options.alias or options.alias_hosted_zone_id is not None or name == APEX
-    if placement.pipeline.prefer_cname and not asked:
-        return None
-    if (known := alias_zone(target, options.alias_hosted_zone_id)) is not None:
-        return known
-    if placement.zone.hosted_zone_id and _is_alias_within(placement, options, target):
-        return AliasZone(placement.zone.hosted_zone_id)
-    return None
-
-
-def _is_alias_within(placement: ZonePlacement, options: EndpointOptions, target: str) -> bool:
-    """Whether an object asks for an alias to a name of the same Zone."""
-    asked = placement.zone.is_route53 and options.alias and options.alias_hosted_zone_id is None
-    is_allowed = placement.pipeline.reading.is_compatible or "_" not in target
-    return bool(asked) and is_allowed and placement.pipeline.leads_into(placement.zone, target)
 
 
 def _add_aliases(
@@ -288,51 +217,32 @@ def _add_aliases(
     An object that names the type of its alias gets only that type.
     """
     target, zone, same = chosen
-    asked = next((o.options.evaluate_target_health for o in same if o.options.evaluate_target_health is not None), None)
-    evaluates = placement.pipeline.evaluate_target_health if asked is None else asked
-    alias: JsonObject = {
-        "dnsName": f"{target}.",
-        "hostedZoneID": zone.hosted_zone_id,
-        "evaluateTargetHealth": evaluates and zone.health_can_be_evaluated,
-    }
-    types = sorted({type_ for one in same for type_ in _alias_types(one.options, zone)})
-    only_ipv4 = types == [RecordType.A] and RecordType.AAAA not in others
-    is_left = only_ipv4 and any(map(leaves_alias_behind, merged.live))
+    alias = build_alias(target, zone, placement.pipeline, same)
+    types = choose_alias_types(zone, same)
+    sources = [endpoint.source for endpoint in same]
+
     if not others.issuperset(types):
-        timed = dict.fromkeys(one.source for one in same if one.options.ttl is not None)
-        merged.findings += [(source, _no_ttl(name, target)) for source in timed]
+        with_ttl = dict.fromkeys(endpoint.source for endpoint in same if endpoint.options.ttl is not None)
+        merged.findings += [(source, report_ignored_ttl(name, target)) for source in with_ttl]
     for type_ in types:
         if type_ in others:
             note = f"the {type_} alias to {target} is not published: other objects give addresses for the name"
-            merged.tell((one.source for one in same), "RecordTypesConflict", note)
+            merged.tell(sources, "RecordTypesConflict", note)
         else:
             _add(merged, name, placement, (type_, {"options": {"alias": alias}}), same)
-    is_taken = any(FOLLOWS_ALIAS_ANNOTATION in one.metadata.annotations for one in merged.live)
-    if only_ipv4 and (is_taken or (is_left and placement.pipeline.take_over is not None)):
-        sources = tuple(sorted({one.source for one in same}, key=str))
-        merged.contents.append(Content(RecordType.AAAA, {"options": {"alias": alias}}, sources, follows_alias=True))
-    elif is_left:
-        merged.findings += [(one.source, _left_ipv6(fqdn(name, placement.zone.domain), target)) for one in same]
 
-
-def _left_ipv6(name: str, target: str) -> SourceFinding:
-    """Report the AAAA alias that a takeover leaves behind. ExternalDNS creates one beside every A alias."""
-    note = (
-        f"{name}: only the A alias to {target} is taken over. The AAAA alias of that name is not updated: take it "
-        'over with the annotation external-dns.kubernetes.io/dualstack: "true", or delete it'
-    )
-    return SourceFinding(WarningReason.ALIAS_LEFT_BEHIND, note)
-
-
-def _no_ttl(name: str, target: str) -> SourceFinding:
-    note = f"{name} is an alias and has the TTL of {target}; the requested TTL is ignored"
-    return SourceFinding("TTLWithoutEffect", note, warning=False)
-
-
-def _alias_types(options: EndpointOptions, zone: AliasZone) -> Iterable[RecordType]:
-    if options.alias_types:
-        return options.alias_types
-    return (RecordType.A, RecordType.AAAA) if zone.dualstack or options.dualstack else (RecordType.A,)
+    if types != [RecordType.A] or RecordType.AAAA in others:
+        return
+    # ExternalDNS creates an AAAA alias beside every A alias. Left behind, it would not follow the object's target.
+    is_left_behind = any(leaves_alias_behind(record_set) for record_set in merged.live)
+    is_taken_over = any(FOLLOWS_ALIAS_ANNOTATION in record_set.metadata.annotations for record_set in merged.live)
+    if is_taken_over or (is_left_behind and placement.pipeline.take_over is not None):
+        contributors = tuple(sorted(set(sources), key=str))
+        fields: JsonObject = {"options": {"alias": alias}}
+        merged.contents.append(Content(RecordType.AAAA, fields, contributors, follows_alias=True))
+    elif is_left_behind:
+        finding = report_left_ipv6(fqdn(name, placement.zone.domain), target)
+        merged.findings += [(source, finding) for source in sources]
 
 
 def _add(

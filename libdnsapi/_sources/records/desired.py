@@ -10,9 +10,9 @@ from libdnsapi._sources.pipelines.routing import Routing, ZonePlacement, publish
 from libdnsapi._sources.pipelines.routing_policies import policy_refusal
 from libdnsapi._sources.pipelines.unselected import unselected
 from libdnsapi._sources.records.coexistence import note_flattening
-from libdnsapi._sources.records.contents import Content
 from libdnsapi._sources.records.families import drop_incomplete_families
 from libdnsapi._sources.records.members import merge_members
+from libdnsapi._sources.records.merged import Content
 from libdnsapi._sources.records.parents import choose_parents, head_start, is_taken_above
 from libdnsapi._sources.records.pins import outside_of_pins
 from libdnsapi._sources.records.precedence import rejoined

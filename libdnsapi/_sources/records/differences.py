@@ -6,7 +6,7 @@ from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import PICKED
 from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint
 from libdnsapi._sources.pipelines.routing import ZonePlacement
-from libdnsapi._sources.records.contents import Content
+from libdnsapi._sources.records.merged import Content
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION

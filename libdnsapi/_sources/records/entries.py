@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from libdnsapi._sources.objects.endpoints import SourceEndpoint
-from libdnsapi._sources.records.contents import Content
+from libdnsapi._sources.records.merged import Content
 from libdnsapi.api.externaldns.names import ENTRIES_ANNOTATION
 from libdnsapi.dns._endpoint_entries import family
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, TARGET_TYPES, SourceEndpoint, SourceKey
-from libdnsapi._sources.records.contents import Content, Merged
+from libdnsapi._sources.records.merged import Content, Merged
 from libdnsapi._sources.records.published import leaves_alias_behind, set_key
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet

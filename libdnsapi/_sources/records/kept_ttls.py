@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from libdnsapi._sources.objects.endpoints import SourceEndpoint
 from libdnsapi._sources.pipelines.model import TargetZone
-from libdnsapi._sources.records.contents import Content
+from libdnsapi._sources.records.merged import Content
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import JsonObject
 

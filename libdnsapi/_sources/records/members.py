@@ -10,7 +10,8 @@ from dataclasses import replace
 
 from libdnsapi._sources.objects.endpoints import SourceEndpoint, interchangeable
 from libdnsapi._sources.pipelines.routing import ZonePlacement
-from libdnsapi._sources.records.contents import Content, Merged, age, merge
+from libdnsapi._sources.records.contents import age, merge
+from libdnsapi._sources.records.merged import Content, Merged
 from libdnsapi._sources.records.published import SetKey, comes_from, has_record, set_key
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet

@@ -12,10 +12,10 @@ from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import Pipeline, TargetZone
 from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi._sources.records.adjustments import may_adjust, not_adjusted
-from libdnsapi._sources.records.contents import Content
 from libdnsapi._sources.records.differences import differences_annotation
 from libdnsapi._sources.records.entries import entries_annotation, incomplete_sources
 from libdnsapi._sources.records.kept_ttls import with_kept_ttl
+from libdnsapi._sources.records.merged import Content
 from libdnsapi._sources.records.object_names import RecordIdentity, choose_object_name
 from libdnsapi._sources.records.parents import needs_delegation
 from libdnsapi._sources.records.pins import Excluded

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.readings import NEEDS_COMPATIBILITY, WITH_OPT_IN
 from libdnsapi._sources.pipelines.model import Pipeline
-from libdnsapi._sources.records.contents import Content
+from libdnsapi._sources.records.merged import Content
 from libdnsapi._sources.records.published import set_key
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._differences import Difference
