@@ -165,20 +165,21 @@ class SourceReconciler:
         A hold is included only if it causes an Event, with the end of its grace time if it keeps records.
         """
         hold = evaluation.hold
-        if hold is None or (hold.quiet and not (hold.expires and published)):
+        if hold is None:
             return [*evaluation.findings]
+        threatens_records = hold.expires and published
+        if hold.quiet and not threatens_records:
+            return [*evaluation.findings]
+
         finding = SourceFinding(
             hold.reason, hold.note, report_after_delay=hold.report_after_delay, lacks_targets=hold.lack is not None
         )
         if hold in ends and published:
             note = f"{hold.note}; published records are kept {self._grace.until(ends[hold])}"
-            note += (
-                ", or longer in a protected Zone" if hold.lack is MissingValue.ADDRESS and self._keeps_addresses else ""
-            )
-            return [
-                *evaluation.findings,
-                replace(finding, note=note, report_after_delay=hold.report_after_delay or hold.quiet),
-            ]
+            if hold.lack is MissingValue.ADDRESS and self._keeps_addresses:
+                note += ", or longer in a protected Zone"
+            finding = replace(finding, note=note, report_after_delay=hold.report_after_delay or hold.quiet)
+            return [*evaluation.findings, finding]
         if any(one.withheld is not None and one.withheld.reason == hold.reason for one in evaluation.withheld):
             return [*evaluation.findings]  # told by the names that it keeps from being published
         return [*evaluation.findings, finding]

@@ -61,10 +61,13 @@ class Grace(Generic[K, C]):
     def running(self) -> list[tuple[K, C, End]]:
         """Return all grace times that are not over, by key and cause."""
         now = self._clock.monotonic()
-        every = [
-            (key, cause, self._end(cause, at, now)) for key, some in self._since.items() for cause, at in some.items()
-        ]
-        return [one for one in every if not one[2].is_over]
+        running = []
+        for key, starts in self._since.items():
+            for cause, started in starts.items():
+                end = self._end(cause, started, now)
+                if not end.is_over:
+                    running.append((key, cause, end))
+        return running
 
     def _end(self, cause: C, started: tuple[float, datetime], now: float) -> End:
         length = cause.length if isinstance(cause, Wait) and cause.length is not None else self._length

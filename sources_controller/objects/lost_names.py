@@ -41,23 +41,33 @@ class LostNames:
         key = evaluation.source
         if _keeps_all(evaluation):
             return evaluation
+
+        # The settings change only with a restart, so only the first usable evaluation can lose names to them.
         is_first = before is None or _keeps_all(before)
-        borrowed = before is not None and before.borrows_names and evaluation.borrows_names
-        lost = self._lost.pop(key, {})
-        if not (is_first or borrowed or lost):
+        borrows_names = before is not None and before.borrows_names and evaluation.borrows_names
+        lost_before = self._lost.pop(key, {})
+        if not (is_first or borrows_names or lost_before):
             return evaluation
-        asked = {one.name for one in (*evaluation.endpoints, *evaluation.withheld)}
-        gone = {host.hostname: naming for host, naming in published(key).items() if host.hostname not in asked}
-        if borrowed:
-            lost = dict.fromkeys(gone, OF_LISTENERS) | lost
-        if is_first:
-            lost |= {name: OF_OTHER_SETTINGS for name, naming in gone.items() if naming != self._naming}
-        lost = {name: cause for name, cause in lost.items() if name in gone}
+
+        asked = {endpoint.name for endpoint in (*evaluation.endpoints, *evaluation.withheld)}
+        lost = {}
+        for host, naming in published(key).items():
+            name = host.hostname
+            if name in asked:
+                continue
+            if is_first and naming != self._naming:
+                lost[name] = OF_OTHER_SETTINGS
+            elif name in lost_before:
+                lost[name] = lost_before[name]
+            elif borrows_names:
+                lost[name] = OF_LISTENERS
+            # The object's owner has removed any other name, so it gets no grace time.
         if not lost:
             return evaluation
+
         self._lost[key] = lost
-        more = (SourceEndpoint(name, RecordType.CNAME, (), key, withheld=cause) for name, cause in sorted(lost.items()))
-        return replace(evaluation, withheld=(*evaluation.withheld, *more))
+        withheld = [SourceEndpoint(name, RecordType.CNAME, (), key, withheld=lost[name]) for name in sorted(lost)]
+        return replace(evaluation, withheld=(*evaluation.withheld, *withheld))
 
     def forget(self, key: SourceKey) -> None:
         """Forget an object that is gone."""

@@ -108,13 +108,14 @@ class PublicationMappers:
             self._tell_outcome(old, new, events)
             self._progressed(old, new)
             return
-        for one in (old, new):
-            host = host_of(one) if one is not None else None
-            key = pipeline_key(one) if one is not None else None
-            if host is not None:
-                self.add_with_rivals(host)
-            if host is not None and key is not None:
-                self._pipelines.add_after(key, STATUS_DELAY)
+        for record_set in filter(None, (old, new)):
+            host = host_of(record_set)
+            if host is None:
+                continue
+            self.add_with_rivals(host)
+            pipeline = pipeline_key(record_set)
+            if pipeline is not None:
+                self._pipelines.add_after(pipeline, STATUS_DELAY)
 
     def _member_answers(self, member: RecordSet) -> None:
         """Queue the name of a member that a person wrote: one of ours may stay only because no other answered."""
@@ -236,11 +237,12 @@ def _facts(zone: Zone) -> tuple[object, ...]:
 
 def same_but_status(old: KubernetesObject, new: KubernetesObject) -> bool:
     """Whether two states of an object differ in nothing but their status."""
-    one, other = old.metadata, new.metadata
-    return (one.uid, one.generation, one.labels, one.annotations, one.deletion_timestamp) == (
-        other.uid,
-        other.generation,
-        other.labels,
-        other.annotations,
-        other.deletion_timestamp,
+    before = old.metadata
+    after = new.metadata
+    return (
+        before.uid == after.uid
+        and before.generation == after.generation
+        and before.labels == after.labels
+        and before.annotations == after.annotations
+        and before.deletion_timestamp == after.deletion_timestamp
     )

@@ -19,35 +19,56 @@ _HANDOVER = (
 def outcome_findings(old: RecordSet, new: RecordSet, *, hands_over: bool = False) -> list[SourceFinding]:
     """Return the findings to report after a change of status: refused, failed at the provider, or live."""
     findings = []
+    for condition in _find_news(old, new):
+        if condition.is_false:
+            findings.append(_report_failure(new, condition, hands_over=hands_over))
+        elif condition.is_true and condition.type == ConditionType.PROGRAMMED:
+            findings.append(live_finding(new))
+    if findings:
+        return findings
+
+    # A warning can begin or end while the conditions stay the same.
+    is_shared = WarningReason.SAME_VALUES in _read_warnings(new)
+    if is_settled(new) or is_shared:
+        finding = live_finding(new)
+        if finding != live_finding(old):
+            return [finding]
+    return []
+
+
+def _find_news(old: RecordSet, new: RecordSet) -> list[Condition]:
+    """Return the conditions of a RecordSet that its objects do not know yet."""
+    if shares_record(new):
+        return []
+    news = []
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
         now = find_condition(new.status.conditions, type_)
-        before = find_condition(old.status.conditions, type_)
-        if now is None or shares_record(new):
+        if now is None:
             continue
-        stops_sharing = shares_record(old) and type_ is ConditionType.ACCEPTED
-        if not (stops_sharing or _is_news(before, now)):
-            continue
-        if now.is_false:
-            warning, report_after_delay = (
-                now.reason not in PASSING | COMPARED_REASONS,
-                now.reason == Reason.RECORD_SET_CONFLICT,
-            )
-            note = f"{_shown(new)} is not {type_}: {now.message}"
-            if now.reason == Reason.RECORD_SET_CONFLICT and new.spec.set_identifier:
-                note = f"{note.removesuffix('.')}. All members of a name must come from objects of one namespace"
-            if now.reason == Reason.RECORD_SET_CONFLICT and hands_over:
-                note = f"{note.removesuffix('.')}. {_HANDOVER}"
-            name = new.metadata.annotations.get(HOSTNAME_ANNOTATION, "")
-            subject = Subject(name, new.spec.type, new.spec.set_identifier or "")
-            findings.append(
-                SourceFinding(now.reason, note, warning=warning, report_after_delay=report_after_delay, subject=subject)
-            )
-        elif now.is_true and type_ is ConditionType.PROGRAMMED:
-            findings.append(live_finding(new))
-    is_shared = WarningReason.SAME_VALUES in _read_warnings(new)
-    if not findings and (is_settled(new) or is_shared) and live_finding(new) != live_finding(old):
-        findings.append(live_finding(new))
-    return findings
+        # The conflict was not reported while the other RecordSet had the same values.
+        stops_sharing = type_ is ConditionType.ACCEPTED and shares_record(old)
+        if stops_sharing or _is_news(find_condition(old.status.conditions, type_), now):
+            news.append(now)
+    return news
+
+
+def _report_failure(record_set: RecordSet, condition: Condition, *, hands_over: bool) -> SourceFinding:
+    """Return the finding for a condition that is False."""
+    spec = record_set.spec
+    is_conflict = condition.reason == Reason.RECORD_SET_CONFLICT
+    note = f"{_shown(record_set)} is not {condition.type}: {condition.message}"
+    if is_conflict and spec.set_identifier:
+        note = f"{note.removesuffix('.')}. All members of a name must come from objects of one namespace"
+    if is_conflict and hands_over:
+        note = f"{note.removesuffix('.')}. {_HANDOVER}"
+    hostname = record_set.metadata.annotations.get(HOSTNAME_ANNOTATION, "")
+    return SourceFinding(
+        condition.reason,
+        note,
+        warning=condition.reason not in PASSING | COMPARED_REASONS,
+        report_after_delay=is_conflict,  # a change of type causes a conflict for a moment
+        subject=Subject(hostname, spec.type, spec.set_identifier or ""),
+    )
 
 
 def live_finding(record_set: RecordSet) -> SourceFinding:

@@ -75,12 +75,15 @@ class Publication:
         for action in [one for one in plan.actions if isinstance(one, Update)]:
             if fields := self._mutations.find_fields(action.key, action.patch):
                 plan.actions.remove(action)
-                note = f"an admission policy changes {', '.join(fields)} of {action.desired.shown}; its values stay"
-                plan.findings += _for_all(action.desired, "RecordSetMutated", note) if "spec" in action.patch else []
+                if "spec" in action.patch:
+                    note = f"an admission policy changes {', '.join(fields)} of {action.desired.shown}; its values stay"
+                    plan.findings += _for_all(action.desired, "RecordSetMutated", note)
 
     def add_finalizers(self, plan: HostPlan) -> None:
         """Let the first RecordSets of a name begin with core's finalizer, if many names wait."""
-        for place, action in enumerate(plan.actions if self._bulks.has_backlog() else ()):
+        if not self._bulks.has_backlog():
+            return
+        for place, action in enumerate(plan.actions):
             if isinstance(action, Create) and expects_admission(self._policies, self._record_sets, action.desired):
                 plan.actions[place] = replace(action, finalizers=(RECORDSET_FINALIZER,))
 
@@ -148,7 +151,9 @@ class Publication:
             case Mark():
                 await self._mark(action.key, action.metadata, action.resource_version)
             case Delete():
-                if all([await self._exists(key) for key in action.successors]):
+                # A successor that only the cache still has would leave the name without a record.
+                successors_exist = [await self._exists(key) for key in action.successors]
+                if all(successors_exist):
                     await self._delete(action)
         return []
 

@@ -1,6 +1,6 @@
 """Plans and writes the RecordSets of one host name in one namespace."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -140,35 +140,46 @@ class HostReconciler:
         """Remove the deletions that an object missing from a cache could prevent. Return True if there were any."""
         if snapshot.existing and not snapshot.complete:
             return False  # this plan has none, and a stream of new objects must not restart the wait
-        final = [one for one in plan.actions if isinstance(one, Delete) and one.rests_on_absence]
-        if self._barrier.allows(snapshot.host, {one.uid for one in final}):
+        final = [action for action in plan.actions if isinstance(action, Delete) and action.rests_on_absence]
+        if self._barrier.allows(snapshot.host, {deletion.uid for deletion in final}):
             return False
         plan.actions = [action for action in plan.actions if action not in final]
         return True
 
     async def _confirm_absences(self, snapshot: HostSnapshot) -> None:
         """Raise ConflictError if an object may have stopped asking for the name only because a CRD was deleted."""
-        known = {one for record_set in snapshot.existing for one in contributors_of(record_set)} - snapshot.unseen
-        absent = set(map(SourceKey.parse, known)) - {each.source for each in snapshot.endpoints}
+        contributors: set[str] = set()
+        for record_set in snapshot.existing:
+            contributors.update(contributors_of(record_set))
+        seen = {SourceKey.parse(contributor) for contributor in contributors - snapshot.unseen}
+        absent = seen - {endpoint.source for endpoint in snapshot.endpoints}
         for kind in sorted({source.kind for source in absent}):
             await self._adapters[kind].confirm_installed()
 
     def _plan(self, snapshot: HostSnapshot) -> tuple[HostPlan, list[End]]:
         """Return a host name's plan, given the expired grace times, and the end of each wait that it depends on."""
-        key, returning = snapshot.host, self._returning(snapshot)
+        key = snapshot.host
+        returning = self._returning(snapshot)
         snapshot = replace(snapshot, unseen=snapshot.unseen.union(map(str, returning)))
+
+        # The first plan takes no wait as over, and so names all waits that apply now.
         plan = plan_host(snapshot)
         held = self._grace.ends(key, plan.held)
         # Any new object makes the snapshot incomplete for a moment. That must not start a wait again.
-        waits = self._waits.ends(key, {*plan.waits, *(() if snapshot.complete else self._waits.causes(key))})
+        earlier_waits = () if snapshot.complete else self._waits.causes(key)
+        waits = self._waits.ends(key, {*plan.waits, *earlier_waits})
+
         lapsed = frozenset(holding for holding, end in held.items() if end.is_over)
         waited = frozenset(wait for wait, end in waits.items() if end.is_over)
         if lapsed or waited:
             snapshot = replace(snapshot, lapsed=lapsed, waited=waited)
             plan = plan_host(snapshot)
         plan.actions = [*with_spent_grace(plan.actions, snapshot, self._evaluations.lapsed(key), self._grace.length)]
+
         running = {holding: end for holding, end in held.items() if not end.is_over}
-        running |= {(source, _INHERITED): waits[wait] for source, wait in plan.successors.items() if wait in waits}
+        for source, wait in plan.successors.items():
+            if wait in waits:
+                running[source, _INHERITED] = waits[wait]
         plan.findings += [self._kept(key, holding, end) for holding, end in running.items()]
         plan.frozen |= {*plan.successors, *returning}
         return plan, [*held.values(), *waits.values(), *returning.values()]
@@ -184,7 +195,9 @@ class HostReconciler:
             for source in map(SourceKey.parse, contributors_of(record_set)):
                 adapter = self._adapters.get(source.kind)
                 installed = adapter.installed_at if adapter is not None else None
-                if installed and created and created < installed and self._evaluations.get(source) is None:
+                if installed is None or created is None or created >= installed:
+                    continue  # The CRD has not been installed anew since this RecordSet was made.
+                if self._evaluations.get(source) is None:
                     found[source] = self._grace.since(installed)
         return {source: end for source, end in found.items() if not end.is_over}
 
@@ -195,46 +208,74 @@ class HostReconciler:
         return source, SourceFinding(cause.reason, note)
 
     def _gather(self, key: HostKey) -> HostSnapshot:
-        keys = self._record_sets.by_index(BY_HOST, str(key))
-        existing = tuple(found for one in keys if (found := self._record_sets.get(one)) is not None)
+        existing = self._look_up(BY_HOST, str(key))
+        published = [record_set for record_set in existing if not is_preview(record_set.spec.adoption)]
         table = self._table()
-        # A hold that only a preview's reading has must not pin the records of other pipelines.
-        published = [one for one in existing if not is_preview(one.spec.adoption)]
-        readers = {(each, table.reading_of(pipeline_key(one))) for one in published for each in contributors_of(one)}
-        known = dict(readers)
-        readers |= {(each, DEFAULT) for one in existing for each in contributors_of(one) if each not in known}
-        unseen = frozenset(one for one, reading in readers if self._is_unseen(one, key, reading))
+        unseen = self._find_unseen(key, existing, published, table)
+        ages = {}
+        for contributor in unseen:
+            created = self._made(contributor)
+            if created is not None:
+                ages[contributor] = created
+        has_previews = len(published) < len(existing)
         return HostSnapshot(
             host=key,
             endpoints=self._endpoints(key),
             table=table,
             existing=existing,
             unseen=unseen,
-            ages={one: made for one in unseen if (made := self._made(one)) is not None},
+            ages=ages,
             complete=self._complete(),
             naming=self._naming,
             rivals=self._rivals(key),
             keeps_addresses=self._keeps_addresses,
             written_members=self._written_members(existing),
-            preview_owners=self._preview_owners(key) if len(published) < len(existing) else (),
+            preview_owners=self._look_up(PREVIEW_OWNERS, key.hostname) if has_previews else (),
         )
 
-    def _preview_owners(self, key: HostKey) -> tuple[RecordSet, ...]:
-        return tuple(filter(None, map(self._record_sets.get, self._record_sets.by_index(PREVIEW_OWNERS, key.hostname))))
+    def _look_up(self, index: str, value: str) -> tuple[RecordSet, ...]:
+        return tuple(filter(None, map(self._record_sets.get, self._record_sets.by_index(index, value))))
+
+    def _find_unseen(
+        self, host: HostKey, existing: Sequence[RecordSet], published: Sequence[RecordSet], table: PipelineTable
+    ) -> frozenset[str]:
+        """Return the contributors whose requests are not known now. Their records must not count as unwanted."""
+        # A hold that only a preview's reading has must not pin the records of other pipelines.
+        readers: set[tuple[str, Reading]] = set()
+        for record_set in published:
+            reading = table.reading_of(pipeline_key(record_set))
+            readers.update((contributor, reading) for contributor in contributors_of(record_set))
+
+        publishing = {contributor for contributor, _ in readers}
+        for record_set in existing:
+            for contributor in contributors_of(record_set):
+                if contributor not in publishing:
+                    readers.add((contributor, DEFAULT))
+        return frozenset(contributor for contributor, reading in readers if self._is_unseen(contributor, host, reading))
 
     def _written_members(self, existing: tuple[RecordSet, ...]) -> tuple[RecordSet, ...]:
-        groups = {group for one in existing for group in group_of(one)}
-        keys = (key for group in sorted(groups) for key in self._record_sets.by_index(BY_GROUP, group))
-        return tuple(one for one in map(self._record_sets.get, keys) if one is not None and not is_ours(one))
+        groups: set[str] = set()
+        for record_set in existing:
+            groups.update(group_of(record_set))
+        written = []
+        for group in sorted(groups):
+            written += [member for member in self._look_up(BY_GROUP, group) if not is_ours(member)]
+        return tuple(written)
 
     def _endpoints(self, key: HostKey) -> tuple[SourceEndpoint, ...]:
         return self._evaluations.endpoints(key, self._table().readings(key.namespace, key.hostname))
 
-    def _rivals(self, key: HostKey) -> tuple[RecordSet, ...]:
-        keys = self._record_sets.by_index(KEPT_BY_HOSTNAME, key.hostname)
-        hosts = ((one, HostKey(one.namespace, key.hostname)) for one in keys if one.namespace != key.namespace)
-        found = ((self._record_sets.get(one), self._endpoints(host)) for one, host in hosts)
-        return tuple(one for one, asked in found if one and any(comes_from(one, each.source) for each in asked))
+    def _rivals(self, host: HostKey) -> tuple[RecordSet, ...]:
+        """Return the upsert-only RecordSets of a name in other namespaces that an object still asks for."""
+        rivals = []
+        for key in self._record_sets.by_index(KEPT_BY_HOSTNAME, host.hostname):
+            if key.namespace == host.namespace:
+                continue
+            record_set = self._record_sets.get(key)
+            endpoints = self._endpoints(HostKey(key.namespace, host.hostname))
+            if record_set is not None and any(comes_from(record_set, endpoint.source) for endpoint in endpoints):
+                rivals.append(record_set)
+        return tuple(rivals)
 
     def _is_unseen(self, contributor: str, host: HostKey, reading: Reading) -> bool:
         """Whether an object is held, not evaluated yet, or of a kind that is not watched completely."""
@@ -269,5 +310,7 @@ class HostReconciler:
         asking = dict.fromkeys(one.source for one in snapshot.endpoints if one.source not in kept)
         for source in filter(self._events.has_recovered, asking):
             own = [one for one in snapshot.existing if comes_from(one, source)]
-            for record_set in own if all(is_settled(each) or is_passive(each) for each in own) else ():
+            if not all(is_settled(record_set) or is_passive(record_set) for record_set in own):
+                continue
+            for record_set in own:
                 self._events.tell_outcome(source, record_set.key, live_finding(record_set))

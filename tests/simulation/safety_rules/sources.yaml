@@ -8,7 +8,7 @@
 # Old caches
 - rule: The barrier keeps a name for an object that a cache lacks
   function: sources.records.reconciler:HostReconciler._defer_deletions
-  old: '{one.uid for one in final}'
+  old: '{deletion.uid for deletion in final}'
   new: ()
   provider: sources
   story: test_an_unprotected_name_stays_for_a_route_whose_watch_is_behind
