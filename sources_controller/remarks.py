@@ -60,10 +60,16 @@ class Remarks:
         if not any(one.lacks_targets for one in findings):
             return findings
         pipelines = self._table().candidates(evaluation.source.namespace)
-        lacking = [one for one in (*evaluation.endpoints, *evaluation.withheld) if one.lack is not None]
-        takers = ((one, each) for one in lacking for each in pipelines if each.covers(one.name))
-        filled = {each.replaces_targets(one) for one, each in takers if each.selection.taken(one) is not None}
-        return [one for one in findings if not one.lacks_targets] if filled == {True} else findings
+        has_defaults = []
+        for endpoint in (*evaluation.endpoints, *evaluation.withheld):
+            if endpoint.lack is None:
+                continue
+            for pipeline in pipelines:
+                if pipeline.covers(endpoint.name) and pipeline.selection.taken(endpoint) is not None:
+                    has_defaults.append(pipeline.replaces_targets(endpoint))
+        if has_defaults and all(has_defaults):
+            return [finding for finding in findings if not finding.lacks_targets]
+        return findings
 
     def _relevant(
         self, source: SourceKey, metadata: SourceMetadata, findings: tuple[SourceFinding, ...]

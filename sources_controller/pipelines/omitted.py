@@ -51,17 +51,31 @@ def _with_defaults(evaluation: SourceEvaluation, pipeline: Pipeline) -> SourceEv
 
 def _causes(evaluation: SourceEvaluation, findings: Sequence[tuple[str, SourceFinding]]) -> Iterator[tuple[str, str]]:
     yield from evaluation.omitted
-    yield from ((name, one.difference) for name, one in findings if one.difference)
-    yield from ((name, one.difference) for one in evaluation.findings if one.difference for name in evaluation.names)
-    yield from ((one.name, difference) for one in evaluation.withheld for difference in one.options.differences)
+    for name, finding in findings:
+        if finding.difference:
+            yield name, finding.difference
+    for finding in evaluation.findings:
+        if finding.difference:
+            for name in evaluation.names:
+                yield name, finding.difference
+    for endpoint in evaluation.withheld:
+        for difference in endpoint.options.differences:
+            yield endpoint.name, difference
+
     explained = {name for name, _ in evaluation.omitted}
-    for name, reason in (*_unpublished(evaluation), *((name, one.reason) for name, one in findings if one.warning)):
+    warnings = [(name, finding.reason) for name, finding in findings if finding.warning]
+    for name, reason in (*_unpublished(evaluation), *warnings):
         if name not in explained:
-            yield from ((name, reason), (name, _BY_REASON.get(reason, reason)))
+            yield name, reason
+            yield name, _BY_REASON.get(reason, reason)
 
 
 def _unpublished(evaluation: SourceEvaluation) -> Iterator[tuple[str, str]]:
     """Yield the names for which an object has no values, each with the reason of its Event."""
     first = evaluation.hold or next(iter(evaluation.findings), ALREADY_REPORTED)
-    for one in (*evaluation.withheld, *(each for each in evaluation.endpoints if not each.values)):
-        yield one.name, one.withheld.reason if one.withheld and one.withheld != ALREADY_REPORTED else first.reason
+    without_values = [endpoint for endpoint in evaluation.endpoints if not endpoint.values]
+    for endpoint in (*evaluation.withheld, *without_values):
+        if endpoint.withheld is None or endpoint.withheld == ALREADY_REPORTED:
+            yield endpoint.name, first.reason
+        else:
+            yield endpoint.name, endpoint.withheld.reason

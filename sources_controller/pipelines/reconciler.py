@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from libdnsapi._sources.patches import replacing
+from libdnsapi._sources.pipelines.accounts.account import FoundZone
 from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi._sources.pipelines.followers import without_followers
 from libdnsapi._sources.pipelines.inheritance import label_of
@@ -24,7 +25,7 @@ from libdnsapi._sources.pipelines.status import PipelineState, status_of
 from libdnsapi._sources.pipelines.tables import PipelineStores, PipelineTables
 from libdnsapi._sources.pipelines.zone_filter import matching_zones, private_zones, skipped_zones
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -113,10 +114,11 @@ class PipelineReconciler:
 
     async def _update(self, key: ObjectKey, source: PipelineObject) -> None:
         pipeline = self._tables.pipeline(source)
-        refusal, taken = None, None
+        refusal = None
+        taken = None
         is_valid = pipeline.problem is None and key not in self._tables.owner_conflicts
         if source.spec.is_managed and is_valid and spec_problem(source) is None:
-            objects, taken = self._needed(source, pipeline)
+            objects, taken = self._list_needed_objects(source, pipeline)
             stopped, why = self._stopped(source, pipeline)
             refusal = await self._manage(source, [one for one in objects if one.key.name not in stopped]) or why
         if (refusal is not None) != (key in self._tables.refused):
@@ -170,22 +172,41 @@ class PipelineReconciler:
 
     # Managed pipelines.
 
-    def _needed(self, source: PipelineObject, pipeline: Pipeline) -> tuple[list[ManagedObject], ObjectKey | None]:
+    def _list_needed_objects(
+        self, source: PipelineObject, pipeline: Pipeline
+    ) -> tuple[list[ManagedObject], ObjectKey | None]:
         """Return the objects that a managed pipeline needs, and another pipeline's Zone for the same provider zone."""
-        home, wanted = source.metadata.namespace or self._home, self._tables.wanted_zones(source)
-        every = self._tables.zones()
-        zones = [zone for zone in every if zone.metadata.namespace == home]
-        served = [(zone, found) for zone in zones if (found := stands_for(zone, pipeline, wanted)) is not None]
-        own = [(zone, found) for zone, found in served if label_of(zone) == pipeline.label]
-        owned = {found.id for _, found in own}
-        elsewhere = {found.id: zone.key for zone, found in served if zone.key.name != zone_name(pipeline, found)}
-        free = [found for some in wanted.by_domain.values() for found in some if found.id not in elsewhere]
-        free = without_followers(free, every, pipeline.label, home)
-        labelled = [zone.key for zone in zones if zone.metadata.labels.get(PIPELINE_LABEL) == pipeline.label]
+        home = source.metadata.namespace or self._home
+        wanted = self._tables.wanted_zones(source)
+        all_zones = self._tables.zones()
+        home_zones = [zone for zone in all_zones if zone.metadata.namespace == home]
+
+        own: list[tuple[Zone, FoundZone]] = []
+        under_other_name: dict[str, ObjectKey] = {}
+        for zone in home_zones:
+            found = stands_for(zone, pipeline, wanted)
+            if found is None:
+                continue
+            if label_of(zone) == pipeline.label:
+                own.append((zone, found))
+            if zone.key.name != zone_name(pipeline, found):
+                under_other_name[found.id] = zone.key
+
+        # A provider's zone gets no second Zone, whether its first is inherited, another pipeline's or a follower.
+        free = []
+        for of_domain in wanted.by_domain.values():
+            free += [found for found in of_domain if found.id not in under_other_name]
+        free = without_followers(free, all_zones, pipeline.label, home)
+
         objects = inherited_objects(source, pipeline, (zone for zone, _ in own))
-        objects += [one for zone, found in own for one in corrections(zone, pipeline, found)]
+        for zone, found in own:
+            objects += corrections(zone, pipeline, found)
+        labelled = [zone.key for zone in home_zones if zone.metadata.labels.get(PIPELINE_LABEL) == pipeline.label]
         objects += managed_objects(source, pipeline, home, free, labelled)
-        return objects, next((key for id_, key in elsewhere.items() if id_ not in owned), None)
+
+        own_ids = {found.id for _, found in own}
+        taken = next((key for zone_id, key in under_other_name.items() if zone_id not in own_ids), None)
+        return objects, taken
 
     def _stopped(self, source: PipelineObject, pipeline: Pipeline) -> tuple[set[str], str | None]:
         """Return the names of the Zones that an older pipeline's discovery does not reach, and a message saying why."""
@@ -230,25 +251,34 @@ class PipelineReconciler:
                 with contextlib.suppress(AlreadyExistsError):
                     await self._client.create(wanted.resource, wanted.key.namespace, wanted.body())
             return True
+
         labels = _metadata(existing, "labels")
         label = labels.get(PIPELINE_LABEL)
+        if labels.get(MANAGED_BY_LABEL) != MANAGED_BY or not label:
+            return False  # A person's object must not be overwritten because it has the same name.
         is_own = label == wanted.labels[PIPELINE_LABEL]
-        if labels.get(MANAGED_BY_LABEL) != MANAGED_BY or not label or (not is_own and label in self._stores.labels()):
-            return False
-        spec = existing.get("spec")
-        now: JsonObject = spec if isinstance(spec, dict) else {}
-        patch: JsonObject = {
-            key: replacing(now.get(key), value) for key, value in wanted.spec.items() if now.get(key) != value
-        }
-        there = _metadata(existing, "annotations")
-        annotations: JsonObject = {key: value for key, value in wanted.annotations.items() if there.get(key) != value}
-        if patch or annotations or not is_own:
-            metadata: JsonObject = {
-                "labels": {**wanted.labels},
-                **({"annotations": annotations} if annotations else {}),
-            }
-            await self._client.merge_patch(wanted.resource, wanted.key, {"spec": patch, "metadata": metadata})
+        if not is_own and label in self._stores.labels():
+            return False  # Its pipeline still exists, and the two would take it from each other.
+
+        spec = _find_spec_changes(existing, wanted)
+        annotations = _find_annotation_changes(existing, wanted)
+        if spec or annotations or not is_own:
+            metadata: JsonObject = {"labels": {**wanted.labels}}
+            if annotations:
+                metadata["annotations"] = annotations
+            await self._client.merge_patch(wanted.resource, wanted.key, {"spec": spec, "metadata": metadata})
         return True
+
+
+def _find_spec_changes(existing: JsonObject, wanted: ManagedObject) -> JsonObject:
+    spec = existing.get("spec")
+    stored: JsonObject = spec if isinstance(spec, dict) else {}
+    return {key: replacing(stored.get(key), value) for key, value in wanted.spec.items() if stored.get(key) != value}
+
+
+def _find_annotation_changes(existing: JsonObject, wanted: ManagedObject) -> JsonObject:
+    stored = _metadata(existing, "annotations")
+    return {key: value for key, value in wanted.annotations.items() if stored.get(key) != value}
 
 
 def _metadata(document: JsonObject, member: str) -> JsonObject:
