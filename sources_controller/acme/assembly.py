@@ -31,7 +31,7 @@ WORKERS = 8
 def add_challenges(manager: Manager, shared: PolicyCaches | None = None) -> None:
     """Add the controller to a process. `shared` has the caches of the sources, if they run too."""
     policies = shared or _own_caches(manager)
-    challenges = watch_challenges(manager, {BY_NAME: _wanted_name, OPEN: lambda one: (OPEN,) * len(_wanted_name(one))})
+    challenges = watch_challenges(manager, {BY_NAME: _wanted_name, OPEN: _index_open})
     indexers = {BY_NAME: _published_name, **NAME_INDEXES}
     record_sets = manager.informer(
         RECORD_SETS, RecordSet, name="acme-recordsets", indexers=indexers, trim=trim_record_set, optional=True
@@ -104,6 +104,10 @@ def _own_caches(manager: Manager) -> PolicyCaches:
 def _wanted_name(challenge: Challenge | None) -> tuple[str, ...]:
     record = record_of(challenge) if challenge and needs_token(challenge) else None
     return (f"{record.namespace}/{record.fqdn}",) if isinstance(record, ChallengeRecord) else ()
+
+
+def _index_open(challenge: Challenge | None) -> tuple[str, ...]:
+    return (OPEN,) if _wanted_name(challenge) else ()
 
 
 def _published_name(found: RecordSet | None) -> tuple[str, ...]:

@@ -48,19 +48,34 @@ def plan_tokens(
 ) -> Iterator[TokenAction]:
     """Yield the writes that ACME Challenges need. A RecordSet that is being deleted is recreated once it is gone."""
     places = {place.key: place for _, place in challenges if isinstance(place, PlacedRecord)}
-    owners: dict[ObjectKey, list[Challenge]] = defaultdict(list)
-    # A published key stays when the set is full, and while no Zone can be chosen for its Challenge.
-    published = {uid: found.key for found in existing for uid in _owner_uids(found)}
-    for challenge, place in sorted(challenges, key=lambda pair: pair[0].metadata.uid not in published):
-        key = place.key if isinstance(place, PlacedRecord) else published.get(challenge.metadata.uid)
-        if key is not None and len(owners[key]) < MAX_TOKENS:
-            owners[key].append(challenge)
+    owners = _assign_challenges(challenges, existing)
     for found in existing:
         places.pop(found.key, None)
         if not found.metadata.deleting:
             yield from _correct(found, owners[found.key])
     for key, place in places.items():
         yield CreateTokens(key, _body(place, owners[key]), place, tuple(owners[key]))
+
+
+def _assign_challenges(
+    challenges: Sequence[tuple[Challenge, PlacedRecord | Unsolvable]], existing: Sequence[RecordSet]
+) -> defaultdict[ObjectKey, list[Challenge]]:
+    """Return the Challenges whose tokens each RecordSet gets."""
+    published_in = {}
+    for record_set in existing:
+        for uid in _owner_uids(record_set):
+            published_in[uid] = record_set.key
+
+    # A published token stays when the set is full, so its Challenge comes first.
+    published = [(challenge, place) for challenge, place in challenges if challenge.metadata.uid in published_in]
+    new = [(challenge, place) for challenge, place in challenges if challenge.metadata.uid not in published_in]
+    owners = defaultdict[ObjectKey, list[Challenge]](list)
+    for challenge, place in (*published, *new):
+        # It also stays while no Zone can be chosen for its Challenge.
+        key = place.key if isinstance(place, PlacedRecord) else published_in.get(challenge.metadata.uid)
+        if key is not None and len(owners[key]) < MAX_TOKENS:
+            owners[key].append(challenge)
+    return owners
 
 
 def _owner_uids(found: RecordSet) -> set[str]:

@@ -1,6 +1,6 @@
 """Keeps the RecordSets of one namespace and DNS name equal to the keys of its open Challenges."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
@@ -42,27 +42,39 @@ class ChallengeReconciler:
         store = self.challenges.store
         challenges = [*filter(None, map(store.get, store.by_index(BY_NAME, str(key))))]
         existing = [*filter(None, map(self.record_sets.get, self.record_sets.by_index(BY_NAME, str(key))))]
-        if any(one.has_copy_key and self._is_presented(one) for one in existing):
-            return Result(RETRY)
+        for record_set in existing:
+            # A follower's former copy must not lose a token that a certificate authority may be looking for.
+            if record_set.has_copy_key and self._is_presented(record_set):
+                return Result(RETRY)
+
+        places = [(challenge, self.policies.place(record_of(challenge))) for challenge in challenges]
         wait = None
-        for action in plan_tokens([(one, self.policies.place(record_of(one))) for one in challenges], existing):
-            loss = self.wildcards.admit(action.place, action.owners) if isinstance(action, CreateTokens) else ""
-            if isinstance(loss, timedelta):
-                wait = loss
-                continue
+        for action in plan_tokens(places, existing):
+            warning = ""
+            if isinstance(action, CreateTokens):
+                admission = self.wildcards.admit(action.place, action.owners)
+                if isinstance(admission, timedelta):
+                    wait = admission  # The token would end a wildcard's answers before its copies are live.
+                    continue
+                warning = admission
             try:
                 await self._apply(action)
             except (AlreadyExistsError, ForbiddenError, InvalidError) as error:
                 note = f"the API refused RecordSet {action.key.name}: {error.message}"
                 self._warn(challenges, "RecordSetRefused", note)
                 raise
-            if loss:
-                self._warn(challenges, WarningReason.ENDS_WILDCARD, loss)
-        # Only the provider's controller knows the wildcards that have no RecordSet here.
-        warnings = (warning for found in existing for warning in found.status.warnings or ())
-        for warning in (warning for warning in warnings if warning.reason == WarningReason.ENDS_WILDCARD):
-            self._warn(challenges, warning.reason, warning.message)
+            if warning:
+                self._warn(challenges, WarningReason.ENDS_WILDCARD, warning)
+
+        self._pass_on_wildcard_warnings(challenges, existing)
         return Result(wait)
+
+    def _pass_on_wildcard_warnings(self, challenges: Sequence[Challenge], existing: Iterable[RecordSet]) -> None:
+        """Only the provider's controller knows the wildcards that have no RecordSet here."""
+        for record_set in existing:
+            for warning in record_set.status.warnings or ():
+                if warning.reason == WarningReason.ENDS_WILDCARD:
+                    self._warn(challenges, warning.reason, warning.message)
 
     def _is_presented(self, former_copy: RecordSet) -> bool:
         """Return True if a certificate authority may be looking for one of these tokens."""

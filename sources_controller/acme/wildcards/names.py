@@ -25,12 +25,16 @@ def role_of(found: RecordSet) -> str:
     A follower's copy has the labels of its original, but belongs to core. That of a token is FOLLOWERS_TOKENS.
     """
     role = _labelled_role(found)
-    return role if found.original_key is None else FOLLOWERS_TOKENS if role == TOKENS else ""
+    if found.original_key is None:
+        return role
+    return FOLLOWERS_TOKENS if role == TOKENS else ""
 
 
 def _labelled_role(found: RecordSet) -> str:
     labels = found.metadata.labels
-    return TOKENS if labels.get(ACME_CHALLENGE_LABEL) == "true" else COPIES if is_wildcard_copy(labels) else ""
+    if labels.get(ACME_CHALLENGE_LABEL) == "true":
+        return TOKENS
+    return COPIES if is_wildcard_copy(labels) else ""
 
 
 def _is_held(found: RecordSet) -> bool:

@@ -57,26 +57,55 @@ class DeleteCopy:
 CopyAction = CreateCopy | UpdateCopy | DeleteCopy
 
 
+@dataclass(slots=True)
+class _WantedCopy:
+    """A copy that at least one token needs."""
+
+    copy: Copy
+    challenges: set[str]
+    """The uids of the Challenges that rely on it."""
+    is_due: bool = False
+    """True if it may be created now."""
+
+
 def plan_copies(snapshot: CopiesSnapshot) -> Iterator[CopyAction]:
     """Yield the writes. Hosts get their copies from the top down, and lose them from the bottom up."""
-    wanted: dict[ObjectKey, Copy] = {}
-    relying: dict[ObjectKey, set[str]] = {}
-    due: set[ObjectKey] = set()
-    for token in (token for token in snapshot.tokens if token.is_switched_on):
-        is_due = True
+    wanted_copies = _collect_wanted(snapshot)
+    for key, wanted in wanted_copies.items():
+        stored = snapshot.copies.get(key)
+        if stored is not None:
+            yield from _correct(stored, wanted.copy, wanted.challenges)
+        elif wanted.is_due:
+            yield CreateCopy(key, _body(wanted.copy, wanted.challenges))
+    unwanted = [stored for key, stored in snapshot.copies.items() if key not in wanted_copies]
+    yield from _remove(unwanted, snapshot.successors)
+
+
+def _collect_wanted(snapshot: CopiesSnapshot) -> dict[ObjectKey, _WantedCopy]:
+    wanted_copies: dict[ObjectKey, _WantedCopy] = {}
+    for token in snapshot.tokens:
+        if not token.is_switched_on:
+            continue
+        # A copy makes the hosts above it exist, which ends the wildcard for them. So their copies must come first.
+        is_level_due = True
         for level in _levels(token, snapshot.copies):
             for copy in level:
-                wanted[copy.key] = copy
-                relying.setdefault(copy.key, set()).update(token.challenges)
-            keys = [copy.key for copy in level if copy.can_be_written]
-            due.update(keys if is_due else ())
-            is_due = is_due and all(key in snapshot.refused or is_decided(snapshot.copies.get(key)) for key in keys)
-    for key, copy in wanted.items():
-        if (found := snapshot.copies.get(key)) is not None:
-            yield from _correct(found, copy, relying[key])
-        elif key in due:
-            yield CreateCopy(key, _body(copy, relying[key]))
-    yield from _remove([found for key, found in snapshot.copies.items() if key not in wanted], snapshot.successors)
+                wanted = wanted_copies.setdefault(copy.key, _WantedCopy(copy, set()))
+                wanted.copy = copy
+                wanted.challenges.update(token.challenges)
+                if is_level_due and copy.can_be_written:
+                    wanted.is_due = True
+            if is_level_due and any(_is_pending(copy, snapshot) for copy in level):
+                is_level_due = False
+    return wanted_copies
+
+
+def _is_pending(copy: Copy, snapshot: CopiesSnapshot) -> bool:
+    """Return True if a copy is not live yet, and waiting for it can help."""
+    key = copy.key
+    if not copy.can_be_written or key in snapshot.refused:
+        return False
+    return not is_decided(snapshot.copies.get(key))
 
 
 def _levels(token: CoveredToken, copies: Mapping[ObjectKey, RecordSet]) -> Iterator[list[Copy]]:
@@ -102,15 +131,26 @@ def _correct(found: RecordSet, copy: Copy, challenges: set[str]) -> Iterator[Cop
 
 
 def _remove(unwanted: Collection[RecordSet], successors: Mapping[ObjectKey, str]) -> Iterator[CopyAction]:
-    above = {(one.zone_key, name) for one in unwanted for name in ancestors(_host(one))}
-    for found in (one for one in unwanted if not one.metadata.deleting):
-        version, successor = found.metadata.resource_version, successors.get(found.key)
-        if successor not in (None, found.key.namespace, found.metadata.annotations.get(YIELDS_TO_ANNOTATION)):
+    """Yield the writes that remove the copies which no token needs."""
+    with_copies_below: set[tuple[ObjectKey, str]] = set()
+    for copy in unwanted:
+        with_copies_below.update((copy.zone_key, host) for host in ancestors(_host(copy)))
+
+    for copy in unwanted:
+        if copy.metadata.deleting:
+            continue
+        version = copy.metadata.resource_version
+        successor = successors.get(copy.key)
+        if successor is None:
+            # A copy further down makes this host exist, so the wildcard would not answer for it yet.
+            if (copy.zone_key, _host(copy)) not in with_copies_below:
+                yield DeleteCopy(copy.key, version)
+        elif successor in (copy.key.namespace, copy.metadata.annotations.get(YIELDS_TO_ANNOTATION)):
+            yield DeleteCopy(copy.key, version)
+        else:
             # Core then lets the other namespace replace the record without a gap.
             metadata: JsonObject = {"resourceVersion": version, "annotations": {YIELDS_TO_ANNOTATION: successor}}
-            yield UpdateCopy(found.key, {"metadata": metadata})
-        elif successor or (found.zone_key, _host(found)) not in above:
-            yield DeleteCopy(found.key, version)
+            yield UpdateCopy(copy.key, {"metadata": metadata})
 
 
 def _host(found: RecordSet) -> str:

@@ -68,11 +68,15 @@ class WildcardReconciler:
             except (ForbiddenError, InvalidError) as error:
                 refused[action.key] = "a quota or policy" if isinstance(error, ForbiddenError) else "as invalid"
         self._refused = refused
+        self._wake_waiting_tokens(running)
+        return Result(RETRY if refused else None)
+
+    def _wake_waiting_tokens(self, running: Iterable[Challenge]) -> None:
+        """Queue the tokens that wait for copies, and forget those whose Challenge is over."""
         waiting = {one.metadata.uid: one for one in running if one.metadata.uid in self._waiting_since}
         self._waiting_since = {uid: self._waiting_since[uid] for uid in waiting}
         places = (self.policies.place(record_of(one)) for one in waiting.values())
         self.wake(f"{one.record.namespace}/{one.record.fqdn}" for one in places if isinstance(one, PlacedRecord))
-        return Result(RETRY if refused else None)
 
     def admit(self, place: PlacedRecord, challenges: Iterable[Challenge]) -> timedelta | str:
         """Return how long a new token still waits at most. If it may go on, return a warning for it, or ""."""
@@ -108,7 +112,7 @@ class WildcardReconciler:
 
     def _in_all_zones(self, zone: Zone, name: str, challenges: frozenset[str]) -> list[CoveredToken]:
         """Return a token in its Zone and in the followers that get it. Each has its own wildcards and names."""
-        followers = (one for one in self.policies.containing(zone.spec.domain_name) if gets_tokens_of(one, zone))
+        followers = (other for other in self.policies.containing(zone.spec.domain_name) if gets_tokens_of(other, zone))
         copied = (self._covered(one, name, challenges, zone) for one in followers)
         return [*filter(None, (self._covered(zone, name, challenges, None), *copied))]
 

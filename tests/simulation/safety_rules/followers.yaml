@@ -157,7 +157,7 @@
   story: test_the_cname_of_an_alias_stays_when_a_text_appears
 - rule: A follower repeats its own wildcard before it gets a token
   function: sources.acme.wildcards.reconciler:WildcardReconciler._in_all_zones
-  old: if gets_tokens_of(one, zone)
+  old: if gets_tokens_of(other, zone)
   new: if False
   provider: followers
   story: test_the_followers_answer_does_not_depend_on_the_controller_once_the_token_exists
