@@ -6,7 +6,6 @@ from dataclasses import replace
 from datetime import timedelta
 
 from libdnsapi._sources.patches import replacing
-from libdnsapi._sources.pipelines.accounts.account import FoundZone
 from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi._sources.pipelines.followers import without_followers
 from libdnsapi._sources.pipelines.inheritance import label_of
@@ -25,7 +24,7 @@ from libdnsapi._sources.pipelines.status import PipelineState, status_of
 from libdnsapi._sources.pipelines.tables import PipelineStores, PipelineTables
 from libdnsapi._sources.pipelines.zone_filter import matching_zones, private_zones, skipped_zones
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.zone import ZONES, Zone
+from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -181,7 +180,7 @@ class PipelineReconciler:
         all_zones = self._tables.zones()
         home_zones = [zone for zone in all_zones if zone.metadata.namespace == home]
 
-        own: list[tuple[Zone, FoundZone]] = []
+        own = []
         under_other_name: dict[str, ObjectKey] = {}
         for zone in home_zones:
             found = stands_for(zone, pipeline, wanted)

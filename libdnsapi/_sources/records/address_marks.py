@@ -3,7 +3,6 @@
 from libdnsapi._sources.records.object_names import is_as_made
 from libdnsapi._sources.records.plan import Create, HostPlan, HostSnapshot, Mark
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
-from libdnsapi.api.meta import JsonObject
 
 
 def plan_address_marks(plan: HostPlan, snapshot: HostSnapshot) -> None:
@@ -23,5 +22,5 @@ def plan_address_marks(plan: HostPlan, snapshot: HostSnapshot) -> None:
         if not is_due or old.metadata.deleting or old.key in written:
             continue
         if is_as_made(old):
-            metadata: JsonObject = {"annotations": {KEPT_WITHOUT_ADDRESS_ANNOTATION: mark}}
-            plan.actions.append(Mark(old.key, metadata, old.metadata.resource_version))
+            version = old.metadata.resource_version
+            plan.actions.append(Mark(old.key, {"annotations": {KEPT_WITHOUT_ADDRESS_ANNOTATION: mark}}, version))
