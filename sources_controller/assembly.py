@@ -119,8 +119,10 @@ class Assembly:
             has_compatible_pipeline=self._has_compatible_pipeline,
         )
         adapters = {name: adapters_of(name, self._sources) for name in settings.source}
-        self.adapters: dict[str, Adapter[Any]] = {one.kind: one for some in adapters.values() for one in some}
-        self._running = {name: frozenset(one.kind for one in some) for name, some in adapters.items()}
+        self.adapters: dict[str, Adapter[Any]] = {
+            adapter.kind: adapter for of_source in adapters.values() for adapter in of_source
+        }
+        self._running = {name: frozenset(adapter.kind for adapter in of_source) for name, of_source in adapters.items()}
         self._selectable = Selectable(
             self._sources.watches,
             self._tables.table,
@@ -201,7 +203,7 @@ class Assembly:
         self._sources.pipelines_changed()
 
     def _has_compatible_pipeline(self, namespace: str) -> bool:
-        return any(one.reading.is_compatible for one in self._tables.table().candidates(namespace))
+        return any(pipeline.reading.is_compatible for pipeline in self._tables.table().candidates(namespace))
 
     def _add_controllers(self) -> None:
         manager, settings = self._manager, self._settings
@@ -256,7 +258,9 @@ class Assembly:
             home=self._home,
             idle=self._selectable.idle,
             blocked_by=outages.webhook_of,
-            reported=lambda: ((one, self._events.of_names(one.source)) for one in self.evaluations),
+            reported=lambda: (
+                (evaluation, self._events.of_names(evaluation.source)) for evaluation in self.evaluations
+            ),
             kept_names=kept_names.of,
         )
         self._pipeline_queue.add(TABLE)
@@ -271,9 +275,9 @@ class Assembly:
 
     def _held(self) -> set[SourceKey]:
         """Return the objects whose published records are kept, for a grace time or until a mistake is corrected."""
-        used = (version for one in self.evaluations for version in self._tables.current.in_use(one))
+        used = (version for evaluation in self.evaluations for version in self._tables.current.in_use(evaluation))
         return {
-            *filter(self._publishes, (one.source for one in used if one.hold is not None)),
+            *filter(self._publishes, (version.source for version in used if version.hold is not None)),
             *(source for _, (source, _), _ in self._withheld.running()),
             *(source for sources in list(self._frozen.values()) for source in sources),
         }

@@ -37,7 +37,7 @@ class SourceEvents:
         self._lookup = lookup
         self._changed = changed
         self._metrics = metrics
-        self._told: dict[SourceKey, dict[str, frozenset[SourceFinding]]] = {}
+        self._reported: dict[SourceKey, dict[str, frozenset[SourceFinding]]] = {}
         self._counts: Counter[tuple[str, str]] = Counter()
         self._last_warnings: dict[SourceKey, tuple[str, SourceFinding]] = {}
         self._not_live: dict[SourceKey, set[ObjectKey]] = {}
@@ -48,18 +48,18 @@ class SourceEvents:
 
         A finding that disappears can be reported again later.
         """
-        origins = self._told.setdefault(source, {})
+        origins = self._reported.setdefault(source, {})
         before, now = origins.get(origin, frozenset()), frozenset(findings)
         if now:
             origins[origin] = now
         else:
             origins.pop(origin, None)
         if not origins:
-            del self._told[source]
+            del self._reported[source]
         self._count(before, now)
         if before != now or origin == EVALUATION:
             self._changed()
-        for finding in sorted(now - before, key=lambda one: (one.reason, one.note)):
+        for finding in sorted(now - before, key=lambda finding: (finding.reason, finding.note)):
             if not finding.quiet:
                 subject = finding.subject._replace(name="" if origin == EVALUATION else origin)
                 stands = partial(self._confirm, source, origin, finding)
@@ -67,7 +67,12 @@ class SourceEvents:
 
     def of_names(self, source: SourceKey) -> list[tuple[str, SourceFinding]]:
         """Return the current findings for an object's host names."""
-        return [(name, one) for name, some in self._told.get(source, {}).items() if name != EVALUATION for one in some]
+        return [
+            (name, finding)
+            for name, findings in self._reported.get(source, {}).items()
+            if name != EVALUATION
+            for finding in findings
+        ]
 
     def tell_outcome(
         self,
@@ -121,14 +126,14 @@ class SourceEvents:
         return stands
 
     def _says(self, source: SourceKey, origin: str, finding: SourceFinding) -> bool:
-        return finding in self._told.get(source, {}).get(origin, ())
+        return finding in self._reported.get(source, {}).get(origin, ())
 
     def forget(self, source: SourceKey) -> None:
         """Forget an object that is gone."""
         self._changed()
         self._last_warnings.pop(source, None)
         self._not_live.pop(source, None)
-        for findings in self._told.pop(source, {}).values():
+        for findings in self._reported.pop(source, {}).values():
             self._count(findings, frozenset())
 
     def _count(self, before: frozenset[SourceFinding], now: frozenset[SourceFinding]) -> None:

@@ -180,7 +180,10 @@ class SourceReconciler:
                 note += ", or longer in a protected Zone"
             finding = replace(finding, note=note, report_after_delay=hold.report_after_delay or hold.quiet)
             return [*evaluation.findings, finding]
-        if any(one.withheld is not None and one.withheld.reason == hold.reason for one in evaluation.withheld):
+        if any(
+            endpoint.withheld is not None and endpoint.withheld.reason == hold.reason
+            for endpoint in evaluation.withheld
+        ):
             return [*evaluation.findings]  # told by the names that it keeps from being published
         return [*evaluation.findings, finding]
 

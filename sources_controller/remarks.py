@@ -48,7 +48,7 @@ class Remarks:
     def _tell(self, evaluation: SourceEvaluation, find: Findings) -> None:
         source, metadata = evaluation.source, evaluation.metadata
         used = self._table().in_use(evaluation) if evaluation.variants else [evaluation]
-        findings = tuple(one for version in used for one in self._with_defaults(version, find(version)))
+        findings = tuple(finding for version in used for finding in self._with_defaults(version, find(version)))
         if findings and metadata is not None:
             findings = self._relevant(source, metadata, findings)
         self._events.tell(source, origin=EVALUATION, findings=findings, action="Evaluate")
@@ -57,7 +57,7 @@ class Remarks:
         self, evaluation: SourceEvaluation, findings: Sequence[SourceFinding]
     ) -> Sequence[SourceFinding]:
         """Leave out that targets are missing if all pipelines of these names have default targets for them."""
-        if not any(one.lacks_targets for one in findings):
+        if not any(finding.lacks_targets for finding in findings):
             return findings
         pipelines = self._table().candidates(evaluation.source.namespace)
         has_defaults = []
@@ -78,12 +78,12 @@ class Remarks:
         if table.ignores(source, metadata):
             return ()
         pipelines = table.candidates(source.namespace)
-        used = self._selected_by.union(*(one.selection.objects.annotation_keys for one in pipelines))
+        used = self._selected_by.union(*(pipeline.selection.objects.annotation_keys for pipeline in pipelines))
         selecting = Annotations({key: value for key, value in metadata.annotations if key in used})
         explained = selecting.meaningless()
-        others = tuple(one for one in findings if one.reason != UNSUPPORTED and one not in explained)
+        others = tuple(finding for finding in findings if finding.reason != UNSUPPORTED and finding not in explained)
         # Without a pipeline it is too early to say: the first one may select by the annotation.
-        if not pipelines or all(one.reason != UNSUPPORTED for one in findings):
+        if not pipelines or all(finding.reason != UNSUPPORTED for finding in findings):
             return others
         rest = Annotations({key: value for key, value in metadata.annotations if key not in used})
         return (*others, *rest.unsupported())

@@ -87,19 +87,19 @@ def _correct(found: RecordSet, owners: Sequence[Challenge]) -> Iterator[TokenAct
     has_content = content.items() <= found.spec.to_json().items()
     if not owners:
         yield DeleteTokens(found.key, version)
-    elif not has_content or _owner_uids(found) != {one.metadata.uid for one in owners}:
+    elif not has_content or _owner_uids(found) != {owner.metadata.uid for owner in owners}:
         yield UpdateTokens(found.key, {"metadata": {"resourceVersion": version, **_owned_by(owners)}, "spec": content})
 
 
 def _content(owners: Sequence[Challenge]) -> JsonObject:
     """Return the tokens with the longest TTL of their issuers, because providers refuse TTLs that are too short."""
     ttls = (record.ttl for record in map(record_of, owners) if isinstance(record, ChallengeRecord))
-    return {"ttl": max(ttls, default=TOKEN_TTL), "txt": {"values": [*sorted({one.spec.key for one in owners})]}}
+    return {"ttl": max(ttls, default=TOKEN_TTL), "txt": {"values": [*sorted({owner.spec.key for owner in owners})]}}
 
 
 def _owned_by(owners: Sequence[Challenge]) -> JsonObject:
     kind: JsonObject = {"apiVersion": CHALLENGES.api_version, "kind": CHALLENGES.kind}
-    return {"ownerReferences": [kind | {"name": one.metadata.name, "uid": one.metadata.uid} for one in owners]}
+    return {"ownerReferences": [kind | {"name": owner.metadata.name, "uid": owner.metadata.uid} for owner in owners]}
 
 
 def _body(place: PlacedRecord, owners: Sequence[Challenge]) -> JsonObject:

@@ -80,7 +80,7 @@ class ChallengeReconciler:
         """Return True if a certificate authority may be looking for one of these tokens."""
         store, tokens = self.challenges.store, former_copy.spec.txt.values if former_copy.spec.txt else ()
         running = filter(None, map(store.fitting, store.by_index(OPEN, OPEN)))
-        return any(one.status.presented and one.spec.key in tokens for one in running)
+        return any(challenge.status.presented and challenge.spec.key in tokens for challenge in running)
 
     def _warn(self, challenges: Iterable[Challenge], reason: str, note: str) -> None:
         for challenge in challenges:

@@ -43,7 +43,7 @@ class KindDiscovery:
     def _refresh(self) -> None:
         store = self._definitions.store
         keys = store.keys()
-        table = kind_table(one for key in keys if (one := store.get(key)) is not None)
+        table = kind_table(crd for key in keys if (crd := store.get(key)) is not None)
         for watch in self._watches:
             watch.follow(table)
         if table != self.table:

@@ -32,7 +32,7 @@ class RemovalCheck:
                 return
             seen = self._seen
             found = await self._client.named(DEFINITIONS, name)
-            live = (PartialObject.model_validate_json(each.raw).metadata for each in found)
-            if not any(each.creation_timestamp == installed_at and not each.deleting for each in live):
+            live = (PartialObject.model_validate_json(crd.raw).metadata for crd in found)
+            if not any(metadata.creation_timestamp == installed_at and not metadata.deleting for metadata in live):
                 raise ConflictError(409, "Conflict", f"the CRD {name} was deleted, which the cache did not show")
             self._confirmed = seen

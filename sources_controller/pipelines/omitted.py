@@ -43,8 +43,8 @@ def _with_defaults(evaluation: SourceEvaluation, pipeline: Pipeline) -> SourceEv
     if not pipeline.default_targets:
         return evaluation
     endpoints, withheld = (
-        tuple(one for one in some if one.values or not pipeline.replaces_targets(one))
-        for some in (evaluation.endpoints, evaluation.withheld)
+        tuple(endpoint for endpoint in requests if endpoint.values or not pipeline.replaces_targets(endpoint))
+        for requests in (evaluation.endpoints, evaluation.withheld)
     )
     return replace(evaluation, endpoints=endpoints, withheld=withheld)
 

@@ -119,7 +119,9 @@ class PipelineReconciler:
         if source.spec.is_managed and is_valid and spec_problem(source) is None:
             objects, taken = self._list_needed_objects(source, pipeline)
             stopped, why = self._stopped(source, pipeline)
-            refusal = await self._manage(source, [one for one in objects if one.key.name not in stopped]) or why
+            refusal = (
+                await self._manage(source, [wanted for wanted in objects if wanted.key.name not in stopped]) or why
+            )
         if (refusal is not None) != (key in self._tables.refused):
             self._tables.refused ^= {key}
             self._rebuild()

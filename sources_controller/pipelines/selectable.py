@@ -53,11 +53,11 @@ class Selectable:
         """Return which field of a pipeline's spec selects nothing. None while the sources are not read."""
         selection = pipeline.selection
         gateways = self._seen(GATEWAYS) if selection.gateways is not None else None
-        if gateways is not None and not any(selection.admits(through(one)) for one in gateways.objects()):
+        if gateways is not None and not any(selection.admits(through(gateway)) for gateway in gateways.objects()):
             return "spec.gateways matches no existing Gateway"
         ingresses = self._seen(INGRESSES) if selection.ingress_classes is not None else None
         if ingresses is not None and not any(
-            selection.admits(ServedBy(ingress_class=one.class_name)) for one in ingresses.objects()
+            selection.admits(ServedBy(ingress_class=ingress.class_name)) for ingress in ingresses.objects()
         ):
             return "spec.ingressClassNames matches no existing Ingress"
         if self._admits_nothing(pipeline):

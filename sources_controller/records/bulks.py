@@ -47,7 +47,7 @@ class Bulks:
         while await self._has_changes.wait():
             self._has_changes.clear()
             hosts, self._changed = self._changed, {}
-            self._singles = deque((one for one in self._singles if one not in hosts), SINGLES_KEPT)
+            self._singles = deque((host for host in self._singles if host not in hosts), SINGLES_KEPT)
             if len(hosts) > AT_ONCE:
                 for host in self._in_order(hosts):
                     self._queue.add(host)

@@ -41,17 +41,21 @@ class DeletedMembers:
 
     def note(self, snapshot: HostSnapshot, plan: HostPlan) -> None:
         """Remember the routing group members that a plan deletes in protected Zones, and when their delay ends."""
-        members = {one.key: one for one in snapshot.existing if one.spec.set_identifier and has_record(one)}
-        for action in (one for one in plan.actions if isinstance(one, Delete)):
+        members = {
+            record_set.key: record_set
+            for record_set in snapshot.existing
+            if record_set.spec.set_identifier and has_record(record_set)
+        }
+        for action in (action for action in plan.actions if isinstance(action, Delete)):
             if (old := members.get(action.key)) and (delay := action.pipeline.deletion_delay(old.zone_key)):
                 self._members.setdefault(snapshot.host, []).append((old, self._clock.now() + delay))
 
     def waiting(self, snapshot: HostSnapshot) -> tuple[RecordSet, ...]:
         """Return a host name's deleted members whose records may still answer. Forget the others."""
-        standing = [one for one in snapshot.existing if not one.metadata.deleting]
+        standing = [record_set for record_set in snapshot.existing if not record_set.metadata.deleting]
         found = self._guess_earlier_members(standing)
         for old, due in self._members.pop(snapshot.host, ()):
-            is_replaced = any(competes(one, old.zone_key, set_key(old)) for one in standing)
+            is_replaced = any(competes(record_set, old.zone_key, set_key(old)) for record_set in standing)
             if not is_replaced and (due > self._clock.now() or self._may_wait(old, due)):
                 self._members.setdefault(snapshot.host, []).append((old, due))
                 found.append(old)

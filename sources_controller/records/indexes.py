@@ -27,7 +27,7 @@ def by_zone(record_sets: Store[RecordSet], hosts: Iterable[HostKey]) -> list[Hos
 
     def place(host: HostKey) -> tuple[bool, list[tuple[ObjectKey, str]], list[str]]:
         published = filter(None, map(record_sets.get, record_sets.by_index(BY_HOST, str(host))))
-        places = sorted((one.zone_key, str(one.metadata.creation_timestamp)) for one in published)
+        places = sorted((record_set.zone_key, str(record_set.metadata.creation_timestamp)) for record_set in published)
         return not places, places, host.hostname.split(".")[::-1]
 
     return sorted(hosts, key=place)
@@ -63,8 +63,10 @@ RECORD_SET_INDEXES: Indexers[RecordSet] = {
     PREVIEW_OWNERS: _preview_owner,
     BY_CONTRIBUTOR: _contributors,
     BY_GROUP: group_of,
-    BY_OWNER_NAME: lambda one: (f"{one.zone_key}/{one.spec.name}",),
-    REFUSED_BY_NAMESPACE: lambda one: (one.key.namespace,) if is_refused(one) else (),
+    BY_OWNER_NAME: lambda record_set: (f"{record_set.zone_key}/{record_set.spec.name}",),
+    REFUSED_BY_NAMESPACE: lambda record_set: (record_set.key.namespace,) if is_refused(record_set) else (),
     BY_PIPELINE: _pipeline,
-    REFUSED_BY_PIPELINE: lambda one: _pipeline(one) if is_refused(one) and not shares_record(one) else (),
+    REFUSED_BY_PIPELINE: lambda record_set: (
+        _pipeline(record_set) if is_refused(record_set) and not shares_record(record_set) else ()
+    ),
 }

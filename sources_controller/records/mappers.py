@@ -70,20 +70,24 @@ class PublicationMappers:
         """Return the host names of RecordSets that come from an object, with the settings that decided about them."""
         keys = self._record_sets.by_index(BY_CONTRIBUTOR, str(source))
         found = (self._record_sets.get(key) for key in keys)
-        return {host: settings_of(one) for one in found if one is not None and (host := host_of(one)) is not None}
+        return {
+            host: settings_of(record_set)
+            for record_set in found
+            if record_set is not None and (host := host_of(record_set)) is not None
+        }
 
     def add_with_rivals(self, host: HostKey, delay: timedelta = timedelta()) -> None:
         """Queue a host name in its namespace, and in others whose kept RecordSets may have to give it up."""
-        for one in self._with_rivals(host):
-            self._hosts.add_after(one, delay)
+        for affected in self._with_rivals(host):
+            self._hosts.add_after(affected, delay)
 
     def source_changed(self, host: HostKey, delay: timedelta) -> None:
         """Queue a name of an object that has changed."""
         if delay:
             self.add_with_rivals(host, delay)
             return
-        for one in self._with_rivals(host):
-            self._bulks.add(one)
+        for affected in self._with_rivals(host):
+            self._bulks.add(affected)
 
     def _with_rivals(self, host: HostKey) -> list[HostKey]:
         others = (key.namespace for key in self._record_sets.by_index(KEPT_BY_HOSTNAME, host.hostname))
@@ -120,7 +124,7 @@ class PublicationMappers:
     def _member_answers(self, member: RecordSet) -> None:
         """Queue the name of a member that a person wrote: one of ours may stay only because no other answered."""
         keys = (key for group in group_of(member) for key in self._record_sets.by_index(BY_GROUP, group))
-        for host in {host_of(one) for one in map(self._record_sets.get, keys) if one is not None}:
+        for host in {host_of(record_set) for record_set in map(self._record_sets.get, keys) if record_set is not None}:
             if host is not None:
                 self._hosts.add(host)
 
@@ -210,13 +214,19 @@ class PublicationMappers:
         old, new = change.old, change.new
         if old is None or new is None or not same_but_status(old, new) or _facts(old) != _facts(new):
             self._pipelines.add(TABLE)
-        waiting = [key for key, one in self._tables.current.pipelines.items() if one.is_starting] if new is None else []
+        waiting = (
+            [key for key, pipeline in self._tables.current.pipelines.items() if pipeline.is_starting]
+            if new is None
+            else []
+        )
         for key in (*self._tables.users(change.key), *waiting):
             self._pipelines.add_after(key, STATUS_DELAY)
 
     def identity_changed(self, change: Change[Identity]) -> None:
         """Queue the pipelines of a managed identity, because its discovered zones decide which Zones they use."""
-        label = next((one.metadata.labels.get(PIPELINE_LABEL) for one in (change.new, change.old) if one), None)
+        label = next(
+            (identity.metadata.labels.get(PIPELINE_LABEL) for identity in (change.new, change.old) if identity), None
+        )
         for key, pipeline in self._tables.current.pipelines.items():
             if pipeline.label == label:
                 self._pipelines.add(TABLE)

@@ -63,7 +63,7 @@ class Outages:
     def note(self, host: HostKey, blocked: Blocked | None) -> None:
         """Store whether the last plan of a host name was blocked."""
         old = self._blocked.pop(host, None)
-        before = {each.pipeline: self.webhook_of(each.pipeline) for each in (old, blocked) if each is not None}
+        before = {state.pipeline: self.webhook_of(state.pipeline) for state in (old, blocked) if state is not None}
         if old is not None:
             self._pipelines[old.pipeline] -= Counter([old.webhook])
         if blocked is not None:
@@ -84,9 +84,9 @@ class Outages:
         """Queue the blocked host names when their webhook is back, until cancelled."""
         while True:
             await self._clock.sleep(WEBHOOK_RETRY)
-            for namespace, body in {host.namespace: each.body for host, each in self._blocked.items()}.items():
+            for namespace, body in {host.namespace: blocked.body for host, blocked in self._blocked.items()}.items():
                 if not await self._is_closed(namespace, body):
-                    for host in [each for each in self._blocked if each.namespace == namespace]:
+                    for host in [host for host in self._blocked if host.namespace == namespace]:
                         self._retry(host)
 
     async def _is_closed(self, namespace: str, body: JsonObject) -> bool:

@@ -114,7 +114,7 @@ def is_progress(finding: SourceFinding, old: RecordSet) -> bool:
 
 def is_refused(record_set: RecordSet) -> bool:
     """Return True if the Zone or the provider does not publish a RecordSet, for a cause that needs somebody's help."""
-    reasons = {one.reason for one in record_set.status.conditions if not one.is_true}
+    reasons = {condition.reason for condition in record_set.status.conditions if not condition.is_true}
     return bool(reasons - PASSING - COMPARED_REASONS) and not record_set.metadata.deleting
 
 

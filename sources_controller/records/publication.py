@@ -72,7 +72,7 @@ class Publication:
 
     def drop_futile_updates(self, plan: HostPlan) -> None:
         """Take out the updates that an admission policy would undo again, and report those that affect DNS."""
-        for action in [one for one in plan.actions if isinstance(one, Update)]:
+        for action in [action for action in plan.actions if isinstance(action, Update)]:
             if fields := self._mutations.find_fields(action.key, action.patch):
                 plan.actions.remove(action)
                 if "spec" in action.patch:
@@ -281,7 +281,7 @@ def _waits_for(webhook: str, action: Create | Update | Delete) -> Refusals:
     if not isinstance(action, Delete):
         return _for_all(action.desired, reason, f"{action.desired.shown} cannot be written: {cause}")
     note = f"{SetKey(action.type, action.identifier).at(action.hostname)} is not removed yet: {cause}"
-    return [(SourceKey.parse(each), SourceFinding(reason, note)) for each in action.contributors]
+    return [(SourceKey.parse(contributor), SourceFinding(reason, note)) for contributor in action.contributors]
 
 
 def _for_all(desired: DesiredRecordSet, reason: str, note: str) -> Refusals:

@@ -96,7 +96,7 @@ class HostReconciler:
         self._kept_names = kept_names
         self._naming = naming
         self._keeps_addresses = keeps_addresses
-        self._told: dict[HostKey, frozenset[SourceKey]] = {}
+        self._reported: dict[HostKey, frozenset[SourceKey]] = {}
 
     async def reconcile(self, key: HostKey) -> Result:
         """Plan a host name and write the changes. Deletions wait until all sources are read."""
@@ -297,19 +297,19 @@ class HostReconciler:
         by_source: dict[SourceKey, list[SourceFinding]] = {}
         for source, finding in (*plan.findings, *refused):
             by_source.setdefault(source, []).append(finding)
-        for source in self._told.pop(key, frozenset()) - by_source.keys():
+        for source in self._reported.pop(key, frozenset()) - by_source.keys():
             self._events.tell(source, key.hostname, (), "Publish")
         for source, findings in by_source.items():
             self._events.tell(source, key.hostname, findings, "Publish")
         if by_source:
-            self._told[key] = frozenset(by_source)
+            self._reported[key] = frozenset(by_source)
 
     def _tell_recoveries(self, snapshot: HostSnapshot, plan: HostPlan) -> None:
         """Report the end of a warning that changed no record, so that no new status will report it."""
         kept = {*plan.frozen, *(source for source, _ in plan.held), *map(SourceKey.parse, snapshot.unseen)}
-        asking = dict.fromkeys(one.source for one in snapshot.endpoints if one.source not in kept)
+        asking = dict.fromkeys(endpoint.source for endpoint in snapshot.endpoints if endpoint.source not in kept)
         for source in filter(self._events.has_recovered, asking):
-            own = [one for one in snapshot.existing if comes_from(one, source)]
+            own = [record_set for record_set in snapshot.existing if comes_from(record_set, source)]
             if not all(is_settled(record_set) or is_passive(record_set) for record_set in own):
                 continue
             for record_set in own:

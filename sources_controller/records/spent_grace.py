@@ -20,7 +20,9 @@ def with_spent_grace(
     `lapsed` are the objects with a hold whose grace time is over.
     """
     waited = {str(source) for source, _ in snapshot.lapsed}
-    waited |= {str(one.source) for one in snapshot.endpoints if one.withheld and one.source in lapsed}
+    waited |= {
+        str(endpoint.source) for endpoint in snapshot.endpoints if endpoint.withheld and endpoint.source in lapsed
+    }
     for action in actions:
         if isinstance(action, Delete) and _has_waited(action, snapshot, waited) and _is_delayed(action, snapshot):
             yield replace(action, grace_spent=grace)
@@ -34,4 +36,8 @@ def _has_waited(deletion: Delete, snapshot: HostSnapshot, waited: set[str]) -> b
 
 
 def _is_delayed(deletion: Delete, snapshot: HostSnapshot) -> bool:
-    return any(deletion.pipeline.deletion_delay(one.zone_key) for one in snapshot.existing if one.key == deletion.key)
+    return any(
+        deletion.pipeline.deletion_delay(record_set.zone_key)
+        for record_set in snapshot.existing
+        if record_set.key == deletion.key
+    )

@@ -40,7 +40,7 @@ def with_additions(
     """
     spec = _added_spec(existing, wanted)
     if _has_one_value(existing.spec.to_json()) and _has_one_value(wanted.spec):
-        oldest = min(contributors, key=lambda one: (ages.get(str(one), _UNKNOWN), str(one)))
+        oldest = min(contributors, key=lambda source: (ages.get(str(source), _UNKNOWN), str(source)))
         spec = wanted.spec if oldest in wanted.contributors else None
     if spec is None:
         return None
@@ -88,7 +88,7 @@ def _united(type_: RecordType, now: JsonObject, wanted: JsonObject) -> JsonObjec
     return united
 
 
-def _with(some: JsonValue, more: JsonValue) -> list[JsonValue]:
+def _with(values: JsonValue, more: JsonValue) -> list[JsonValue]:
     """Return the values of two lists, each once."""
-    first = some if isinstance(some, list) else []
+    first = values if isinstance(values, list) else []
     return [*first, *(value for value in (more if isinstance(more, list) else ()) if value not in first)]

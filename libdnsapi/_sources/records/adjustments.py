@@ -21,7 +21,7 @@ _UNFIT = "a setting does not fit Cloudflare"
 
 def may_adjust(pipeline: Pipeline, zone: ObjectKey, key: SetKey, existing: Iterable[RecordSet]) -> bool:
     """Return True if the pipeline's level allows adjustments, or the record replaces a published one."""
-    return pipeline.level >= _LEVEL or any(competes(one, zone, key) and _is_published(one) for one in existing)
+    return pipeline.level >= _LEVEL or any(competes(old, zone, key) and _is_published(old) for old in existing)
 
 
 def becomes_adjustable(old: RecordSet, new: RecordSet) -> bool:

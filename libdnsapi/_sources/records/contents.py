@@ -62,7 +62,11 @@ def merge(
     merged = Merged(live=tuple(live), allows_any_name=placement.pipeline.reading.is_compatible)
     by_type: dict[RecordType, list[SourceEndpoint]] = {}
     asked = tuple(endpoints)
-    unable = frozenset(one for one in asked if one.type is RecordType.CNAME and not _can_stand(name, placement, one))
+    unable = frozenset(
+        endpoint
+        for endpoint in asked
+        if endpoint.type is RecordType.CNAME and not _can_stand(name, placement, endpoint)
+    )
     leading, findings = precedence(fqdn(name, placement.zone.domain), placement, asked, merged.live, unable)
     merged.findings += findings
     for endpoint in sorted(leading, key=age):
@@ -72,7 +76,7 @@ def merge(
         fitting = _fitting(merged, name, type_, same, placement.pipeline)
         _add(merged, name, placement, (type_, _fields(type_, fitting, placement.pipeline)), fitting)
     others = {content.type for content in merged.contents}
-    able = [one for one in hosts if _is_able(merged, name, placement, one, others)]
+    able = [endpoint for endpoint in hosts if _is_able(merged, name, placement, endpoint, others)]
     if able:
         _add_host(merged, name, placement, able, others)
     return merged
@@ -86,8 +90,8 @@ def _fitting(
     One object's mistake, or one value too many, does not affect the others. If none fits, all are returned.
     """
     by_source: dict[SourceKey, list[SourceEndpoint]] = {}
-    for one in same:
-        by_source.setdefault(one.source, []).append(one)
+    for endpoint in same:
+        by_source.setdefault(endpoint.source, []).append(endpoint)
     if len(by_source) == 1 or _problem(merged, name, type_, _fields(type_, same, pipeline)) is None:
         return same
     fitting: list[SourceEndpoint] = []
@@ -111,42 +115,44 @@ def _fields(type_: RecordType, same: list[SourceEndpoint], pipeline: Pipeline) -
     return {"ttl": _ttl(same, pipeline), type_.body: body_of(type_, values)}
 
 
-def _can_stand(name: str, placement: ZonePlacement, one: SourceEndpoint) -> bool:
+def _can_stand(name: str, placement: ZonePlacement, endpoint: SourceEndpoint) -> bool:
     """Return True if a host name target can be published at a name. At the apex, it must be an alias."""
-    if find_mistyped_zone(placement, one.options) is not None:
+    if find_mistyped_zone(placement, endpoint.options) is not None:
         return False
-    target = one.values[0]
+    target = endpoint.values[0]
     return (
         name != APEX
         or placement.zone.is_cloudflare
-        or find_alias_zone(name, placement, one.options, target) is not None
+        or find_alias_zone(name, placement, endpoint.options, target) is not None
     )
 
 
-def _is_able(merged: Merged, name: str, placement: ZonePlacement, one: SourceEndpoint, others: set[RecordType]) -> bool:
+def _is_able(
+    merged: Merged, name: str, placement: ZonePlacement, endpoint: SourceEndpoint, others: set[RecordType]
+) -> bool:
     """Whether a host name target can be published at a name; if not, add a finding."""
-    target, options = one.values[0], one.options
+    target, options = endpoint.values[0], endpoint.options
     if (mistyped := find_mistyped_zone(placement, options)) is not None:
         note = f"{name}: the hosted zone {mistyped[:40]!r} is not an id such as Z2FDTNDATAQYW2"
-        merged.refuse((one.source,), RecordType.CNAME, "InvalidRecord", note)
+        merged.refuse((endpoint.source,), RecordType.CNAME, "InvalidRecord", note)
         return False
     if name != APEX or others or placement.zone.is_cloudflare or is_alias_within(placement, options, target):
         return True
     if find_alias_zone(name, placement, options, target) is None:
         way_out = _ALIAS_NEEDS if placement.zone.is_route53 else _NO_ALIASES
         note = f"{target} is not published: a zone's apex cannot have a CNAME, and {way_out}"
-        merged.refuse((one.source,), RecordType.CNAME, "ApexNeedsAlias", note)
+        merged.refuse((endpoint.source,), RecordType.CNAME, "ApexNeedsAlias", note)
         return False
     return True
 
 
 def _leading_elsewhere(merged: Merged, own: str, hosts: list[SourceEndpoint]) -> list[SourceEndpoint]:
     """Return the host name targets without the name itself, which would be a loop."""
-    loops = [one.source for one in hosts if own in one.values]
+    loops = [endpoint.source for endpoint in hosts if own in endpoint.values]
     if loops:
         merged.refuse(loops, RecordType.CNAME, "TargetIsItself", f"{own} is not published with itself as its target")
-    others = [replace(one, values=tuple(value for value in one.values if value != own)) for one in hosts]
-    return [one for one in others if one.values]
+    others = [replace(endpoint, values=tuple(value for value in endpoint.values if value != own)) for endpoint in hosts]
+    return [endpoint for endpoint in others if endpoint.values]
 
 
 def _add_host(
@@ -154,7 +160,7 @@ def _add_host(
 ) -> None:
     """Add the alias or the CNAME of one host name target."""
     target, same = _chosen(merged, hosts)
-    options, sources = same[0].options, [one.source for one in same]
+    options, sources = same[0].options, [endpoint.source for endpoint in same]
     if (alias := find_alias_zone(name, placement, options, target)) is not None:
         _add_aliases(merged, name, placement, (target, alias, same), others)
     elif is_alias_within(placement, options, target):
@@ -173,7 +179,7 @@ def _add_cname(
 ) -> None:
     """Add a CNAME, unless the name has records that exclude it."""
     target, same = chosen
-    sources = [one.source for one in same]
+    sources = [endpoint.source for endpoint in same]
     if same[0].options.alias and placement.zone.is_route53:
         note = (
             f"{target} is requested as a CNAME: the hosted zone for an alias is unknown. Set it in the annotation"
@@ -196,13 +202,13 @@ def _add_cname(
 def _chosen(merged: Merged, hosts: list[SourceEndpoint]) -> tuple[str, list[SourceEndpoint]]:
     """Return the one host name target: the first of the oldest object, and the endpoints that agree with it."""
     target = hosts[0].values[0]
-    others = [one for one in hosts if set(one.values) != {target}]
+    others = [endpoint for endpoint in hosts if set(endpoint.values) != {target}]
     if others:
         note = (
             f"a name can have only one host name as its target. That of {hosts[0].source} is used; others are ignored"
         )
-        merged.tell((one.source for one in others), "SeveralHostnameTargets", note)
-    return target, [one for one in hosts if target in one.values]
+        merged.tell((endpoint.source for endpoint in others), "SeveralHostnameTargets", note)
+    return target, [endpoint for endpoint in hosts if target in endpoint.values]
 
 
 def _add_aliases(
@@ -254,7 +260,7 @@ def _add(
 ) -> None:
     """Add a record set, or a finding if the RecordSet API would refuse it."""
     type_, fields = content
-    sources = tuple(sorted({one.source for one in same}, key=str))
+    sources = tuple(sorted({endpoint.source for endpoint in same}, key=str))
     problem = _problem(merged, name, type_, fields, _AT_CLOUDFLARE if placement.zone.is_cloudflare else frozenset())
     if problem is None:
         merged.contents.append(_for_cloudflare(merged, name, placement, Content(type_, fields, sources), same))
@@ -272,7 +278,7 @@ def _for_cloudflare(
     if not placement.zone.is_cloudflare:
         return content
     pipeline, shown = placement.pipeline, f"{name} {content.type}"
-    wishes = (*(one.options.cloudflare for one in same), pipeline.cloudflare)
+    wishes = (*(endpoint.options.cloudflare for endpoint in same), pipeline.cloudflare)
     fields, adjusted = with_options(content.type, content.fields, wishes)
     if adjusted and not may_adjust(pipeline, placement.zone.key, content.key, merged.live):
         return replace(content, fields=fields, refusal=not_adjusted(shown, pipeline, adjusted))
@@ -298,7 +304,7 @@ def _content_problem(
     except ValueError:
         example = f"; write each like {_EXAMPLES[type_]}" if type_ in _EXAMPLES else ""
         return f"its values do not have the form of this type, or there are too many of them{example}"
-    stored = (one.spec for one in merged.live)
+    stored = (record_set.spec for record_set in merged.live)
     problems = (
         *content_problems(name, type_, content, disabled),
         *(() if merged.allows_any_name else target_problems(content)),
@@ -309,7 +315,9 @@ def _content_problem(
 
 def _ttl(endpoints: list[SourceEndpoint], pipeline: Pipeline) -> int:
     """Return the smallest TTL that any object asks for, else the pipeline's."""
-    return min((one.options.ttl for one in endpoints if one.options.ttl is not None), default=pipeline.ttl)
+    return min(
+        (endpoint.options.ttl for endpoint in endpoints if endpoint.options.ttl is not None), default=pipeline.ttl
+    )
 
 
 def age(endpoint: SourceEndpoint) -> tuple[datetime, str]:

@@ -176,16 +176,18 @@ def _keep_in_former_pipelines(result: Desired, named: dict[SourceKey, frozenset[
 def _keep_outside_of_pins(result: Desired, existing: Sequence[RecordSet]) -> None:
     """Keep the records in Zones that a pin excludes, unless another entry of their object is published there."""
     for endpoint, old, finding in outside_of_pins(result.excluded, existing):
-        near = (one for one in result.record_sets if one.zone == old.zone_key and endpoint.source in one.contributors)
-        if not any(one.type in interchangeable(old.spec.type) for one in near):
+        near = (new for new in result.record_sets if new.zone == old.zone_key and endpoint.source in new.contributors)
+        if not any(new.type in interchangeable(old.spec.type) for new in near):
             result.unreplaced_in_zone.add((endpoint.source, old.spec.type, old.zone_key))
             result.findings.append((endpoint.source, finding))
 
 
 def _waiting_members(result: Desired, pipeline: Pipeline) -> set[str]:
     """Return the set identifiers of the objects that a pipeline selects, and that have no targets now."""
-    asking = (one for one, only in result.withheld if only is None and not one.values)
-    return {one.options.routing.identifier for one in asking if pipeline.selection.taken(one) is not None}
+    asking = (endpoint for endpoint, only in result.withheld if only is None and not endpoint.values)
+    return {
+        endpoint.options.routing.identifier for endpoint in asking if pipeline.selection.taken(endpoint) is not None
+    }
 
 
 def _select_types(

@@ -23,22 +23,27 @@ def differences_annotation(
     """Return the annotation that `kubectl dns migrate status` reads. `asked` are all endpoints of the name."""
     if not placement.pipeline.preview:
         return {}
-    same = [one for one in asked if one.options.routing.identifier == content.identifier]
+    same = [endpoint for endpoint in asked if endpoint.options.routing.identifier == content.identifier]
     found = set(_of_name(placement, same))
-    for one in same:
-        found.update(one.options.differences, _of_annotations(one))
-        found.update(_of_aliases(one, content) if placement.zone.is_route53 else ())
+    for endpoint in same:
+        found.update(endpoint.options.differences, _of_annotations(endpoint))
+        found.update(_of_aliases(endpoint, content) if placement.zone.is_route53 else ())
     return {DIFFERENCES_ANNOTATION: ",".join(sorted(found))} if found else {}
 
 
 def _of_name(placement: ZonePlacement, same: Sequence[SourceEndpoint]) -> Iterator[Difference]:
-    if len({one.source for one in same}) > 1:
+    if len({endpoint.source for endpoint in same}) > 1:
         yield Difference.SHARED_NAME
-    if any(one.name == placement.zone.domain for one in same):
+    if any(endpoint.name == placement.zone.domain for endpoint in same):
         yield Difference.APEX
-    if any(one.type is RecordType.CNAME for one in same) and len({value for one in same for value in one.values}) > 1:
+    if (
+        any(endpoint.type is RecordType.CNAME for endpoint in same)
+        and len({value for endpoint in same for value in endpoint.values}) > 1
+    ):
         yield Difference.SEVERAL_TARGETS
-    if any('"' in value.strip('"') for one in same if one.type is RecordType.TXT for value in one.values):
+    if any(
+        '"' in value.strip('"') for endpoint in same if endpoint.type is RecordType.TXT for value in endpoint.values
+    ):
         yield Difference.TXT_STRINGS
 
 

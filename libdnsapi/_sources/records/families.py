@@ -117,7 +117,7 @@ def _drop_family(merged: Merged, family: _Family) -> None:
 
 
 def _is_published(type_: RecordType, live: Sequence[RecordSet]) -> bool:
-    return any(one.spec.type is type_ or leaves_alias_behind(one) for one in live)
+    return any(record_set.spec.type is type_ or leaves_alias_behind(record_set) for record_set in live)
 
 
 def _is_asked_for(member: Content, endpoints: Sequence[SourceEndpoint]) -> bool:

@@ -143,7 +143,7 @@ def _has_waited(plan: HostPlan, record_set: RecordSet, pipeline: Pipeline, snaps
 
 
 def _says(record_set: RecordSet, reason: Reason) -> bool:
-    return any(one.reason == reason for one in record_set.status.conditions)
+    return any(condition.reason == reason for condition in record_set.status.conditions)
 
 
 def _build_handover(old: RecordSet, pipeline: Pipeline, hostname: str, successor: RecordSet) -> Delete:

@@ -17,5 +17,5 @@ def with_kept_ttl(
     """Add `keepTTL` to an adoption that overwrites, if the provider has that field and no object names a TTL."""
     if zone.provider.name not in _PROVIDERS or adoption.get("whenDifferent") != "Overwrite":
         return adoption
-    own = (one for one in asked if one.source in content.contributors and one.type is content.type)
-    return adoption if any(one.options.ttl is not None for one in own) else {**adoption, "keepTTL": True}
+    own = (endpoint for endpoint in asked if endpoint.source in content.contributors and endpoint.type is content.type)
+    return adoption if any(endpoint.options.ttl is not None for endpoint in own) else {**adoption, "keepTTL": True}

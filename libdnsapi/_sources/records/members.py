@@ -24,8 +24,8 @@ def merge_members(
 ) -> Merged:
     """Return the record sets of a relative name, as `merge` does for one identifier."""
     groups: dict[str, list[SourceEndpoint]] = {}
-    for one in endpoints:
-        groups.setdefault(one.options.routing.identifier, []).append(one)
+    for endpoint in endpoints:
+        groups.setdefault(endpoint.options.routing.identifier, []).append(endpoint)
     standing: dict[str, list[RecordSet]] = {}
     for record_set in live:
         standing.setdefault(set_key(record_set).identifier, []).append(record_set)
@@ -37,27 +37,27 @@ def merge_members(
     merged = Merged()
     for identifier, same in groups.items():
         # An object that changes its identifier keeps its precedence and its IPv6 alias.
-        earlier = (old for old in given_up if any(comes_from(old, one.source) for one in same))
+        earlier = (old for old in given_up if any(comes_from(old, endpoint.source) for endpoint in same))
         part = merge(name, placement, same, (*standing.get(identifier, ()), *earlier))
         merged.findings += part.findings
         merged.refused |= part.refused
         for content in part.contents:
             merged.contents.append(_member(merged, name, content, same) if identifier else content)
     if len(groups) > 1:
-        _settle(merged, name, groups, {set_key(one): has_record(one) for one in live})
+        _settle(merged, name, groups, {set_key(record_set): has_record(record_set) for record_set in live})
     return merged
 
 
 def _member(merged: Merged, name: str, content: Content, same: list[SourceEndpoint]) -> Content:
     """Return a record set with the set identifier and routing policy of its oldest source object."""
-    own = sorted((one for one in same if one.source in content.contributors), key=age)
-    first, *others = [one for one in own if _gives(one, content.type)] or own
+    own = sorted((endpoint for endpoint in same if endpoint.source in content.contributors), key=age)
+    first, *others = [endpoint for endpoint in own if _gives(endpoint, content.type)] or own
     wish, policy = first.options.routing, first.options.routing.options()
     note = (
         f"{name}: member {wish.identifier!r} can have only one routing policy. That of {first.source} is used; others "
         "are ignored"
     )
-    merged.tell((one.source for one in others if one.options.routing.options() != policy), CONFLICT, note)
+    merged.tell((other.source for other in others if other.options.routing.options() != policy), CONFLICT, note)
     options = content.fields.get("options")
     fields = {**content.fields, "options": {**(options if isinstance(options, dict) else {}), **policy}}
     return replace(content, fields=fields, identifier=wish.identifier)

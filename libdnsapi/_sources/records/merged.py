@@ -60,4 +60,4 @@ class Merged:
         refused = tuple(sources)
         finding = SourceFinding(reason, note, difference=difference, subject=Subject(type=type_))
         self.findings += [(source, finding) for source in dict.fromkeys(refused)]
-        self.refused |= {(source, one) for source in refused for one in interchangeable(type_)}
+        self.refused |= {(source, like_type) for source in refused for like_type in interchangeable(type_)}

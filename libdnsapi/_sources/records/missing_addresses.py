@@ -83,7 +83,7 @@ def _asks(endpoint: SourceEndpoint, pipeline: Pipeline, table: PipelineTable) ->
     """Return False if the object would publish the name only through other pipelines."""
     found = route(endpoint, table)
     is_unclear = found.held or found.kept or bool(found.frozen)
-    is_placed = any(one.pipeline.key == pipeline.key for one in found.placements)
+    is_placed = any(placement.pipeline.key == pipeline.key for placement in found.placements)
     return endpoint.is_for(pipeline.reading) and (is_placed or is_unclear)
 
 

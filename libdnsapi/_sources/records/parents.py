@@ -104,12 +104,12 @@ def _has_lost_in(parents: Sequence[TargetZone], child: ZonePlacement, existing: 
 def needs_delegation(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
     """Return True if a child Zone's RecordSets get the annotation that lets the parent Zone publish their name too."""
     if own := standing_in(child.pipeline.key, child.zone.key, existing):
-        return any(NEEDS_DELEGATION_ANNOTATION in one.metadata.annotations for one in own)
+        return any(NEEDS_DELEGATION_ANNOTATION in record_set.metadata.annotations for record_set in own)
     return child.pipeline.is_starting or bool(_above(child))
 
 
 def _above(child: ZonePlacement) -> list[TargetZone]:
-    return [one for one in child.pipeline.zones_containing(child.zone.domain) if is_above(one, child.zone)]
+    return [zone for zone in child.pipeline.zones_containing(child.zone.domain) if is_above(zone, child.zone)]
 
 
 def _ttl(zone: ObjectKey, seconds: int) -> Wait:

@@ -158,7 +158,7 @@ def _takes_out(existing: RecordSet, wanted: DesiredRecordSet, unreplaced: Collec
 
 def _all_contributors(existing: RecordSet, wanted: DesiredRecordSet, kept: Collection[str]) -> tuple[SourceKey, ...]:
     """Return the objects that request a RecordSet, and its current contributors that must keep their values."""
-    staying = {SourceKey.parse(one) for one in contributors_of(existing) if one in kept}
+    staying = {SourceKey.parse(contributor) for contributor in contributors_of(existing) if contributor in kept}
     return tuple(sorted({*wanted.contributors, *staying}, key=str))
 
 

@@ -18,15 +18,15 @@ Findings = list[tuple[SourceKey, SourceFinding]]
 def rejoined(endpoints: list[SourceEndpoint]) -> list[SourceEndpoint]:
     """Merge the endpoints that one object has at several Gateways. The values are sorted and unique."""
     joined: dict[SourceEndpoint, list[SourceEndpoint]] = {}
-    for one in endpoints:
-        key = one if one.through is None else replace(one, values=(), through=None, written=None)
-        joined.setdefault(key, []).append(one)
-    return [some[0] if len(some) == 1 else _united(some) for some in joined.values()]
+    for endpoint in endpoints:
+        key = endpoint if endpoint.through is None else replace(endpoint, values=(), through=None, written=None)
+        joined.setdefault(key, []).append(endpoint)
+    return [parts[0] if len(parts) == 1 else _united(parts) for parts in joined.values()]
 
 
-def _united(some: list[SourceEndpoint]) -> SourceEndpoint:
-    values = sorted({value for one in some for value in one.values})
-    return replace(some[0], values=tuple(values), written=any(one.written for one in some))
+def _united(parts: list[SourceEndpoint]) -> SourceEndpoint:
+    values = sorted({value for part in parts for value in part.values})
+    return replace(parts[0], values=tuple(values), written=any(part.written for part in parts))
 
 
 def precedence(
@@ -40,7 +40,7 @@ def precedence(
 
     Endpoints that are `unable` to be published at the name displace no others.
     """
-    writers = {one.source for one in endpoints if one.written and one not in unable}
+    writers = {endpoint.source for endpoint in endpoints if endpoint.written and endpoint not in unable}
     written, findings = _prefer_written(name, endpoints, live, writers)
     leading, more = _drop_newcomers(name, placement, written, live)
     return leading, findings + more

@@ -78,7 +78,7 @@ def is_ready(record_set: RecordSet) -> bool:
 
 def leaves_alias_behind(record_set: RecordSet) -> bool:
     """Whether the provider has an AAAA alias beside an adopted A alias, and no RecordSet asks for it."""
-    return any(one.reason == WarningReason.ALIAS_LEFT_BEHIND for one in record_set.status.warnings or ())
+    return any(warning.reason == WarningReason.ALIAS_LEFT_BEHIND for warning in record_set.status.warnings or ())
 
 
 def competes(record_set: RecordSet, zone: ObjectKey, key: SetKey) -> bool:
@@ -117,7 +117,9 @@ def pipeline_key(record_set: RecordSet) -> ObjectKey | None:
 def standing_in(pipeline: ObjectKey, zone: ObjectKey, existing: Iterable[RecordSet]) -> tuple[RecordSet, ...]:
     """Return the RecordSets of a pipeline in a Zone that are not being deleted."""
     return tuple(
-        one for one in existing if not one.metadata.deleting and pipeline_key(one) == pipeline and one.zone_key == zone
+        record_set
+        for record_set in existing
+        if not record_set.metadata.deleting and pipeline_key(record_set) == pipeline and record_set.zone_key == zone
     )
 
 

@@ -154,7 +154,7 @@ def _choose_labels(pipeline: Pipeline, content: Content, asked: Sequence[SourceE
     """Return the pipeline's labels, and those that it copies. Of several objects, the first with a label counts."""
     labels = dict(pipeline.labels)
     if pipeline.copied_labels:
-        by_source = {one.source: one.options.metadata.labels for one in asked}
+        by_source = {endpoint.source: endpoint.options.metadata.labels for endpoint in asked}
         for source in reversed(content.contributors):
             labels |= {key: value for key, value in by_source.get(source, ()) if key in pipeline.copied_labels}
     return labels

@@ -116,17 +116,17 @@ class Succession:
         if old.metadata.deleting:
             return []
         findings = []
-        for one in self._in_its_zone(old) + self._renamed(old):
-            pipeline = one.pipeline
-            is_changed = one.set_key.identifier != set_key(old).identifier
+        for new in self._in_its_zone(old) + self._renamed(old):
+            pipeline = new.pipeline
+            is_changed = new.set_key.identifier != set_key(old).identifier
             if is_changed and pipeline.policy != "sync" and pipeline.key == pipeline_key(old):
                 note = (
                     f"{set_key(old).at(old.spec.name)} stays published: the policy {pipeline.policy} deletes nothing."
-                    f" Delete RecordSet {old.key.name} to let {one.set_key} replace it"
+                    f" Delete RecordSet {old.key.name} to let {new.set_key} replace it"
                 )
                 findings += [
                     (source, SourceFinding("KeptByPolicy", note, report_after_delay=not comes_from(old, source)))
-                    for source in one.contributors
+                    for source in new.contributors
                 ]
         return findings
 
@@ -145,7 +145,7 @@ class Succession:
             f"RecordSet {old.key.name} stays published in Zone {old.zone_key} and gets no more updates, because the"
             " pipeline no longer uses that Zone. Delete the RecordSet to remove the record"
         )
-        if any(old.zone_key in dict(one.pipeline.replaced) for one in self.wanted):
+        if any(old.zone_key in dict(new.pipeline.replaced) for new in self.wanted):
             note = (
                 f"RecordSet {old.key.name} stays in Zone {old.zone_key}, whose zone is gone. See the pipeline's status"
             )
@@ -155,7 +155,7 @@ class Succession:
         ]
 
     def _in_its_zone(self, old: RecordSet) -> list[DesiredRecordSet]:
-        return [one for one in self.wanted if one.key != old.key and one.competes_with(old)]
+        return [new for new in self.wanted if new.key != old.key and new.competes_with(old)]
 
     def _renamed(self, old: RecordSet) -> list[DesiredRecordSet]:
         """Return the members that replace an old member. If some of them conflict with it, return only these."""
@@ -197,14 +197,14 @@ class Succession:
             return []  # The name does not leave this Zone.
         return _of_same_visibility(old, of_its_pipeline)
 
-    def _moved_to(self, one: DesiredRecordSet, old: RecordSet) -> bool:
+    def _moved_to(self, new: DesiredRecordSet, old: RecordSet) -> bool:
         """Return True if a source object moved from the old RecordSet to this one, which it requested later.
 
         Otherwise the object had both RecordSets, and is only giving one of them up.
         """
-        if not has_record(old) or not any(comes_from(old, source) for source in one.contributors):
+        if not has_record(old) or not any(comes_from(old, source) for source in new.contributors):
             return False
-        found = self.existing.get(one.key)
+        found = self.existing.get(new.key)
         if found is None:
             return True
         before = old.metadata.creation_timestamp
@@ -213,7 +213,11 @@ class Succession:
 
     def _guards_a_record(self, old: RecordSet) -> bool:
         """Whether deleting a RecordSet can remove a record: its own, or that of a deleted one which waits for it."""
-        return any(has_record(one) for one in self.existing.values() if one is old or one.metadata.deleting)
+        return any(
+            has_record(record_set)
+            for record_set in self.existing.values()
+            if record_set is old or record_set.metadata.deleting
+        )
 
 
 def needs_place_of(spec: JsonObject, old: RecordSet) -> bool:
@@ -240,7 +244,7 @@ def _policy(spec: JsonObject) -> tuple[str | None, object]:
 def _of_same_visibility(old: RecordSet, wanted: list[DesiredRecordSet]) -> list[DesiredRecordSet]:
     """Return the wanted RecordSets whose Zones are as public or private as the old one's, or all if there are none."""
     visibility = {zone.key: zone.visibility for zone in wanted[0].pipeline.zones}
-    return [one for one in wanted if visibility.get(one.zone) == visibility.get(old.zone_key)] or wanted
+    return [new for new in wanted if visibility.get(new.zone) == visibility.get(old.zone_key)] or wanted
 
 
 def progress(record_set: RecordSet) -> tuple[object, ...]:

@@ -59,4 +59,4 @@ def _may_follow(endpoint: SourceEndpoint, old: RecordSet, table: PipelineTable) 
         return False
     found = route(endpoint, table)
     is_unclear = found.held or found.kept or bool(found.frozen)
-    return is_unclear or any(one.pipeline.key == pipeline_key(old) for one in found.placements)
+    return is_unclear or any(placement.pipeline.key == pipeline_key(old) for placement in found.placements)

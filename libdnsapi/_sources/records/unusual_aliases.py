@@ -21,7 +21,7 @@ def alias_refusal(name: str, pipeline: Pipeline, content: Content, live: Iterabl
     """
     if pipeline.reading.is_compatible or (unusual := _unusual(content.fields.get("options"))) is None:
         return None
-    if any(set_key(one) == content.key and _unusual(one.spec.options) for one in live):
+    if any(set_key(record_set) == content.key and _unusual(record_set.spec.options) for record_set in live):
         return None
     note = f"{content.key.at(name)} is not published: {unusual} needs {WITH_OPT_IN}. Published records stay"
     return SourceFinding(NEEDS_COMPATIBILITY, note, pipelines=pipeline.full_name, difference=Difference.UNUSUAL_ALIASES)

@@ -85,23 +85,27 @@ def report_unpublished(
     return findings
 
 
-def _reasons(name: str, one: SourceEndpoint, table: PipelineTable) -> Iterable[SourceFinding]:
+def _reasons(name: str, endpoint: SourceEndpoint, table: PipelineTable) -> Iterable[SourceFinding]:
     """Yield why a name is not published. A name outside all pipelines counts only if the object asks for DNS."""
-    found = route(one, table)
+    found = route(endpoint, table)
     concerned = (*(placement.pipeline for placement in found.placements), *found.unselected)
     if not concerned and not found.held:
         yield from found.findings
-    elif (cause := one.withheld) is not None:
-        if cause.reason != NOT_SELECTED and concerned and not any(each.selection.reads(one) for each in concerned):
+    elif (cause := endpoint.withheld) is not None:
+        if (
+            cause.reason != NOT_SELECTED
+            and concerned
+            and not any(pipeline.selection.reads(endpoint) for pipeline in concerned)
+        ):
             return
         pipelines = ",".join(pipeline.full_name for pipeline in concerned)
         note = f"{name} is not published: {cause.note}"
         yield SourceFinding(cause.reason, note, cause.warning, pipelines, quiet=cause.quiet, report_after_delay=True)
 
 
-def _rank(one: SourceEndpoint) -> int:
+def _rank(endpoint: SourceEndpoint) -> int:
     """Rank a pipeline's intended exclusions last, so that they do not hide why another pipeline publishes nothing."""
-    cause = one.withheld
+    cause = endpoint.withheld
     if cause is None or cause.reason != NOT_SELECTED:
         return 0
     return int(cause.quiet) + int(not cause.warning)

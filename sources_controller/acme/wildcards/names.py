@@ -43,7 +43,9 @@ def _is_held(found: RecordSet) -> bool:
 
 def _is_waiting(found: RecordSet) -> bool:
     """Return True if a RecordSet is valid and allowed, but something else has its name. That may be a copy."""
-    return not _is_held(found) and any(one.reason == Reason.RECORD_SET_CONFLICT for one in found.status.conditions)
+    return not _is_held(found) and any(
+        condition.reason == Reason.RECORD_SET_CONFLICT for condition in found.status.conditions
+    )
 
 
 def _is_ordinary(found: RecordSet) -> bool:
@@ -60,10 +62,12 @@ def _place(found: RecordSet, *, counts: bool) -> tuple[str, ...]:
 
 
 NAME_INDEXES: Indexers[RecordSet] = {
-    BY_ROLE: lambda one: (role,) if (role := role_of(one)) else (),
+    BY_ROLE: lambda record_set: (role,) if (role := role_of(record_set)) else (),
     _AT_OR_BELOW: _at_or_below,
-    _WILDCARDS: lambda one: _place(one, counts=one.spec.name.startswith(WILDCARD) and _is_held(one)),
-    _WAITING: lambda one: _place(one, counts=_is_waiting(one)),
+    _WILDCARDS: lambda record_set: _place(
+        record_set, counts=record_set.spec.name.startswith(WILDCARD) and _is_held(record_set)
+    ),
+    _WAITING: lambda record_set: _place(record_set, counts=_is_waiting(record_set)),
 }
 
 
@@ -100,12 +104,12 @@ class ZoneNames:
                 break
             hosts = () if above.startswith("_") else (above, *hosts)  # No host is at or below such a label.
         records = self._found(_WILDCARDS, f"{zone}/{source}") if hosts else []
-        return hosts, tuple([one for one in records if not one.metadata.deleting] or records)
+        return hosts, tuple([record_set for record_set in records if not record_set.metadata.deleting] or records)
 
     def successor(self, copy: RecordSet) -> str | None:
         """Return the namespace of the oldest RecordSet that waits for a copy's name, or None."""
         waiting = self._found(_WAITING, f"{copy.zone_key}/{copy.spec.name}")
-        oldest = min(waiting, key=lambda one: str(one.metadata.creation_timestamp), default=None)
+        oldest = min(waiting, key=lambda record_set: str(record_set.metadata.creation_timestamp), default=None)
         return oldest.key.namespace if oldest else None
 
     def _found(self, index: str, value: str) -> list[RecordSet]:

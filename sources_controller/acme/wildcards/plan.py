@@ -115,7 +115,7 @@ def _levels(token: CoveredToken, copies: Mapping[ObjectKey, RecordSet]) -> Itera
     """
     for level in token.levels():
         found = (copies.get(copy.key) for copy in level)
-        if token.challenges and any(one is not None and one.metadata.deleting for one in found):
+        if token.challenges and any(record_set is not None and record_set.metadata.deleting for record_set in found):
             return
         yield level
 
@@ -124,7 +124,7 @@ def _correct(found: RecordSet, copy: Copy, challenges: set[str]) -> Iterator[Cop
     if found.metadata.deleting:
         return
     spec = _difference(_content(found), _content(copy.source)) if copy.can_be_written else {}
-    has_owner = [one.uid for one in found.metadata.owner_references] == [copy.source.metadata.uid]
+    has_owner = [owner.uid for owner in found.metadata.owner_references] == [copy.source.metadata.uid]
     if spec or not has_owner or not challenges <= relying_on(found):
         metadata = {"resourceVersion": found.metadata.resource_version, **_metadata(copy, challenges)}
         yield UpdateCopy(found.key, {"metadata": metadata, "spec": spec})

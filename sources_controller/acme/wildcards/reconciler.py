@@ -73,14 +73,18 @@ class WildcardReconciler:
 
     def _wake_waiting_tokens(self, running: Iterable[Challenge]) -> None:
         """Queue the tokens that wait for copies, and forget those whose Challenge is over."""
-        waiting = {one.metadata.uid: one for one in running if one.metadata.uid in self._waiting_since}
+        waiting = {
+            challenge.metadata.uid: challenge for challenge in running if challenge.metadata.uid in self._waiting_since
+        }
         self._waiting_since = {uid: self._waiting_since[uid] for uid in waiting}
-        places = (self.policies.place(record_of(one)) for one in waiting.values())
-        self.wake(f"{one.record.namespace}/{one.record.fqdn}" for one in places if isinstance(one, PlacedRecord))
+        places = (self.policies.place(record_of(challenge)) for challenge in waiting.values())
+        self.wake(
+            f"{place.record.namespace}/{place.record.fqdn}" for place in places if isinstance(place, PlacedRecord)
+        )
 
     def admit(self, place: PlacedRecord, challenges: Iterable[Challenge]) -> timedelta | str:
         """Return how long a new token still waits at most. If it may go on, return a warning for it, or ""."""
-        uids = frozenset(one.metadata.uid for one in challenges)
+        uids = frozenset(challenge.metadata.uid for challenge in challenges)
         if not (tokens := self._in_all_zones(place.zone, place.name, uids)):
             return ""
         copies, now = self._copies(), self.clock.monotonic()
@@ -91,7 +95,7 @@ class WildcardReconciler:
         return next(filter(None, (loss(token, copies, self._refused) for token in tokens)), "")
 
     def _copies(self) -> dict[ObjectKey, RecordSet]:
-        return {one.key: one for one in ZoneNames(self.record_sets).with_role(COPIES)}
+        return {copy.key: copy for copy in ZoneNames(self.record_sets).with_role(COPIES)}
 
     def _gather(self, running: Iterable[Challenge]) -> CopiesSnapshot:
         names, copies = ZoneNames(self.record_sets), self._copies()
@@ -113,13 +117,15 @@ class WildcardReconciler:
     def _in_all_zones(self, zone: Zone, name: str, challenges: frozenset[str]) -> list[CoveredToken]:
         """Return a token in its Zone and in the followers that get it. Each has its own wildcards and names."""
         followers = (other for other in self.policies.containing(zone.spec.domain_name) if gets_tokens_of(other, zone))
-        copied = (self._covered(one, name, challenges, zone) for one in followers)
+        copied = (self._covered(follower, name, challenges, zone) for follower in followers)
         return [*filter(None, (self._covered(zone, name, challenges, None), *copied))]
 
     def _covered(self, zone: Zone, name: str, challenges: frozenset[str], leader: Zone | None) -> CoveredToken | None:
         hosts, wildcard = ZoneNames(self.record_sets).ended_by(zone.key, name)
-        namespaces = (self.policies.namespaces.fitting(ObjectKey("", one.key.namespace)) for one in wildcard)
-        labels = {one.metadata.name: one.metadata.labels for one in namespaces if one}
+        namespaces = (
+            self.policies.namespaces.fitting(ObjectKey("", record_set.key.namespace)) for record_set in wildcard
+        )
+        labels = {namespace.metadata.name: namespace.metadata.labels for namespace in namespaces if namespace}
         return CoveredToken(zone, hosts, wildcard, labels, challenges, leader) if wildcard else None
 
     async def _apply(self, action: CopyAction) -> None:
