@@ -119,9 +119,8 @@ class PipelineReconciler:
         if source.spec.is_managed and is_valid and spec_problem(source) is None:
             objects, taken = self._list_needed_objects(source, pipeline)
             stopped, why = self._stopped(source, pipeline)
-            refusal = (
-                await self._manage(source, [wanted for wanted in objects if wanted.key.name not in stopped]) or why
-            )
+            allowed = [wanted for wanted in objects if wanted.key.name not in stopped]
+            refusal = await self._manage(source, allowed) or why
         if (refusal is not None) != (key in self._tables.refused):
             self._tables.refused ^= {key}
             self._rebuild()

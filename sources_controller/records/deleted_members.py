@@ -41,13 +41,14 @@ class DeletedMembers:
 
     def note(self, snapshot: HostSnapshot, plan: HostPlan) -> None:
         """Remember the routing group members that a plan deletes in protected Zones, and when their delay ends."""
-        members = {
-            record_set.key: record_set
-            for record_set in snapshot.existing
-            if record_set.spec.set_identifier and has_record(record_set)
-        }
-        for action in (action for action in plan.actions if isinstance(action, Delete)):
-            if (old := members.get(action.key)) and (delay := action.pipeline.deletion_delay(old.zone_key)):
+        existing = {record_set.key: record_set for record_set in snapshot.existing}
+        for action in plan.actions:
+            if not isinstance(action, Delete):
+                continue
+            old = existing.get(action.key)
+            if old is None or not old.spec.set_identifier or not has_record(old):
+                continue
+            if delay := action.pipeline.deletion_delay(old.zone_key):
                 self._members.setdefault(snapshot.host, []).append((old, self._clock.now() + delay))
 
     def waiting(self, snapshot: HostSnapshot) -> tuple[RecordSet, ...]:

@@ -214,11 +214,9 @@ class PublicationMappers:
         old, new = change.old, change.new
         if old is None or new is None or not same_but_status(old, new) or _facts(old) != _facts(new):
             self._pipelines.add(TABLE)
-        waiting = (
-            [key for key, pipeline in self._tables.current.pipelines.items() if pipeline.is_starting]
-            if new is None
-            else []
-        )
+        waiting = []
+        if new is None:
+            waiting = [key for key, pipeline in self._tables.current.pipelines.items() if pipeline.is_starting]
         for key in (*self._tables.users(change.key), *waiting):
             self._pipelines.add_after(key, STATUS_DELAY)
 

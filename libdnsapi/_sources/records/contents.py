@@ -62,11 +62,8 @@ def merge(
     merged = Merged(live=tuple(live), allows_any_name=placement.pipeline.reading.is_compatible)
     by_type: dict[RecordType, list[SourceEndpoint]] = {}
     asked = tuple(endpoints)
-    unable = frozenset(
-        endpoint
-        for endpoint in asked
-        if endpoint.type is RecordType.CNAME and not _can_stand(name, placement, endpoint)
-    )
+    asked_hosts = (endpoint for endpoint in asked if endpoint.type is RecordType.CNAME)
+    unable = frozenset(endpoint for endpoint in asked_hosts if not _can_stand(name, placement, endpoint))
     leading, findings = precedence(fqdn(name, placement.zone.domain), placement, asked, merged.live, unable)
     merged.findings += findings
     for endpoint in sorted(leading, key=age):
@@ -315,9 +312,8 @@ def _content_problem(
 
 def _ttl(endpoints: list[SourceEndpoint], pipeline: Pipeline) -> int:
     """Return the smallest TTL that any object asks for, else the pipeline's."""
-    return min(
-        (endpoint.options.ttl for endpoint in endpoints if endpoint.options.ttl is not None), default=pipeline.ttl
-    )
+    ttls = (endpoint.options.ttl for endpoint in endpoints if endpoint.options.ttl is not None)
+    return min(ttls, default=pipeline.ttl)
 
 
 def age(endpoint: SourceEndpoint) -> tuple[datetime, str]:

@@ -36,14 +36,16 @@ def _of_name(placement: ZonePlacement, same: Sequence[SourceEndpoint]) -> Iterat
         yield Difference.SHARED_NAME
     if any(endpoint.name == placement.zone.domain for endpoint in same):
         yield Difference.APEX
-    if (
-        any(endpoint.type is RecordType.CNAME for endpoint in same)
-        and len({value for endpoint in same for value in endpoint.values}) > 1
-    ):
+
+    values: set[str] = set()
+    texts: list[str] = []
+    for endpoint in same:
+        values.update(endpoint.values)
+        if endpoint.type is RecordType.TXT:
+            texts += endpoint.values
+    if len(values) > 1 and any(endpoint.type is RecordType.CNAME for endpoint in same):
         yield Difference.SEVERAL_TARGETS
-    if any(
-        '"' in value.strip('"') for endpoint in same if endpoint.type is RecordType.TXT for value in endpoint.values
-    ):
+    if any('"' in text.strip('"') for text in texts):
         yield Difference.TXT_STRINGS
 
 

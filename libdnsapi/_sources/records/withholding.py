@@ -92,11 +92,8 @@ def _reasons(name: str, endpoint: SourceEndpoint, table: PipelineTable) -> Itera
     if not concerned and not found.held:
         yield from found.findings
     elif (cause := endpoint.withheld) is not None:
-        if (
-            cause.reason != NOT_SELECTED
-            and concerned
-            and not any(pipeline.selection.reads(endpoint) for pipeline in concerned)
-        ):
+        is_unread = bool(concerned) and not any(pipeline.selection.reads(endpoint) for pipeline in concerned)
+        if is_unread and cause.reason != NOT_SELECTED:
             return
         pipelines = ",".join(pipeline.full_name for pipeline in concerned)
         note = f"{name} is not published: {cause.note}"

@@ -90,22 +90,22 @@ class CoveredToken:
 
 def refusal_of(found: RecordSet) -> Condition | None:
     """Return the condition that says that a RecordSet's present content will not be published, or None."""
-    current = (condition for condition in found.status.conditions if is_current(condition, found.metadata.generation))
-    return next(
-        (condition for condition in current if not condition.is_true and condition.reason not in _IN_PROGRESS), None
-    )
+    for condition in found.status.conditions:
+        if not is_current(condition, found.metadata.generation):
+            continue
+        if not condition.is_true and condition.reason not in _IN_PROGRESS:
+            return condition
+    return None
 
 
 def is_decided(found: RecordSet | None) -> bool:
     """Return True if a RecordSet is live or refused, so that waiting cannot help."""
     if found is None or found.metadata.deleting:
         return False
-    live = [
-        condition
-        for condition in found.status.conditions
-        if condition.is_true and is_current(condition, found.metadata.generation)
-    ]
-    return any(condition.type == "Programmed" for condition in live) or refusal_of(found) is not None
+    for condition in found.status.conditions:
+        if condition.type == "Programmed" and condition.is_true and is_current(condition, found.metadata.generation):
+            return True
+    return refusal_of(found) is not None
 
 
 def relying_on(found: RecordSet) -> frozenset[str]:

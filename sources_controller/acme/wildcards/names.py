@@ -43,9 +43,9 @@ def _is_held(found: RecordSet) -> bool:
 
 def _is_waiting(found: RecordSet) -> bool:
     """Return True if a RecordSet is valid and allowed, but something else has its name. That may be a copy."""
-    return not _is_held(found) and any(
-        condition.reason == Reason.RECORD_SET_CONFLICT for condition in found.status.conditions
-    )
+    if _is_held(found):
+        return False
+    return any(condition.reason == Reason.RECORD_SET_CONFLICT for condition in found.status.conditions)
 
 
 def _is_ordinary(found: RecordSet) -> bool:
