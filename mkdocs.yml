@@ -111,3 +111,18 @@ nav:
       - Ports, egress and private CAs: reference/network.md
       - Python package: reference/package.md
       - Older releases: reference/older-releases.md
+  - Internals:
+      - DNSSEC: internals/dnssec.md
+      - Followers: internals/followers.md
+      - Active and passive clusters: internals/active_passive.md
+      - Certificates: internals/acme.md
+      - Quotas: internals/quotas.md
+      - Deletion: internals/deletion.md
+      - Ownership: internals/ownership.md
+      - Writes at a provider: internals/writes.md
+      - Takeover: internals/takeover.md
+      - Restores: internals/restores.md
+      - The sources: internals/sources.md
+      - Many teams: internals/teams.md
+      - History and undo: internals/history.md
+      - Load and costs: internals/load.md
