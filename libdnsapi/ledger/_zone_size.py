@@ -73,7 +73,7 @@ class SizeHistory(WireModel):
 
         One that waits for its deletion gets no older. Otherwise a long delay would make every preview count.
         """
-        created = ((creations, hashed.at) for hashed in self.young for creations in hashed.record_sets)
+        created = ((hashed, creations.at) for creations in self.young for hashed in creations.record_sets)
         return {hashed: at for hashed, at in created if waiting_since.get(hashed, now) - at < DAY}
 
     def largest(self, size: int, now: datetime) -> int:
