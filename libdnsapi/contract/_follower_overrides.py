@@ -56,7 +56,7 @@ def find_mismatch(
     if token in accepted:
         return None
     if visibility_of(pair.follower) is ZoneVisibility.PRIVATE:
-        return None
+        return None  # a private follower is there to give other answers, such as an internal address
 
     if (original.options or {}).get("proxied"):  # clients get the proxy's addresses, which the override may have
         return Mismatch(token, is_certain=False)

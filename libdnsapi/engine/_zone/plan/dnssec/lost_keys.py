@@ -58,6 +58,7 @@ def _ends_in_order(facts: Facts, report: SigningReport) -> bool:
 
 def _may_have_unoffered_ds(facts: Facts, stored: SigningReport, report: SigningReport) -> bool:
     """Return True if a registrar may have a DS that it did not get from `status.dnssec.ds`."""
+    # Serving together needs unsigned zones. There the first read may come only because signing has just begun.
     if stored.keys is None and not facts.serves_together:
         return True  # the zone was signed at the first read
     if report.waits_for is not None and report.waits_for.cause == Cause.CDS:

@@ -256,7 +256,7 @@ def _check_delegation_elsewhere(name: _Delegation, values: Sequence[str]) -> Wai
         return Wait(WaitCause.DS_MISMATCH, text) if is_early else None
 
     for zone in name.zones:
-        # A first DS is checked only against Zones with `spec.dnssec`.
+        # Without `spec.dnssec`, a Zone cannot list other names for its servers. Its first DS would then wait for ever.
         if zone.had_dnssec or published:
             wait = name.check_servers(zone.servers, check_child)
             if wait:
