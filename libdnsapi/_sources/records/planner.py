@@ -111,7 +111,7 @@ def _plan_update(
     if old.metadata.deleting:
         return  # It is created again once it is gone.
     if new.pipeline.policy == "create-only":
-        return
+        return  # This policy promises that a RecordSet stays as it is, also after a person has edited it.
     if new.incomplete and new.type not in ALIAS_TYPES:
         return  # The old values must stay, and an added value can do harm, such as a second SPF policy.
 
