@@ -23,7 +23,7 @@ async def with_removals(client: Kubernetes, snapshot: UnitSnapshot) -> UnitSnaps
         return snapshot
     definitions = {kind: await read_definition(client, kind) for kind in dict(deleted)}
 
-    # A deleted ledger deletes the records of items without a RecordSet. These may be missing only with their CRD.
+    # A deleted ledger deletes the records of items without a RecordSet. That must not follow from a removed CRD.
     if snapshot.orphans and (await read_definition(client, RECORD_SETS)).is_removed:
         snapshot = replace(snapshot, orphans=())
     removed = frozenset(metadata.uid for kind, metadata in deleted if definitions[kind].took(metadata))

@@ -202,6 +202,9 @@ def _is_awaited(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool
         return False
     if item.key in name.awaited:
         return True
+
+    # A record can keep a RecordSet out without being replaced by it, as an A does with an AAAA. Entering takes two
+    # passes. A request in between would end the record's offer (`handovers._is_given_up`), and so the admission.
     return any(_is_admitted(entry) for key, entry in name.entering.items() if key.namespace != item.key.namespace)
 
 

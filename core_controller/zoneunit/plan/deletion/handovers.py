@@ -116,7 +116,7 @@ def _select_staying_items(
 ) -> list[RecordSetItem]:
     """Return the obstacles of a RecordSet that stay until it has entered the ledger, even if they are due."""
     # The RecordSet may enter now. If core cannot store it, the records must not stay for ever. The deadline does not
-    # count while the Zone is not accepted, because nobody can enter then.
+    # count while the Zone is not accepted, because that alone can keep the RecordSet out.
     if is_free and name.zone.composed.is_true:
         now = name.snapshot.now
         return [record.item for record in obstacles if now < entry_deadline(name.snapshot, record.item)]
@@ -168,8 +168,8 @@ def _is_given_up(name: NameState, place: PlacedItem, item: RecordSetItem) -> boo
     if item.is_unconfirmed:
         return False  # its claim may have come back since the backup
 
-    # A requested deletion is not turned into a hand-over: who would replace the record waits until it is gone. An
-    # address of another type may enter as soon as the provider is really deleting, and no longer holds the deletion.
+    # A RecordSet that would replace the record waits until that is gone, or `delayed_items.py` has revoked the request.
+    # An address of another type may enter as soon as the provider is really deleting, and no longer holds the deletion.
     if item.is_leaving:
         return place.cause == WaitCause.DELETION and not foreign_successors(name, item)
 
