@@ -172,6 +172,7 @@ def _plan_rescue(name: NamePair, original: Entry) -> writes.Write | None:
         return _plan_put(name, item, spec.model_copy(update=content), None)
 
     # A copy follows accepted edits anyway, so only a restored item needs a result from the leader's provider.
+    # Invalid content is such a result: unlike a conflict, it does not say that the record is somebody else's.
     is_invalid = original.place.reason == Reason.PROVIDER_INVALID_REQUEST
     if item.restored is None or original.is_live or is_invalid:
         return _plan_put(name, item, spec, None)
@@ -210,7 +211,7 @@ def _may_adopt(name: NamePair, item: RecordSetItem) -> bool:
     if not (name.zones.adopts or was_released):
         return False
     if item.acme_tokens:
-        return False
+        return False  # With `adoption`, the copy would not count as tokens, which skip the delay and the guard.
     # The follower's Provider would refuse the whole copy for an `adoption` that does not fit its schema.
     return not name.zones.version.payload_problems(Target.RECORD_SET, {"adoption": _ADOPTION})
 

@@ -55,6 +55,7 @@ def _find_leaders_records(name: NameState, override: RecordSetItem) -> list[Reco
         return copies
 
     # The follower does not lose an original that is hidden already, by another override or by a record of this type.
+    # That record counts even if it is deleted, so that an override can come back under another object name.
     rivals = [item for item in staying if item not in copies]
     rivals += [owner.item for owner in name.owners if owner.type is override.type]
 

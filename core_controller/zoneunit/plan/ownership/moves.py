@@ -61,7 +61,7 @@ def _is_offered(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     if not claim.metadata.deleting or not is_released(claim):
         return False
     if snapshot.zone is None or snapshot.zone.metadata.deleting:
-        return False
+        return False  # such a Zone takes no new RecordSet, so the deleted one would wait for its copy in vain
 
     # The copy may adopt the record. Without this proof, a team could get somebody else's record by moving it.
     owns_record = any(place.is_marked and place.item and _is_proven(place.item) for place in facts.own_places)

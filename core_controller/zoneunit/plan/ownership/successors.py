@@ -208,6 +208,7 @@ def _excludes(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
             return True
 
     # The provider has both types, whatever core knows of its rules. But a successor that the item names stays one.
+    # Otherwise a waiting item would take it for gone, and get a new delay.
     if new.claim.spec.type is not old.type and _is_published(new):
         if new.claim.key.name != old.replaced_by:
             return False
@@ -316,5 +317,6 @@ def _may_take(facts: ClaimFacts, kept: RecordSetItem) -> bool:
         # Such a pipeline takes another namespace's record only with `spec.namespaceHandover`.
         if facts.claim.key.namespace == kept.key.namespace or TAKES_KEPT_ANNOTATION in annotations:
             return True
-    # Otherwise, as with create-only, it counts only if it has been admitted already.
+    # Otherwise, as with create-only, it counts only if it has been admitted already. The kept record is handed over
+    # after that, and a change of policy in between must not leave both items in the ledger.
     return has_item(facts)
