@@ -25,7 +25,7 @@ async def with_removals(client: Kubernetes, snapshot: ZoneSnapshot, zone: Claim 
     took_unit = units.took(snapshot.unit.metadata)
     return replace(
         snapshot,
-        # A Zone that goes with its CRD must not exempt its records from the deletion guard.
+        # Nobody has asked to delete a Zone that goes with its CRD, so the rules for a deleted Zone do not apply.
         zone_deleting=snapshot.zone_deleting and not took_zone,
         kind_removed=took_zone or took_unit or record_sets.is_removed,
         unit_stays=took_unit and zone is not None and not zone.leaving,

@@ -62,7 +62,8 @@ def _is_kept_out(state: RecordState, remaining: Iterable[RecordSet], context: Zo
 def _may_remove_other_types(state: RecordState, context: ZoneContext) -> bool:
     """Return True if the item and its zone allow an offer, whichever record sets the name has."""
     item = state.item
-    # A deleted item brings no new answer, and nobody can confirm a takeover for a Challenge.
+    # A deleted item brings no new answer. Nobody can confirm a takeover for a Challenge, and a CNAME in the way of
+    # any ACME token delegates the challenge.
     if state.leaves or item.is_challenge:
         return False
     # A preview is only compared. But an activation publishes a passive item, and a takeover one that is over quota.

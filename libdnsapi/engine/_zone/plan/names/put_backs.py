@@ -40,7 +40,7 @@ class _PutBack:
 def put_back(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Plan to restore a name's old record sets after a failed replacement. The name's other changes wait for that."""
     if context.partial:
-        return
+        return  # `drop_replaced` keeps the old content until all items are visible
     due = _find_due(states, draft, context)
     if not due:
         return

@@ -92,8 +92,8 @@ def succeeds(new: Item, old: Item, draft: NameDraft, context: ZoneContext) -> bo
 def _ends_with_zone(old: Item) -> bool:
     """Return True if a deleted item's record waits for no successor once its Zone is being deleted.
 
-    A delayed record still waits: the ledger outlasts the Zone for it, and its RecordSet may come back. So does a
-    record that goes only to make room for another namespace.
+    A delayed record still waits: the ledger outlasts the Zone for it, and its RecordSet may come back. One that
+    skips its delay waits only if it goes to make room for another namespace.
     """
     if old.due_at is None:
         return True

@@ -42,6 +42,7 @@ def hold_tokens(
     if wildcards_cover_empty_names(snapshot.unit.spec.provider.name):
         return set()  # this provider's wildcards keep answering for a host above a token
 
+    # A hold stops all changes at its name, so only a token that comes alone is held.
     created = {group.name for group in groups if not group.before and len(group.affected) == 1}
     # The other cluster may have created a wildcard since the last comparison.
     is_read = observation.stale_names.isdisjoint(list_names_above_tokens(snapshot))

@@ -138,7 +138,7 @@ def _is_endangered(asked: list[Item], going: Iterable[Item], snapshot: ZoneSnaps
 
     counted = zone_size.counted(snapshot, guard, asked)
     if not any(item.record_hash in counted for item in asked):
-        return False  # young record sets, such as those of previews, are no part of the Zone's size
+        return False  # young record sets, such as those of preview environments, are no part of the Zone's size
     lost = {item.record_hash for item in going}
     return guard.holds(counted, lost, snapshot.now)
 
