@@ -118,6 +118,7 @@ nav:
       - Certificates: internals/acme.md
       - Quotas: internals/quotas.md
       - Deletion: internals/deletion.md
+      - Why a deletion waits: internals/deletion_waits.md
       - Ownership: internals/ownership.md
       - Writes at a provider: internals/writes.md
       - Takeover: internals/takeover.md
