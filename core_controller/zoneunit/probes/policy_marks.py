@@ -16,10 +16,11 @@ from core_controller.zoneunit.snapshot import PolicyMark, UnitSnapshot
 from libdnsapi._sources.pipelines.chosen_zones import PipelineObject, never_deletes_in, reads_namespace
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.externaldns._labels import pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS, ClusterDNSProvider, DNSProvider
 from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
 from libdnsapi.runtime.errors import KubernetesError, describe
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -37,6 +38,13 @@ async def with_policy_marks(client: Kubernetes, snapshot: UnitSnapshot) -> UnitS
 
     pipelines = await _list_pipelines(client)
     marks = {claim.key: judge_policy_mark(claim, snapshot.zone, pipelines) for claim in claims}
+
+    # A refuted mark lets the record be deleted. That must not rest on the labels and annotations of a cached Zone.
+    refuted = [claim for claim in claims if marks[claim.key] is PolicyMark.REFUTED]
+    if refuted:
+        zone = await _read_zone(client, snapshot.key)
+        for claim in refuted:
+            marks[claim.key] = judge_policy_mark(claim, zone, pipelines)
     return replace(snapshot, policy_marks=marks)
 
 
@@ -58,6 +66,15 @@ def judge_policy_mark(claim: RecordSet, zone: Zone | None, pipelines: Sequence[P
     maker = claim.metadata.annotations.get(PIPELINE_ANNOTATION)
     is_maker_missing = bool(maker) and all(pipeline_name(pipeline.key) != maker for pipeline in pipelines)
     return PolicyMark.UNKNOWN if is_maker_missing else PolicyMark.REFUTED
+
+
+async def _read_zone(client: Kubernetes, key: ObjectKey) -> Zone | None:
+    """Return the Zone as it is stored now, or None. Like that of the pipelines, an error must not fail the pass."""
+    try:
+        return Zone.model_validate_json(await client.get(ZONES, key))
+    except (KubernetesError, ValidationError) as error:
+        log.warning("the Zone cannot be read, so the records of deleted namespaces stay", error=describe(error))
+        return None
 
 
 async def _list_pipelines(client: Kubernetes) -> list[PipelineObject] | None:

@@ -1,17 +1,22 @@
 """The annotation of a pipeline that never deletes counts only if such a pipeline serves the Zone and the namespace."""
 
+from datetime import timedelta
+
 import pytest
 
-from core_controller.zoneunit.probes.policy_marks import judge_policy_mark
+from core_controller.zoneunit.probes.policy_marks import judge_policy_mark, with_policy_marks
 from core_controller.zoneunit.snapshot import PolicyMark
-from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.externaldns._labels import hashed
-from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
-from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION, PIPELINE_LABEL
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, DNSProvider
+from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION, PIPELINE_LABEL, POLICY_ANNOTATION
+from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
+from libdnsapi.testing.faults import Fault, refused
 from tests.apiserver.manifests import changed
-from tests.core_controller.zoneunit.objects import ZONE, record_set, zone
+from tests.core_controller.zoneunit.objects import ZONE, namespace, record_set, zone
+from tests.core_controller.zoneunit.world import World
 
 CONFIRMED, REFUTED, UNKNOWN = PolicyMark.CONFIRMED, PolicyMark.REFUTED, PolicyMark.UNKNOWN
 MAIN = "ClusterDNSProvider/main"
@@ -80,3 +85,32 @@ def test_a_missing_or_unreadable_pipeline_leaves_it_open(pipelines: list | None,
 def test_whoever_may_retain_needs_no_pipeline() -> None:
     assert judge([], "", annotations={ALLOW_RETAIN_ANNOTATION: "true"}) is CONFIRMED
     assert judge([], "", namespace=ZONE.namespace) is CONFIRMED
+
+
+async def judge_with_stale_zone(world: World, labels_now: dict | None) -> PolicyMark:
+    """Judge a mark while the cached Zone lacks the labels that the stored one has. None: the Zone cannot be read."""
+    hold = ["example.com/hold"]
+    marks = {PIPELINE_ANNOTATION: MAIN, POLICY_ANNOTATION: "upsert-only"}
+    team = changed(namespace("team")[1], metadata__finalizers=hold)
+    claim = changed(record_set("www", "team")[1], metadata__annotations=marks, metadata__finalizers=hold)
+    selecting = pipeline(zones={"selector": {"matchLabels": {"public": "yes"}}})
+    world.put((NAMESPACES, team), (RECORD_SETS, claim), (CLUSTER_DNS_PROVIDERS, selecting))
+    await world.delete(NAMESPACES, ObjectKey("", "team"))
+    world.clock.jump(timedelta(seconds=5))  # then Kubernetes empties the namespace
+    await world.delete(RECORD_SETS, ObjectKey("team", "www"))
+    await world.sync()
+    stale = await world.gatherer.snapshot(ZONE, ("www",), world.clock.now())
+
+    if labels_now is None:
+        world.api.fail(Fault(refused(503, "ServiceUnavailable"), "get", ZONES))
+    else:
+        await world.edit(ZONES, ZONE, {"metadata": {"labels": labels_now}})
+    judged = await with_policy_marks(world.api, stale)
+    return judged.policy_marks[ObjectKey("team", "www")]
+
+
+@pytest.mark.parametrize(
+    ("labels_now", "mark"), [({"public": "yes"}, CONFIRMED), ({"public": "no"}, REFUTED), (None, UNKNOWN)]
+)
+async def test_a_cached_zone_refutes_no_mark(served: World, labels_now: dict | None, mark: PolicyMark) -> None:
+    assert await judge_with_stale_zone(served, labels_now) is mark
