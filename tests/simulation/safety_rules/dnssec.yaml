@@ -53,7 +53,7 @@
   provider: dnssec
   story: test_a_rollback_that_removes_the_field_keeps_signing_and_the_ds
 - rule: Leaving waits while the parent has a DS
-  function: engine.plan.dnssec.leaving:decide_leaving
+  function: engine.plan.dnssec.leaving:decide_unsigning
   old: 'if facts.published:'
   new: 'if False:'
   provider: dnssec

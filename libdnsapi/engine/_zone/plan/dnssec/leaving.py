@@ -28,7 +28,7 @@ class _Wait(NamedTuple):
     about: str = ""
 
 
-def decide_leaving(facts: Facts, report: SigningReport) -> Step:
+def decide_unsigning(facts: Facts, report: SigningReport) -> Step:
     """Return the next step of a zone that may still sign, and is about to stop."""
     leaving_since = report.leaving_since
     was_stored = leaving_since is not None

@@ -9,7 +9,7 @@ from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, SigningReport
 from libdnsapi.dns._dnssec import canonical
 from libdnsapi.engine._zone.model.dnssec import cached_until, shown_time
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, changed, with_state
-from libdnsapi.engine._zone.plan.dnssec.leaving import decide_leaving, end_leaving
+from libdnsapi.engine._zone.plan.dnssec.leaving import decide_unsigning, end_leaving
 from libdnsapi.engine._zone.plan.dnssec.lost_keys import remember_registrar_ds, track_lost_keys
 from libdnsapi.engine._zone.plan.dnssec.retirement import retire_keys
 from libdnsapi.engine._zone.plan.dnssec.switching import switch_signing
@@ -76,7 +76,7 @@ def _follow_wish(facts: Facts, report: SigningReport) -> Step:
     seen = facts.seen
     # A zone that is half turned off may show no key, and must still wait for its DS to go.
     if facts.may_sign and _is_asked_to_stop(facts):
-        return decide_leaving(facts, report)
+        return decide_unsigning(facts, report)
     if report.leaving_since is not None:
         report = end_leaving(facts, report)
 
