@@ -11,13 +11,13 @@ from core_controller.zoneunit.plan.deletion.cleanup import clean_up, evict_dupli
 from core_controller.zoneunit.plan.deletion.delayed_items import decide_delayed_items
 from core_controller.zoneunit.plan.deletion.delays import after_its_claim
 from core_controller.zoneunit.plan.deletion.deleted_claims import decide_deleted
-from core_controller.zoneunit.plan.deletion.disposables import guard_ordinary_records
 from core_controller.zoneunit.plan.deletion.handovers import (
     hand_over_pipeline_records,
     offer_due_records,
     offer_pipeline_records,
 )
 from core_controller.zoneunit.plan.deletion.kept_records import decide_kept_records
+from core_controller.zoneunit.plan.deletion.quota_disposables import guard_ordinary_records
 from core_controller.zoneunit.plan.deletion.releases import release_without_item
 from core_controller.zoneunit.plan.deletion.reservations import reserve_delayed_items
 from core_controller.zoneunit.plan.deletion.withdrawals import decide_withdrawal

@@ -21,7 +21,7 @@ from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.commands import WorldCluster
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES, owner_name
 from tests.simulation.judge.choices import note_choice
-from tests.simulation.judge.disposables import QUOTA
+from tests.simulation.judge.quota_disposables import QUOTA
 from tests.simulation.world.vpcs import listed
 from tests.simulation.world.world import World
 

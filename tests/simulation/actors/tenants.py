@@ -8,7 +8,7 @@ from pydantic import JsonValue
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
 from tests.simulation.actors import contents
-from tests.simulation.judge.disposables import LABEL
+from tests.simulation.judge.quota_disposables import LABEL
 from tests.simulation.world.records import at
 from tests.simulation.world.world import World
 

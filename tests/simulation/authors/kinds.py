@@ -10,13 +10,13 @@ from tests.simulation.authors.budget import BudgetAuthor
 from tests.simulation.authors.bulks import BulksAuthor, ProtectedBulksAuthor
 from tests.simulation.authors.choices import ChoicesAuthor
 from tests.simulation.authors.delegation import DelegationAuthor
-from tests.simulation.authors.disposables import DisposablesAuthor
 from tests.simulation.authors.dnssec_server import SigningAuthor
 from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
 from tests.simulation.authors.networks import NetworksAuthor
 from tests.simulation.authors.outages import OutageAuthor, SourcesOutageAuthor
+from tests.simulation.authors.quota_disposables import DisposablesAuthor
 from tests.simulation.authors.quotas import ProtectedQuotasAuthor, QuotasAuthor
 from tests.simulation.authors.restores import RestoresAuthor
 from tests.simulation.authors.revocations import RevocationsAuthor

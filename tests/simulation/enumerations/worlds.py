@@ -11,7 +11,6 @@ from tests.simulation.enumerations import active_passive as activations
 from tests.simulation.enumerations import (
     contests,
     deadlines,
-    disposables,
     followers,
     groups,
     holds,
@@ -25,6 +24,7 @@ from tests.simulation.enumerations import (
     zones,
 )
 from tests.simulation.enumerations import dnssec as signing
+from tests.simulation.enumerations import quota_disposables as disposables
 from tests.simulation.story import Step, Story, step
 
 AT_ONE_NAME = {

@@ -10,7 +10,6 @@ from libdnsapi.testing.clock import START
 from tests.simulation.judge import delegation, groups, protection, statuses
 from tests.simulation.judge.active_passive import RoleJudge
 from tests.simulation.judge.active_passive_statuses import RoleStatusJudge
-from tests.simulation.judge.disposables import DisposableJudge
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.guard import GuardJudge
 from tests.simulation.judge.history import HistoryJudge
@@ -20,6 +19,7 @@ from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.other_types import OtherTypeJudge
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
+from tests.simulation.judge.quota_disposables import DisposableJudge
 from tests.simulation.judge.quotas import QuotaJudge
 from tests.simulation.judge.shifts import half_shifts
 from tests.simulation.judge.sizes import SizeJudge

@@ -10,7 +10,7 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import answers, publish
-from tests.simulation.judge.disposables import QUOTA
+from tests.simulation.judge.quota_disposables import QUOTA
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 from tests.simulation.stories.deletion.test_choices import count_held

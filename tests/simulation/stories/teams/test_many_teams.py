@@ -13,7 +13,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import Ended, called
 from tests.simulation.actors.commands import WorldCluster
-from tests.simulation.judge.disposables import QUOTA
+from tests.simulation.judge.quota_disposables import QUOTA
 from tests.simulation.world.crowd import Crowd, start_crowd
 
 DELAY, ROUND, MOST_ROUNDS = 300, 100, 12

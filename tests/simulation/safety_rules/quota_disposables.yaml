@@ -5,7 +5,7 @@
   provider: route53
   story: test_a_wrong_label_unguards_no_existing_record
 - rule: A record is disposable only while its namespace is
-  function: core.plan.deletion.disposables:guard_ordinary_records
+  function: core.plan.deletion.quota_disposables:guard_ordinary_records
   old: facts.is_disposable is False
   new: "False"
   provider: route53
