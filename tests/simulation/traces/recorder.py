@@ -6,7 +6,9 @@ from collections.abc import Set as AbstractSet
 from contextlib import ExitStack, contextmanager
 from functools import partial
 from inspect import iscoroutinefunction
+from itertools import count
 from unittest.mock import patch
+from uuid import UUID
 
 import orjson
 from dns.update import UpdateMessage
@@ -78,6 +80,9 @@ def recording() -> Iterator[list[str]]:
     hooks = {(owner, name): partial(recorder.note, name, show) for (owner, name), show in WATCHED.items()}
     hooks |= {(VirtualClock, "__init__"): recorder.clocks.append, (VirtualClock, "close"): recorder.clocks.remove}
     with ExitStack() as stack:
+        # A replica names itself with a random id, which its Lease shows.
+        numbers = count()
+        stack.enter_context(patch("uuid.uuid4", lambda: UUID(int=next(numbers))))
         for (owner, name), hook in hooks.items():
             stack.enter_context(patch.object(owner, name, _hooked(getattr(owner, name), hook)))
         yield recorder.lines
