@@ -230,14 +230,22 @@ class Submission:
         words = self.dialect.words
         subject = f"Change {change_id}" if change_id else "A change"
         note = f"{subject} was submitted to {words.zone} {self.action.zone_id}."
-        reason = f"{words.event}RecordSetChangeSubmitted"
         for group in batch:
             contents = event_sentences(group, self.items, self.dialect)
             for affected in group.affected:
                 key = affected.key
                 if not is_marker(key):
                     text = note + contents.get(key, "")
-                    self.notices.append(Notice("RecordSet", key, reason, text, words.change, progress=True))
+                    self.notices.append(
+                        Notice(
+                            "RecordSet",
+                            key,
+                            f"{words.event}RecordSetChangeSubmitted",
+                            text,
+                            words.change,
+                            progress=True,
+                        )
+                    )
 
     def _failed(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
         if batch and self.dialect.traits.bulk and not self.dialect.traits.atomic:
