@@ -232,20 +232,13 @@ class Submission:
         note = f"{subject} was submitted to {words.zone} {self.action.zone_id}."
         for group in batch:
             contents = event_sentences(group, self.items, self.dialect)
-            for affected in group.affected:
-                key = affected.key
-                if not is_marker(key):
-                    text = note + contents.get(key, "")
-                    self.notices.append(
-                        Notice(
-                            "RecordSet",
-                            key,
-                            f"{words.event}RecordSetChangeSubmitted",
-                            text,
-                            words.change,
-                            progress=True,
-                        )
-                    )
+            keys = [affected.key for affected in group.affected if not is_marker(affected.key)]
+            for key in keys:
+                text = note + contents.get(key, "")
+                notice = Notice(
+                    "RecordSet", key, f"{words.event}RecordSetChangeSubmitted", text, words.change, progress=True
+                )
+                self.notices.append(notice)
 
     def _failed(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
         if batch and self.dialect.traits.bulk and not self.dialect.traits.atomic:
