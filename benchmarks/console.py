@@ -27,7 +27,7 @@ from e2e.stack import Stack
 from e2e.stack.services import CORE, ROUTE53
 from e2e.toolchain import daemons
 from e2e.toolchain.endings import make_orderly
-from kubectl_dns.console.clusters import MOST_RECORDS
+from kubectl_dns.commands.ui.clusters import MOST_RECORDS
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.runtime.informer import Informer

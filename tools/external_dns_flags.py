@@ -3,12 +3,12 @@
 import sys
 from collections.abc import Iterable
 
-from kubectl_dns.migration.notes import Fate
-from kubectl_dns.migration.report import PAGE
-from kubectl_dns.migration.table import providers
-from kubectl_dns.migration.table.bridge import SERVED
-from kubectl_dns.migration.table.lookup import SECTIONS
-from kubectl_dns.migration.table.rows import Row
+from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.report import PAGE
+from kubectl_dns.commands.migrate.external_dns.table import providers
+from kubectl_dns.commands.migrate.external_dns.table.bridge import SERVED
+from kubectl_dns.commands.migrate.external_dns.table.lookup import SECTIONS
+from kubectl_dns.commands.migrate.external_dns.table.rows import Row
 from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
 from tools.generated import ROOT, run
 

@@ -26,10 +26,10 @@ from e2e.stack.sources import sources
 from e2e.suite import manifests
 from e2e.toolchain.externaldns import definitions
 from kubectl_dns.client.cluster import connect
-from kubectl_dns.console import snapshot
-from kubectl_dns.console.session import Session
-from kubectl_dns.explain.diagnosis import diagnose
-from kubectl_dns.explain.view import read_view
+from kubectl_dns.commands.explain.diagnosis import diagnose
+from kubectl_dns.commands.ui import snapshot
+from kubectl_dns.commands.ui.session import Session
+from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.terminal.commands import repeat_connection
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from tests.kubectl_dns.calls import called

@@ -1,1 +1,1 @@
-"""One module for each command. `main` imports a module only when its command is called."""
+"""One folder for each command. `start.main` imports its module `command` only when the command is called."""

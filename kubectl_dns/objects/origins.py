@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from kubectl_dns.objects.claimed_record import UNCLAIMED
+from libdnsapi.api.externaldns._generated import is_generated
 from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 
 
@@ -25,3 +26,9 @@ def pipeline(claim: Mapping[str, Any]) -> str:
     """Return the pipeline that maintains a RecordSet, or ""."""
     labels, annotations = (claim["metadata"].get(name) or {} for name in ("labels", "annotations"))
     return "" if ORPHANED_LABEL in labels else str(annotations.get(PIPELINE_ANNOTATION, ""))
+
+
+def is_made_by_source(claim: Mapping[str, Any]) -> bool:
+    """Return True if a pipeline manages a RecordSet."""
+    labels = claim["metadata"].get("labels") or {}
+    return is_generated(claim) and ORPHANED_LABEL not in labels

@@ -30,7 +30,7 @@ class Commands(click.Group):
         if cmd_name not in COMMANDS:
             return None
         module = f"{cmd_name}_" if keyword.iskeyword(cmd_name) else cmd_name
-        found: click.Command = importlib.import_module(f"kubectl_dns.commands.{module}").command
+        found: click.Command = importlib.import_module(f"kubectl_dns.commands.{module}.command").command
         return found
 
     def invoke(self, ctx: click.Context) -> object:

@@ -28,7 +28,7 @@ COMMANDS = {
     "restore": "Take over existing zones and records, or restore a backup.",
     "release": "Remove finalizers when no controller runs any more.",
 }
-"""Each command is the function `command` in `kubectl_dns.commands.NAME`. A Python keyword gets a trailing _."""
+"""Each command is the function `command` in `kubectl_dns.commands.NAME.command`. A keyword gets a trailing _."""
 
 GROUPS = {
     "migrate": {
@@ -37,7 +37,7 @@ GROUPS = {
         "remove-markers": "Remove the TXT markers of ExternalDNS after the switch.",
     },
 }
-"""Commands with commands below them. `migrate external-dns` is in `kubectl_dns.commands.migrate_external_dns`."""
+"""Commands with commands below them. `migrate status` is in `kubectl_dns.commands.migrate.status.command`."""
 
 PRINTING = {
     "crds": "Print the CustomResourceDefinitions as YAML.",

@@ -42,7 +42,7 @@ class ProviderRow:
     more_pipeline_types: tuple[str, ...] = ()
     """Further types, where ExternalDNS has several providers for one cloud."""
     import_format: str = ""
-    """The `--format` of its own listing. `kubectl_dns/imports/<name>.py` reads that, and its Terraform resources."""
+    """The `--format` of its own listing. `kubectl_dns/readers/<name>.py` reads that, and its Terraform resources."""
     instance_pattern: str = ""
     """The pattern for names of its instances, if it has any."""
     keeps_ttls: bool = False

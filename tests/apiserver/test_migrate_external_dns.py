@@ -24,7 +24,7 @@ from tests.apiserver.manifests import ZONE, Document, changed
 from tests.apiserver.program import needs_kubectl
 from tests.apiserver.webhooks import admission, refusal
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.migration.installations import (
+from tests.kubectl_dns.commands.migrate.external_dns.installations import (
     AWS,
     BIND,
     CLOUDFLARE,

@@ -11,7 +11,7 @@ from tests.apiserver.definitions import install
 from tests.apiserver.manifests import ZONE, changed
 from tests.apiserver.program import Program, condition, needs_kubectl, tell
 from tests.docs.test_taking_over import KEPT
-from tests.kubectl_dns.imports.test_import import BIND, SAME, made, specs
+from tests.kubectl_dns.commands.import_.test_import import BIND, SAME, made, specs
 
 pytestmark = [pytest.mark.apiserver, pytest.mark.repetition]
 NAMESPACE, KEY = "dns-moving", "dns-moving/example-com"

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from azure_controller.dialect import DIALECT
-from kubectl_dns.exports.manifests import of_zone
+from kubectl_dns.shared.exports.manifests import of_zone
 from libdnsapi.api.azure._resources import AZURE_GROUP
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import JsonObject

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.charts.conftest import Render
-from tests.kubectl_dns.migration.installations import SAMPLES, WITNESS, translated
+from tests.kubectl_dns.commands.migrate.external_dns.installations import SAMPLES, WITNESS, translated
 
 
 @pytest.mark.parametrize("sample", ["everything at cloudflare", "plain rfc2136", "a role and a Gateway"])

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from e2e.pages import words
-from kubectl_dns.check.findings import names_in_use
+from kubectl_dns.commands.check.findings import names_in_use
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey

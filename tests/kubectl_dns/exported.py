@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from hypothesis import strategies as st
 
-from kubectl_dns.commands.export import show
-from kubectl_dns.exports import backup
+from kubectl_dns.commands.export import backup
+from kubectl_dns.commands.export.command import show
 from kubectl_dns.generated.built_in import PROVIDERS as PROVIDER_OBJECTS
 from kubectl_dns.objects.claims import Document
 from libdnsapi.api._providers import BUILT_IN

@@ -8,7 +8,7 @@ import pytest
 
 from kubectl_dns.client.admission import ABSENT
 from kubectl_dns.client.cluster import ClusterAnswer, Document
-from kubectl_dns.plans import dry_run
+from kubectl_dns.shared.plans import dry_run
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.dns._history_pages import history_selector
 from libdnsapi.api.dns._zonehistory import ZoneHistorySpec

@@ -10,7 +10,7 @@ import pytest
 
 from kubectl_dns.client.admission import ABSENT
 from kubectl_dns.client.cluster import ClusterAnswer
-from kubectl_dns.plans import dry_run
+from kubectl_dns.shared.plans import dry_run
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.testing.kubernetes import FakeKubernetes

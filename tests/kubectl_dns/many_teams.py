@@ -18,7 +18,7 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, ObjectKey, ObjectMeta
 from tests.core_controller.zoneunit.objects import namespace
 from tests.golden.cluster import claim
-from tests.kubectl_dns.plans.live_cluster import LiveCluster
+from tests.kubectl_dns.commands.plan.live_cluster import LiveCluster
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.world import ZONE
 

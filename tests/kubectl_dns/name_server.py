@@ -46,7 +46,7 @@ def serving(answers: Mapping[tuple[str, str], list[str]], error: str = "", *, re
     handler = type("Handler", (_Handler,), {"answers": answers, "error": error, "refers": refers})
     with (
         socketserver.UDPServer(("127.0.0.1", 0), handler) as server,
-        patch("kubectl_dns.explain.dns_queries.SECONDS", 60),
+        patch("kubectl_dns.shared.diagnosis.dns_queries.SECONDS", 60),
     ):
         thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01})
         thread.start()

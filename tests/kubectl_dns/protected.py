@@ -2,8 +2,8 @@
 
 from kubectl_dns.objects.claims import Document
 from tests.apiserver.manifests import changed
+from tests.kubectl_dns.commands.restore.test_restore import unit
 from tests.kubectl_dns.histories import OLD_ZONE, at
-from tests.kubectl_dns.restores.test_restore import unit
 
 SINCE, DUE = at(11).replace("Z", ".000123Z"), at(16)
 HOLD = {"count": 1, "token": "held", "since": at(11)}

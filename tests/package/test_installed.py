@@ -112,7 +112,7 @@ def test_the_console_serves_a_page_with_its_style_sheet(
         assert "<h1>Start</h1>" in page
         for name in ("style.css", "script.js", "icon.svg"):
             assert f'"{name}"' in page
-            assert client.read(name) == (ROOT / "kubectl_dns/console/static" / name).read_text()
+            assert client.read(name) == (ROOT / "kubectl_dns/commands/ui/static" / name).read_text()
     assert running.process.returncode == 0
 
 

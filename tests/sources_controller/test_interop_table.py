@@ -8,17 +8,17 @@ from pydantic.alias_generators import to_snake
 from e2e.interop.table import records
 from e2e.interop.table.rows import FILES, TABLES, Table
 from e2e.switch.installation import IMAGE
+from kubectl_dns.commands.migrate.progress import results
+from kubectl_dns.commands.migrate.progress.causes import with_causes
+from kubectl_dns.commands.migrate.progress.results import Result
 from kubectl_dns.objects.claims import key_of
-from kubectl_dns.takeover import results
-from kubectl_dns.takeover.causes import with_causes
-from kubectl_dns.takeover.results import Result
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.api.reasons import WarningReason
-from tests.kubectl_dns.migration.installations import deployment, translated
+from tests.kubectl_dns.commands.migrate.external_dns.installations import deployment, translated
 from tests.sources_controller.world import Document, World
 
 ROWS = [row for rows in FILES.values() for row in rows]

@@ -48,11 +48,16 @@ REASONS = {
         "tools/reference.py",
         "tools/trust_rows.py",
     ),
-    "Route 53's listings are a format to import, whatever the provider of the Zone.": ("kubectl_dns/imports/*.py",),
-    "Zone files and octoDNS have forms for the options of single providers, and a backup has the id of a zone.": (
-        "kubectl_dns/exports/*.py",
+    "Route 53's listings are a format to import, whatever the provider of the Zone.": (
+        "kubectl_dns/commands/import_/*.py",
+        "kubectl_dns/readers/*.py",
     ),
-    "Flags and chart values of ExternalDNS are named after providers.": ("kubectl_dns/migration/*.py",),
+    "Zone files and octoDNS have forms for the options of single providers, and a backup has the id of a zone.": (
+        "kubectl_dns/commands/export/*.py",
+    ),
+    "Flags and chart values of ExternalDNS are named after providers.": (
+        "kubectl_dns/commands/migrate/external_dns/*.py",
+    ),
     "The flags of ExternalDNS in a pipeline's config are named after providers, and have their rules.": (
         "libdnsapi/api/externaldns/dnsprovider.py",
         "libdnsapi/contract/_pipeline_config.py",
@@ -76,10 +81,10 @@ REASONS = {
         "libdnsapi/_sources/records/refused_tags.py",
     ),
     "The plugin compares and advises the annotation of ExternalDNS for Cloudflare's proxy.": (
-        "kubectl_dns/explain/refusals.py",
-        "kubectl_dns/wait/versions.py",
+        "kubectl_dns/shared/diagnosis/refusals.py",
+        "kubectl_dns/commands/wait/versions.py",
     ),
-    "0.3.0 refuses some aliases of Route 53.": ("kubectl_dns/check/rollback/rules.py",),
+    "0.3.0 refuses some aliases of Route 53.": ("kubectl_dns/commands/check/rollback/rules.py",),
     "Released charts always let the sources get Route 53's identities.": (
         "charts/dnsapi/charts/sources/templates/rbac.yaml",
     ),

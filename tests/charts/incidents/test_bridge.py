@@ -12,7 +12,7 @@ from bridge_controller.main import CONTROLLER
 from bridge_controller.settings import BridgeSettings
 from e2e.emulators.bridge.api import InProcess
 from e2e.emulators.bridge.world import World
-from kubectl_dns.check import findings
+from kubectl_dns.commands.check import findings
 from libdnsapi.api.bridge.identity import BRIDGE_IDENTITIES
 from libdnsapi.api.bridge.names import BRIDGE_GROUP, controller_name
 from libdnsapi.api.dns.provider import PROVIDERS

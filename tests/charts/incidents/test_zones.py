@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from e2e.repetitions import repeated
-from kubectl_dns.check import findings
+from kubectl_dns.commands.check import findings
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from tests.charts.incidents.conftest import Watch

@@ -2,7 +2,7 @@
 
 from core_controller.followers.snapshot import Entry, PairFacts
 from core_controller.zoneunit.facts.placed_items import PlacedItem
-from kubectl_dns.plans.providers import ProviderContracts
+from kubectl_dns.shared.plans.providers import ProviderContracts
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey

@@ -13,9 +13,9 @@ from socketserver import UnixStreamServer
 import orjson
 import pytest
 
-from kubectl_dns.check import leaders
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import ConnectionOptions
+from kubectl_dns.shared.installation import leaders
 from tests.kubectl_dns.calls import called
 
 LONG_AGO, FAR_AHEAD = (datetime(year, 3, 1, 12, tzinfo=UTC) for year in (2020, 2090))

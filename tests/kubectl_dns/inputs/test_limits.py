@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from kubectl_dns.imports import formats
-from kubectl_dns.imports.documents import documents
-from kubectl_dns.imports.found import ReadOptions
-from kubectl_dns.imports.generated import Generated
-from kubectl_dns.imports.zone_lines import entries
+from kubectl_dns.commands.import_ import formats
+from kubectl_dns.commands.import_.generated import Generated
 from kubectl_dns.inputs import limits
+from kubectl_dns.readers.documents import documents
+from kubectl_dns.readers.found import ReadOptions
+from kubectl_dns.readers.zone_lines import entries
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.imports.test_import import made, specs
+from tests.kubectl_dns.commands.import_.test_import import made, specs
 
 ORIGIN = "$ORIGIN example.com.\n"
 RECORDS, NODES, LEVELS = "limit of 100,000 records", "aliases expand to more than the limit of", "limit of 128 levels"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from kubectl_dns.listings.filters import points_to
+from kubectl_dns.commands.records.filters import points_to
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal.errors import CommandError

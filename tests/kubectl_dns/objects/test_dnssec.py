@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.exports import backup
+from kubectl_dns.commands.export import backup
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.restores import survey
+from kubectl_dns.shared.takeovers import survey
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called

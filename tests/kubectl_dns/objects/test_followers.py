@@ -7,14 +7,15 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.check import delegations, findings
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.explain import dns_queries
-from kubectl_dns.explain.explanation import ExplanationResult, Step
+from kubectl_dns.commands.check import findings
+from kubectl_dns.commands.keep import manifests
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.keeping import manifests
-from kubectl_dns.keeping.selection import Hold
 from kubectl_dns.objects import followers
+from kubectl_dns.shared.deletions.keeping import Hold
+from kubectl_dns.shared.diagnosis import dns_queries
+from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
+from kubectl_dns.shared.installation import delegations
 from kubectl_dns.terminal.errors import CommandError
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import Ended, called

@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from kubectl_dns.check import findings
-from kubectl_dns.check.providers import InstalledProvider
 from kubectl_dns.client.cluster import ClusterAnswer, Document
-from kubectl_dns.commands import reconcile
+from kubectl_dns.commands.check import findings
+from kubectl_dns.commands.reconcile import command as reconcile
+from kubectl_dns.shared.installation.providers import InstalledProvider
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api._providers import BUILT_IN

@@ -2,8 +2,8 @@
 
 import pytest
 
+from kubectl_dns.commands.undo.notes import Remark
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.undo.notes import Remark
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called

@@ -5,13 +5,13 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.check import findings
+from kubectl_dns.commands.check import findings
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.names import END_DELAY_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.migrate.external_dns.installations import AWS, SAMPLES, deployment, translated
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, MemoryCluster
-from tests.kubectl_dns.migration.installations import AWS, SAMPLES, deployment, translated
 from tests.kubectl_dns.protected import PROTECTED, SINCE
 
 

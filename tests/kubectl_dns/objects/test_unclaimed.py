@@ -8,8 +8,8 @@ from kubectl_dns.client.cluster import ClusterAnswer
 from kubectl_dns.terminal.errors import RequestError
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.restore.test_restore import unit
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
-from tests.kubectl_dns.restores.test_restore import unit
 
 KEPT, ORPHANED = unit("Programmed", kept=True), unit("Programmed", orphaned=True)
 SLICE = changed(KEPT, kind="ZoneUnitSlice", metadata__name="public-1", spec__zoneUnitRef={"name": "public"})

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from kubectl_dns.check import findings
+from kubectl_dns.commands.check import findings
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import RequestError
 from tests.apiserver.manifests import changed

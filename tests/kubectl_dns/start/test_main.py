@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from kubectl_dns.plans import evaluation
-from kubectl_dns.plans.manifests import Manifests
+from kubectl_dns.shared.plans import evaluation
+from kubectl_dns.shared.plans.manifests import Manifests
 from kubectl_dns.start import main
-from tests.kubectl_dns.imports.test_import import BIND
+from tests.kubectl_dns.commands.import_.test_import import BIND
 
 
 def called(monkeypatch: pytest.MonkeyPatch, *arguments: str) -> int:
@@ -52,7 +52,7 @@ def test_a_fault_of_the_program_is_no_answer_and_shows_its_place_on_request(
     monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(evaluation, "offline", lambda *_: 1 // 0)
-    monkeypatch.setattr("kubectl_dns.plans.manifests.read", lambda *_, **__: Manifests({("Zone", "a", "b"): {}}))
+    monkeypatch.setattr("kubectl_dns.shared.plans.manifests.read", lambda *_, **__: Manifests({("Zone", "a", "b"): {}}))
     command = ("plan", "--offline", "-f", "x")
     status = called(monkeypatch, *command)
 

@@ -23,10 +23,10 @@ from libdnsapi.api.names import (
     PAUSED_ANNOTATION,
 )
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.restore.test_takeovers import ZONE, offering, served
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 from tests.kubectl_dns.protected import DELAYING, HOLDING, ledger
-from tests.kubectl_dns.restores.test_takeovers import ZONE, offering, served
 
 FLAGS = ("--kubeconfig=/my files/config", "--context=it's", "--user=u", "--as=alice", "--as-group=a", "--as-group=b")
 REMINDER = "Where a command above lacks your options, add: --context=prod\n"
@@ -129,7 +129,7 @@ def test_the_printed_restore_takes_the_record_over(monkeypatch: pytest.MonkeyPat
 def test_the_advice_for_a_deletion_makes_its_request(
     zone: dict, advised: str, annotation: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("kubectl_dns.confirmation.parts.PATIENCE_SECONDS", 0)
+    monkeypatch.setattr("kubectl_dns.shared.deletions.parts.PATIENCE_SECONDS", 0)
     cluster, requests = MemoryCluster(monkeypatch, zone, ledger(held=zone is HOLDING)), set()
     cluster.settle = lambda: requests.update(cluster.objects[ZONE]["metadata"]["annotations"])
     follow(cluster, monkeypatch, "explain www.example.com -n team-a --no-dns", advised)

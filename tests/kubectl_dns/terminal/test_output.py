@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.exports import values
+from kubectl_dns.commands.export import values
 from kubectl_dns.start.main import run
 from kubectl_dns.terminal import output
 

@@ -8,12 +8,12 @@ import pytest
 import yaml
 from hypothesis import example, given
 
-from kubectl_dns.moves.script import moving
-from kubectl_dns.moves.selection import Move
+from kubectl_dns.commands.move.script import moving
+from kubectl_dns.commands.move.selection import Move
 from kubectl_dns.terminal.commands import repeat_connection
 from tests.apiserver.manifests import RECORD_SET, changed
 from tests.kubectl_dns.calls import PIECES, TEXTS, called
-from tests.kubectl_dns.imports.test_import import ZONE_RESOURCE, resource, terraform_state
+from tests.kubectl_dns.commands.import_.test_import import ZONE_RESOURCE, resource, terraform_state
 
 ALL = "".join(PIECES)
 

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.check import findings
 from kubectl_dns.client.cluster import ClusterAnswer, Document
-from kubectl_dns.explain import dns_queries
+from kubectl_dns.commands.check import findings
+from kubectl_dns.shared.diagnosis import dns_queries
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES

@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.plans import dry_run
+from kubectl_dns.shared.plans import dry_run
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.dnsendpoint import DNS_ENDPOINTS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS

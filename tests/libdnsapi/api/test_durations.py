@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from kubectl_dns.history.writes import start_of
 from kubectl_dns.inputs import options
+from kubectl_dns.shared.history.writes import start_of
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi._sources.objects.annotations import ttl_seconds
 from libdnsapi.api._deletion_delay import duration_of

@@ -13,9 +13,9 @@ from tests.simulation.judge.restores import RestoreJudge
 from tests.simulation.world.world import Stage, World
 
 with suppress(ImportError):  # 0.3.0 has no such command, and the other steps can still be played on its code
+    from kubectl_dns.commands.restore import finishing, loading
+    from kubectl_dns.commands.restore.review import Review
     from kubectl_dns.objects import ledgers
-    from kubectl_dns.restores import finishing, loading
-    from kubectl_dns.restores.review import Review
 
 LEDGER, CLAIMS = (ZONE_UNITS, ZONE_UNIT_SLICES), (ZONES, RECORD_SETS)
 Store = dict[ResourceType, dict[ObjectKey, Document]]

@@ -53,7 +53,7 @@ class Etcd(Backups):
 
     def mark(self) -> None:
         """Do what `kubectl dns restore --in-cluster` does, and give the controller its permissions back."""
-        from kubectl_dns.restores.loading import first_annotations  # noqa: PLC0415 — 0.3.0 has no such command
+        from kubectl_dns.commands.restore.loading import first_annotations  # noqa: PLC0415 — 0.3.0 has no such command
 
         if not self._today:
             return

@@ -6,8 +6,8 @@ from datetime import datetime
 
 from pydantic import JsonValue
 
-from kubectl_dns.confirmation import parts
 from kubectl_dns.objects.choices import Only
+from kubectl_dns.shared.deletions import parts
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._deletion_delay import end_wait
 from libdnsapi.api.dns.recordset import RECORD_SETS

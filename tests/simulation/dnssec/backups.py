@@ -1,8 +1,8 @@
 """An operator who restores the parent Zone and its children. The judge stays, because resolvers forget nothing."""
 
+from kubectl_dns.commands.restore import finishing, loading
+from kubectl_dns.commands.restore.review import Review
 from kubectl_dns.objects import ledgers
-from kubectl_dns.restores import finishing, loading
-from kubectl_dns.restores.review import Review
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from tests.simulation.actors.backups import CLAIMS, LEDGER, Backups
 from tests.simulation.actors.faults import BEFORE_LIST

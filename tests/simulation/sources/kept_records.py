@@ -2,9 +2,9 @@
 
 from contextlib import suppress
 
-from kubectl_dns.confirmation import parts
 from kubectl_dns.objects.choices import Only
 from kubectl_dns.objects.claimed_record import KEPT, UNCLAIMED
+from kubectl_dns.shared.deletions import parts
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.sources.world import SourcesWorld

@@ -2,12 +2,12 @@
 
 import pytest
 
+from kubectl_dns.commands.migrate.progress import report
+from kubectl_dns.commands.migrate.progress.causes import with_causes
+from kubectl_dns.commands.migrate.progress.comparison import Comparison
+from kubectl_dns.commands.migrate.progress.results import Result, Row
 from kubectl_dns.objects.claims import key_of
-from kubectl_dns.takeover import report
-from kubectl_dns.takeover.causes import with_causes
-from kubectl_dns.takeover.comparison import Comparison
-from kubectl_dns.takeover.pipelines import PipelineRef
-from kubectl_dns.takeover.results import Result, Row
+from kubectl_dns.shared.installation.pipelines import PipelineRef
 from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION, HOSTNAME_ANNOTATION

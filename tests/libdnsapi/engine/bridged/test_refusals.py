@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from kubectl_dns.takeover.results import Result, result_of
+from kubectl_dns.commands.migrate.progress.results import Result, result_of
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.states import CONDITIONS, summarise
 from libdnsapi.testing.items import DOMAIN, a, cname, leaving

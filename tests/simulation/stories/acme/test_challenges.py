@@ -2,8 +2,8 @@
 
 import pytest
 
-from kubectl_dns.exports.selection import unwanted
-from kubectl_dns.keeping.selection import waiting
+from kubectl_dns.shared.deletions.keeping import waiting
+from kubectl_dns.shared.exports.selection import unwanted
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey

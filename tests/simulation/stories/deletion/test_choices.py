@@ -7,8 +7,8 @@ from unittest.mock import patch
 
 import pytest
 
-from kubectl_dns.confirmation import parts
 from kubectl_dns.inputs.options import ConnectionOptions
+from kubectl_dns.shared.deletions import parts
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES

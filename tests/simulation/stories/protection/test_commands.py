@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.plans import dry_run
+from kubectl_dns.shared.plans import dry_run
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from kubectl_dns.takeover.results import Result, rows
+from kubectl_dns.commands.migrate.progress.results import Result, rows
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from tests.simulation.sources.simulation import SourcesSimulation
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from kubectl_dns.check import findings
-from kubectl_dns.listings import zones
+from kubectl_dns.commands.check import findings
+from kubectl_dns.commands.zones import listing as zones
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.quota import FULL_ZONE

@@ -6,8 +6,8 @@ from unittest.mock import patch
 
 import pytest
 
-from kubectl_dns.explain import explanation
 from kubectl_dns.objects import claims
+from kubectl_dns.shared.diagnosis import explanation
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
 from libdnsapi.runtime.leader import LEASES

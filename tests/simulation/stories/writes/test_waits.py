@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from kubectl_dns.keeping.selection import held_among
 from kubectl_dns.objects.problems import summary_of
+from kubectl_dns.shared.deletions.keeping import held_among
 from libdnsapi.api._waits import WAITS
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import ObjectKey, ResourceType

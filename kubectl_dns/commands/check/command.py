@@ -1,0 +1,90 @@
+"""`kubectl dns check`: whether an installation is complete and works."""
+
+import time
+from collections.abc import Iterator
+from dataclasses import asdict
+
+import click
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.commands.check import acme_tokens, findings, pipelines, requirements, selectors, solver
+from kubectl_dns.inputs.options import ConnectionOptions, connected, namespace_of, seconds
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.shared.installation import pods
+from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.terminal import manual, output
+from kubectl_dns.terminal.errors import ExitCode
+
+PAUSE_SECONDS = 2.0
+SIGNS = {"ok": "ok", "wait": "warn", "fail": "FAIL", "info": "info", "unknown": "?"}
+
+
+@click.command
+@click.option(
+    "--wait", default="0s", metavar="TIME", help="Repeat until nothing fails, for up to this time, such as 5m."
+)
+@click.option("--pre", is_flag=True, help="Check whether dnsapi can be installed here.")
+@click.option(
+    "--rollback-to",
+    type=click.Choice(["0.3.0", "0.4.0", "0.5.0", "0.6.0"]),
+    help="Find the objects that a rollback to this release would harm.",
+)
+@click.option(
+    "--dns/--no-dns", "ask", default=True, show_default=True, help="Check the Zones' delegations and DS records in DNS."
+)
+@click.option("--strict", is_flag=True, help="Exit with 1 for warnings, too.")
+@output_option("text", "json", "yaml")
+@connected
+def command(  # noqa: PLR0913 — one argument for each option
+    connection: ConnectionOptions, *, wait: str, pre: bool, rollback_to: str | None, ask: bool, strict: bool, shape: str
+) -> int:
+    """Check the installation: API, webhook, controllers, accounts, Zones and records. Nothing is written.
+
+    Exit status: 0 nothing failed, 1 a check failed. Credentials that do not work are a failure.
+    """
+    if pre and rollback_to:
+        raise click.UsageError("--pre and --rollback-to cannot be used together")
+    namespace, until = namespace_of(connection), time.monotonic() + seconds("--wait", wait)
+    with connection.open() as cluster:
+        while True:
+            found = list(_looked(cluster, namespace, pre=pre, rollback_to=rollback_to, ask=ask))
+            if all(one.result != "fail" for one in found) or time.monotonic() >= until:
+                break
+            time.sleep(PAUSE_SECONDS)
+    if shape == "json":
+        listed = [{**asdict(one), "result": SIGNS[one.result].lower().replace("?", "unknown")} for one in found]
+        output.document("Check", {"findings": listed})
+    else:
+        width = max(16, *(len(one.id) + 2 for one in found))
+        for one in found:
+            output.paragraph(f"{one.id:<{width}}", output.Sign(f"{SIGNS[one.result]:<6}"), one.message)
+            if one.hint:
+                output.paragraph(" " * (width + 6), f"try {one.hint}")
+            if one.page:
+                output.line(f"{'':{width + 6}}see {manual.page(one.page)}")
+    failed, warned = (sum(one.result == result for one in found) for result in ("fail", "wait"))
+    output.say(f"{output.count(warned, 'warning')}, {failed or 'nothing'} failed.")
+    return ExitCode.NO if failed or (strict and warned) else ExitCode.DONE
+
+
+def _looked(cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | None, ask: bool) -> Iterator[Finding]:
+    if pre:
+        yield from requirements.findings(cluster)
+        return
+    if rollback_to:
+        from kubectl_dns.commands.check.rollback import report as rollback  # noqa: PLC0415 — slow imports, rarely needed
+
+        yield from rollback.findings(cluster, rollback_to)
+        return
+    yield from findings.findings(cluster, namespace, ask=ask)
+    yield from selectors.findings(cluster)
+    yield from pipelines.findings(cluster)
+    yield from solver.findings(cluster)
+    yield from acme_tokens.findings(cluster)
+    yield from pods.findings(cluster)
+    if ask:
+        from kubectl_dns.commands.check import dnssec  # noqa: PLC0415 — slow imports that --no-dns does not need
+        from kubectl_dns.shared.installation import delegations  # noqa: PLC0415 — the same
+
+        yield from delegations.findings(cluster)
+        yield from dnssec.findings(cluster, namespace)

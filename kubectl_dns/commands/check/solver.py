@@ -1,0 +1,50 @@
+"""Whether the API server reaches the ACME solver, and whether the controller for Challenges runs."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
+from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.leaders import SOURCES, leader
+from kubectl_dns.terminal.commands import spell_kubectl
+from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError
+from libdnsapi.api.names import GROUP, VERSION
+
+SOLVER_GROUP, SOLVER_VERSION = f"acme.{GROUP}", VERSION
+"""Repeated here, because the solver's models are slow to import."""
+CONTROLLER = "dnsapi-acme"
+"""The controller's Lease if it runs without the sources."""
+UNAVAILABLE = Finding(
+    "acme-solver",
+    ExplanationResult.FAIL,
+    "the API server cannot reach it, so certificates wait and no namespace can finish deletion. "
+    "If the webhook runs, check that the firewall admits its port (webhook.acmePort, default 9444)",
+    "troubleshooting.md",
+)
+
+
+def findings(cluster: Cluster) -> Iterator[Finding]:
+    """Check the ACME solver, its controller and its issuers, if installed. API discovery needs no special rights."""
+    try:
+        cluster.request("GET", f"/apis/{SOLVER_GROUP}/{SOLVER_VERSION}")
+    except RequestError as error:
+        if error.status >= SERVER_FAULT:
+            yield replace(UNAVAILABLE, hint=spell_kubectl("describe", "apiservice", f"{SOLVER_VERSION}.{SOLVER_GROUP}"))
+        elif error.status != NOT_FOUND:
+            yield Finding(UNAVAILABLE.id, ExplanationResult.UNKNOWN, error.message)
+    else:
+        yield Finding(UNAVAILABLE.id, ExplanationResult.OK, "it answers")
+        yield _controller(cluster)
+        from kubectl_dns.commands.check import issuers  # noqa: PLC0415 — slow imports that only certificates need
+
+        yield from issuers.findings(cluster)
+
+
+def _controller(cluster: Cluster) -> Finding:
+    try:
+        listed = cluster.list("leases", group="coordination.k8s.io/v1")
+    except RequestError as error:
+        return Finding(CONTROLLER, ExplanationResult.UNKNOWN, error.message)
+    leases = [one for one in listed if one["metadata"]["name"] in {CONTROLLER, SOURCES}]
+    return leader(CONTROLLER, leases, cluster.now(), "troubleshooting.md")

@@ -1,0 +1,149 @@
+"""`kubectl dns confirm`: confirm deletions that are held because they are many, or wait in a protected Zone."""
+
+import sys
+from collections.abc import Sequence
+
+import click
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, connected
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.choices import ONLY_HELP, count_namespaces
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.objects.zone_actions import annotate
+from kubectl_dns.shared.deletions import parts
+from kubectl_dns.shared.deletions.deletions import Deletions, read_only
+from kubectl_dns.shared.deletions.reviews import Confirmation, confirmation, review_part
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api._waits import WaitCause
+
+SHOWN = 20
+
+
+@click.command
+@click.argument("zone", metavar="[NAMESPACE/]ZONE", type=ZONE)
+@click.argument("name", metavar="[NAME]", type=FULL_NAME, required=False)
+@click.option("--only", multiple=True, metavar="NAMESPACE|NAME", help=ONLY_HELP)
+@click.option("--release-rest", is_flag=True, help="Release the other held deletions. They go after a new delay.")
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation; requires --held or NAME.")
+@click.option("--held", "token", default="", metavar="TOKEN", help="The token that --dry-run has shown.")
+@click.option("--dry-run", is_flag=True, help="Only list the deletions.")
+@click.option("--all", "everything", is_flag=True, help="List all record sets.")
+@output_option("text", "json", "yaml")
+@connected
+def command(  # noqa: PLR0913 — one argument an option
+    connection: ConnectionOptions,
+    *,
+    zone: str,
+    name: str | None,
+    only: tuple[str, ...],
+    release_rest: bool,
+    yes: bool,
+    token: str,
+    dry_run: bool,
+    everything: bool,
+    shape: str,
+) -> int:
+    """Confirm held or waiting deletions of a Zone. The provider's records are then deleted.
+
+    In a protected Zone, this also ends the deletion delay. With NAME, a full name such as www.example.com, it ends only
+    the delay of that name, and no hold.
+
+    With --only, the other deletions stay held. With --release-rest, they wait the Zone's delay again, at least five
+    minutes, and then go. The token of these forms stays valid while others delete, and later deletions stay held.
+    --only also deletes the chosen records that a pipeline has kept after their namespace ended.
+
+    The list shows the values of the RecordSets. Unless the Zone is protected, a record that somebody has edited at the
+    provider is deleted too.
+
+    In a script, use --yes --held TOKEN. The token is only valid for the deletions that --dry-run has shown.
+    """
+    if name == "":
+        raise CommandError("NAME is empty", "To confirm all deletions, leave it out.")
+    if name and (only or release_rest):
+        raise CommandError("NAME does not go with --only or --release-rest", f"Write --only {name}.")
+    with connection.open() as cluster:
+        key = typed_names.zone(cluster, zone, connection)
+        part, released = None, list[ClaimedRecord]()
+        if only or release_rest:
+            stored = cluster.get("zones", key[1], key[0])
+            part = parts.read_part(cluster, stored, read_only(only, stored), token, releases=release_rest)
+            found, released = (
+                review_part(stored, part),
+                claims.records(part.released.values(), claims.domains([stored])),
+            )
+        else:
+            found = confirmation(cluster, key, name or "")
+        going = found.deletions
+        if going.count and zone not in {key[1], "/".join(key)}:
+            output.say(f"{zone} is Zone {'/'.join(key)}.")
+        _show(found, released, key, shape, everything=everything)
+        for note in found.notes:
+            output.say(note)
+        if dry_run or not (going.count or released):
+            return ExitCode.DONE
+        if not _agreed(going, len(released), token, yes=yes, is_named=bool(name)):
+            output.say("Nothing was confirmed.")
+            return ExitCode.NO
+        _submit(cluster, key, part or going)
+    output.say(f"{output.count(going.count, 'deletion')} confirmed{f', {len(released)} released' if released else ''}.")
+    return ExitCode.DONE
+
+
+def _submit(cluster: Cluster, key: ZoneKey, agreed: parts.Part | Deletions) -> None:
+    if isinstance(agreed, Deletions):
+        annotate(cluster, "zones", key, agreed.annotations)
+    else:
+        parts.submit_part(cluster, key, agreed)
+
+
+def _show(
+    found: Confirmation, released: Sequence[ClaimedRecord], zone: ZoneKey, shape: str, *, everything: bool
+) -> None:
+    going, records = found.deletions, found.records
+    if shape == "json":
+        fields = {"zone": "/".join(zone), "token": going.token, "since": going.since}
+        listed = [one.as_json() for one in records]
+        more = {"namespaces": count_namespaces(going.record_sets), "released": [one.as_json() for one in released]}
+        output.document("HeldDeletions", {**fields, "count": going.count, "recordSets": listed, **more})
+        return
+    if going.count or released:
+        state = f"held since {going.since}" if going.since else "waiting"
+        output.line(f"{output.count(going.count, 'deletion')} {state}, token {going.token}")
+    _list_records(records, everything=everything)
+    if released:
+        output.line(f"{output.count(len(released), 'deletion')} to release")
+        _list_records(released, everything=everything)
+
+
+def _list_records(records: Sequence[ClaimedRecord], *, everything: bool) -> None:
+    shown = records if everything else records[:SHOWN]
+    for one in shown:
+        is_told = one.due_at and one.summary.waits_for != WaitCause.CONFIRMATION
+        why = f"  {one.summary.message}" if is_told else ""
+        output.line(f"  {one.name}  {one.title}  {', '.join(one.values)}  {'/'.join(one.owner)}{why}".rstrip())
+    if len(shown) < len(records):
+        output.line(f"  ... {len(records) - len(shown)} more (--all)")
+    if any(one.due_at and one.summary.waits_for == WaitCause.SUCCESSOR for one in records):
+        output.say("After a confirmation, a record no longer stays for a blocked RecordSet of another namespace.")
+
+
+def _agreed(going: Deletions, released: int, token: str, *, yes: bool, is_named: bool) -> bool:
+    """Return True if the user confirms exactly these deletions."""
+    if token and token != going.token:
+        raise CommandError(
+            "the token is wrong, or the held deletions have changed since it was shown",
+            "Look at them again with --dry-run.",
+        )
+    if yes:
+        if not (token or is_named):
+            raise CommandError("--yes needs --held TOKEN, so that only what you have seen is deleted")
+        return True
+    if not sys.stdin.isatty():
+        raise CommandError(f"without a terminal, use --yes{'' if is_named else ' --held TOKEN'}")
+    later = f" now, and {released} more after their delay" if released else ""
+    return click.confirm(f"Delete these {output.count(going.count, 'record set')} at the provider{later}?", err=True)

@@ -1,0 +1,55 @@
+"""`kubectl dns create`: a RecordSet from one line, as a zone file has it."""
+
+from contextlib import ExitStack
+
+import click
+
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.shared.edits import placement, results, run, values
+from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api.dns.references import is_object_name
+
+
+@click.command
+@click.argument("name")
+@click.argument("type_", metavar="TYPE")
+@click.argument("given", nargs=-1, required=True, metavar="VALUE...")
+@click.option("--ttl", default="300", show_default=True, help="Seconds, or a time such as 1h.")
+@click.option(
+    "--zone", default="", type=ZONE, metavar="NAMESPACE/ZONE", help="The Zone. Default: the Zone that contains NAME."
+)
+@click.option("--domain", default="", help="The Zone's domain, if you cannot see the Zone.")
+@click.option("--provider", default="", help="The Zone's provider, if you cannot see the Zone.")
+@click.option(
+    "--name",
+    "object_name",
+    default="",
+    help="Name of the RecordSet. Default: derived from the record, such as www.example.com-a.",
+)
+@results.options
+@connected
+def command(  # noqa: PLR0913 — one argument an option
+    connection: ConnectionOptions,
+    *,
+    name: str,
+    type_: str,
+    given: tuple[str, ...],
+    ttl: str,
+    zone: str,
+    domain: str,
+    provider: str,
+    object_name: str,
+    **shared: object,
+) -> int:
+    """Create a RecordSet, such as: create www.example.com A 192.0.2.10 192.0.2.11
+
+    Each VALUE is one argument, written as in a zone file: MX '10 mail.example.com', TXT 'v=spf1 mx -all'. All names
+    are full names. To change an existing record, use set. Exit status: 0 done, 1 refused or in conflict, 4 timed out.
+    """  # noqa: D400, D415 — a full stop would look like a part of the example
+    found, options = values.read(name, type_, given, ttl), results.read_options(shared)
+    if object_name and not is_object_name(object_name):
+        raise CommandError(f"--name {object_name}: write lower-case letters, digits, dots and hyphens")
+    place = placement.ZoneOptions(namespace_of(connection), zone, domain and values.full_name(domain), provider)
+    with ExitStack() as stack:
+        cluster = None if options.dry_run == "client" and place.complete else stack.enter_context(connection.open())
+        return run.create_record(cluster, found, place, options, object_name=object_name)

@@ -1,0 +1,65 @@
+"""`kubectl dns explain`: why a name is live or not, and who can act."""
+
+import click
+
+from kubectl_dns.commands.explain import layout, report
+from kubectl_dns.commands.explain.diagnosis import Diagnosis, diagnose
+from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.shared.diagnosis.view import read_view
+from kubectl_dns.terminal import output
+
+
+@click.command
+@click.argument("name", type=FULL_NAME, metavar="NAME")
+@click.argument("type_", metavar="[TYPE]", required=False)
+@click.option("--zone", type=ZONE, metavar="[NAMESPACE/]ZONE", help="Use only this Zone, if several contain the name.")
+@click.option("--dns/--no-dns", "ask", default=True, show_default=True, help="Query the name servers and the resolver.")
+@click.option("--name-server", "servers", multiple=True, metavar="HOST[:PORT]", help="Query this name server instead.")
+@output_option("text", "json", "yaml")
+@connected
+def command(  # noqa: PLR0913 — one argument an option
+    connection: ConnectionOptions,
+    *,
+    name: str,
+    type_: str | None,
+    zone: str | None,
+    ask: bool,
+    servers: tuple[str, ...],
+    shape: str,
+) -> int:
+    """Say why NAME is live or not, and who can act.
+
+    NAME is a full name such as www.example.com, an IP address for its reverse name, a RecordSet (rset/OBJECT or
+    NAMESPACE/OBJECT), or an object that asks for names, such as ingress/OBJECT, httproute/OBJECT, service/OBJECT,
+    dnsendpoint/OBJECT or certificate/OBJECT.
+
+    Each Zone, type and set identifier of the name is explained separately. For a name without a RecordSet, it says
+    which wildcard, delegation or unmanaged record answers.
+
+    Exit status: 0 all are live, 1 one is not
+    live, 2 unknown.
+    """
+    namespace = namespace_of(connection)
+    with connection.open() as cluster:
+        view = read_view(cluster, namespace, zone)
+        found = diagnose(cluster, view, name, (type_ or "").upper(), servers if ask else None)
+    if shape == "json":
+        _print_json(found)
+    else:
+        layout.show_diagnosis(found)
+    for note in found.notes:
+        output.say(note)
+    return found.code
+
+
+def _print_json(found: Diagnosis) -> None:
+    records = [report.as_json(*one) for one in found.records]
+    first = next((one for one in records if not one["live"]), records[0] if records else {})
+    head = {"name": found.name, "unreadKinds": found.unread_kinds}
+    lists = {"records": records, "requests": [report.request_as_json(one) for one in found.requests]}
+    lists |= {
+        "unmanaged": [one.as_json() for one in found.unmanaged],
+        "otherAnswers": [one.as_json() for one in found.others],
+    }
+    output.document("Explanation", {**first, **head, **lists, "offer": " ".join(found.offers) or None})

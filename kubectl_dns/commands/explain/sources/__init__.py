@@ -1,0 +1,1 @@
+"""What `explain` says about Ingresses, routes and other source objects."""

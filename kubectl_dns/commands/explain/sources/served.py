@@ -1,0 +1,105 @@
+"""The first steps of a RecordSet that was made for an object: that object, and the pipeline."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from kubectl_dns.commands.explain.sources import ignored
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
+from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
+from kubectl_dns.shared.diagnosis.results import Result
+from kubectl_dns.shared.diagnosis.sources import events, marks, statuses
+from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fine
+from kubectl_dns.shared.sources.reading import SourceReader
+
+if TYPE_CHECKING:
+    from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
+
+SHOWN = 5
+"""The maximum number of objects in the steps of one RecordSet."""
+
+
+def serves(record: ClaimedRecord, request: Request) -> bool:
+    """Return True if a RecordSet has the name and type that an object asks for."""
+    fits = request.type == record.type or (request.fits(record.type) and (record.alias or not request.type))
+    return fits and not record.unclaimed and record.name == request.name
+
+
+def authors(claim: Document, requests: Sequence[Request], reader: SourceReader) -> list[SourceName]:
+    """Return the objects that a RecordSet was made for, unless they are known to be gone."""
+    found = marks.contributors(claim) or [one.source.key for one in requests if marks.is_made_for(claim, one)]
+    return [key for key in found if not reader.is_gone(key)]
+
+
+def findings(
+    claim: Document, requests: Sequence[Request], reader: SourceReader, verdicts: Sequence["Verdict"]
+) -> Iterator[Finding]:
+    """Yield the steps before a RecordSet. `verdicts` are those of the requests.
+
+    An answer that no longer follows its object stops it. One that outlasts a missing address only gets a warning.
+    """
+    own = [one for one in requests if marks.is_made_for(claim, one)]
+    for key in [*filter(reader.is_gone, marks.contributors(claim))][:SHOWN]:
+        yield fine(f"the RecordSet was made for {key}, which no longer exists", ExplanationResult.INFO)
+    for key in authors(claim, requests, reader)[:SHOWN]:
+        judged = [statuses.judged(one, reader) for one in own if one.source.key == key]
+        worst = max(judged, key=lambda one: one.step.stops, default=fine(f"{key} asks for it"))
+        if key.kind == CERTIFICATE.name:
+            yield fine(worst.step.message)
+        elif worst.step.result is ExplanationResult.FAIL and _is_refused(key, own, verdicts):
+            message = f"{worst.step.message}. DNS keeps the earlier values"
+            yield Finding(replace(worst.step, message=message), worst.action)
+        else:
+            yield _beside_a_record(key, worst)
+    yield from ignored.list_ignored_settings(own[:SHOWN])
+    for key in [*dict.fromkeys(one.source.key for one in requests if one not in own)][:SHOWN]:
+        yield _explain_other_object(key, verdicts)
+    if made_by := marks.pipeline(claim):
+        yield _pipeline(claim, made_by)
+        sound = [one for one in own[:SHOWN] if not statuses.judged(one, reader).step.stops]
+        yield from _explain_updates(sound, reader, verdicts)
+
+
+def _is_refused(key: SourceName, own: Sequence[Request], verdicts: Sequence["Verdict"]) -> bool:
+    """Return True if the sources refuse what an object asks for now."""
+    missing = [verdict.request for verdict in verdicts if verdict.result is Result.MISSING and not verdict.passes]
+    return any(request.source.key == key and request in own for request in missing)
+
+
+def _explain_other_object(key: SourceName, verdicts: Sequence["Verdict"]) -> Finding:
+    """Return the step for an object that asks for the name of a RecordSet which was made without it."""
+    for verdict in verdicts:
+        if verdict.request.source.key == key and verdict.result is Result.MISSING and verdict.finding:
+            step = Step("source", ExplanationResult.WARN, f"{key} does not get it: {verdict.message}", verdict.reason)
+            return Finding(step, verdict.finding.action)
+    return fine(f"{key} asks for this name too, but this RecordSet was not made for it", ExplanationResult.INFO)
+
+
+def _explain_updates(
+    sound: Sequence[Request], reader: SourceReader, verdicts: Sequence["Verdict"]
+) -> Iterator[Finding]:
+    """Yield at most one step that says whether the pipeline follows objects which have no fault of their own."""
+    for verdict in verdicts:
+        if verdict.request in sound and verdict.finding is not None:
+            yield verdict.finding
+            return
+    for request in sound:
+        if told := events.cause(request, reader, is_judged=bool(request.outcome and request.outcome.entries)):
+            yield Finding(replace(told.step, result=ExplanationResult.INFO))
+            return
+
+
+def _beside_a_record(key: SourceName, finding: Finding) -> Finding:
+    step = finding.step
+    if step.stops:
+        return Finding(replace(step, result=ExplanationResult.WARN), finding.action)
+    return fine(f"{key} asks for it") if step.result is ExplanationResult.UNKNOWN else finding
+
+
+def _pipeline(claim: Document, name: str) -> Finding:
+    if marks.is_orphaned(claim):
+        message = f"{name} made the RecordSet and was deleted, so the record gets no updates"
+        return Finding(Step("pipeline", ExplanationResult.WARN, message, "PipelineDeleted"), advice("PipelineDeleted"))
+    return Finding(Step("pipeline", ExplanationResult.OK, f"{name} made the RecordSet"))

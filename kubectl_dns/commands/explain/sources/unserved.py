@@ -1,0 +1,219 @@
+"""Explains a name that an object asks for, but that has no RecordSet."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from kubectl_dns.commands.explain.sources import ignored
+from kubectl_dns.objects import availability, grants
+from kubectl_dns.objects.availability import Place
+from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, GATEWAY_API, Request, Source, SourceName
+from kubectl_dns.shared.diagnosis import refusals
+from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
+from kubectl_dns.shared.diagnosis.groups import Pair
+from kubectl_dns.shared.diagnosis.results import Result
+from kubectl_dns.shared.diagnosis.sources import acme, events, setup, statuses
+from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fails, fine
+from kubectl_dns.shared.diagnosis.surroundings import Surroundings
+from kubectl_dns.shared.sources.reading import SourceReader
+from libdnsapi.api._domains import is_subdomain
+from libdnsapi.api.advice import AUTHOR, NOBODY
+from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.reasons import Reason
+from libdnsapi.dns import _rdata
+
+if TYPE_CHECKING:
+    from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
+
+_INFO, _UNKNOWN, _FAIL = ExplanationResult.INFO, ExplanationResult.UNKNOWN, ExplanationResult.FAIL
+
+
+@dataclass(frozen=True, slots=True)
+class Unserved:
+    """The steps for a name without a RecordSet. `name` is "" if the object has none."""
+
+    name: str
+    type: str
+    source: SourceName
+    findings: Sequence[Finding]
+    idle: bool = False
+    """True if the object needs no record now."""
+    result: Result | None = None
+    """What becomes of the name, if the missing RecordSet does not decide that."""
+
+    @property
+    def steps(self) -> list[Step]:
+        """The steps in their order."""
+        return [one.step for one in self.findings]
+
+    @property
+    def actions(self) -> list[Action]:
+        """The advice for each step that has any."""
+        return [one.action for one in self.findings if one.action]
+
+    @property
+    def stopped(self) -> Step | None:
+        """The first step that keeps the name from getting a RecordSet."""
+        return next((step for step in self.steps if step.stops), None)
+
+
+def explained(request: Request, around: Surroundings, verdict: "Verdict | None" = None) -> Unserved:
+    """Return the steps from an object to the first thing that it lacks."""
+    source, own = request.source, statuses.judged(request, around.reader)
+    if request.outcome is not None and not request.name:
+        return Unserved("", "", source.key, [own])
+    if not request.name:
+        return Unserved("", "", source.key, [_without_name(source)])
+    if source.kind is CERTIFICATE:
+        found = [*_for_a_token(request, own, around)]
+        return Unserved(request.name, request.type, source.key, found, acme.is_issued(request))
+    if request.outcome is not None and request.outcome.is_tls_wildcard:
+        step = Step("source", _FAIL, f"only spec.tls of {source.key} has this wildcard")
+        action = Action(AUTHOR, "If you want its record, add it to spec.rules.")
+        return Unserved(request.name, request.type, source.key, [Finding(step, action)])
+    zone = [*_zone(request, around)]
+    is_outside = any(one.step.id == "zone" and one.step.stops for one in zone)
+    pipeline = _pipeline(request, around, verdict, has_fault=own.step.stops, is_outside=is_outside)
+    warnings = ignored.list_ignored_settings([request])
+    found = [own, *warnings, pipeline._replace(action=None) if is_outside else pipeline, *zone]
+    return Unserved(request.name, request.type, source.key, found)
+
+
+def explain_loss(verdict: "Verdict") -> Unserved:
+    """Return the steps for a request whose name is published, but not for its object."""
+    request = verdict.request
+    is_new = Step("pipeline", ExplanationResult.WAIT, "the sources have not added this new object to the RecordSet yet")
+    cause = verdict.finding or Finding(is_new, Action(NOBODY, "Wait some seconds."))
+    return Unserved(request.name, request.type, request.source.key, [cause], result=verdict.result)
+
+
+def as_harmless(request: Unserved, result: Result) -> Unserved:
+    """Return the steps of a request that needs no record of its own. They stop nothing, and ask for no action."""
+    steps = [replace(step, result=_INFO) if step.stops else step for step in request.steps]
+    return replace(request, findings=[*map(Finding, steps)], idle=True, result=result)
+
+
+def as_uncertain(request: Unserved) -> Unserved:
+    """Return the steps of a request that no pipeline publishes, if a record that the user cannot see may answer."""
+    if any(step.stops and step.id != "pipeline" for step in request.steps):
+        return request
+    findings = []
+    for step, action in request.findings:
+        findings.append(Finding(replace(step, result=_UNKNOWN) if step.stops else step, action))
+    findings.append(Finding(Step("answer", _UNKNOWN, "only DNS can tell whether another record answers")))
+    return replace(request, findings=findings)
+
+
+def from_events(name: str, namespace: str, reader: SourceReader) -> Iterator[Unserved]:
+    """Yield the objects that the user may not read, but whose Events say why they do not get a name."""
+    for key, told in events.of_unread_kinds(name, namespace, reader).items():
+        yield Unserved(name, "", key, [fine(f"{key}, which you may not read", _UNKNOWN), told])
+
+
+def misnamed(name: str, type_: str, pairs: Sequence[Pair], known: Sequence[Place]) -> Iterator[Unserved]:
+    """Yield the RecordSets that were meant for a name, but have all of it in `spec.name`."""
+    for claim, record in pairs:
+        place = next((one for one in known if one.zone == record.zone), None)
+        is_meant = str(claim["spec"].get("name")).lower().removesuffix(".") == name and type_ in ("", record.type)
+        if is_meant and not record.unclaimed and (is_subdomain(name, place.domain) if place else "." in name):
+            key = SourceName("RecordSet", *record.owner)
+            means = f", so it means {record.name}" if record.has_full_name else ""
+            step = Step("claim", _FAIL, f"{key} has the full name in spec.name{means}")
+            yield Unserved(name, record.type, key, [Finding(step, refusals.relative_name(name, place))])
+
+
+def _without_name(source: Source) -> Finding:
+    action = f"Write a full name into it, or into its annotation {ANNOTATION_PREFIXES[0]}hostname."
+    if source.kind.group == GATEWAY_API:
+        action += " A route gets the names of its listeners only while its Gateway accepts it."
+    return fails("", f"{source.key} has no host name", action)
+
+
+def _for_a_token(request: Request, own: Finding, around: Surroundings) -> Iterator[Finding]:
+    needed = acme.needs_name(request, around.reader)
+    zone = [] if needed is False else [*_zone(request, around)]
+    if needed is None:
+        zone = [_if_ours(one, is_issued=acme.is_issued(request)) for one in zone]
+    yield own._replace(action=None) if needed and any(one.action for one in zone) else own
+    yield from zone
+
+
+def _if_ours(finding: Finding, *, is_issued: bool) -> Finding:
+    """Soften a refusal of a token. The Certificate's issuer may use another solver, or none."""
+    step, action = finding
+    if action is None:
+        return finding
+    text = f"If the issuer uses dnsapi's solver: {action.text[0].lower()}{action.text[1:]}"
+    return Finding(replace(step, result=_INFO if is_issued else ExplanationResult.WARN), Action(action.who, text))
+
+
+def _pipeline(
+    request: Request, around: Surroundings, verdict: "Verdict | None", *, has_fault: bool, is_outside: bool
+) -> Finding:
+    """Return what is known of the pipelines. A fault of the object, or a name outside all Zones, is cause enough."""
+    if not around.may_list:
+        return Finding(Step("pipeline", _UNKNOWN, "you may not list RecordSets, so it may have one"))
+    outcome, is_assumed = request.outcome, around.forecaster.is_assumed
+    kind = request.source.kind
+    place = next(iter(availability.places_of(request.name, around.places(request.source.key.namespace))), None)
+    cause = outcome.cause if outcome is not None and outcome.cause != outcome.fault else None
+    if outcome is not None and outcome.lacks_pipeline:
+        return setup.explain_lack(kind, outcome, place)
+    if cause is not None and not is_assumed:
+        return Finding(Step("pipeline", _FAIL, cause.note, cause.reason), advice(cause.reason, cause.step))
+    told = events.cause(request, around.reader, is_judged=has_fault)
+    if told and not (outcome and outcome.fault and outcome.fault.reason == told.step.reason):
+        return told
+    if has_fault or is_outside:
+        return Finding(Step("pipeline", _INFO, "no RecordSet was made for it"))
+    message = "no pipeline has made a RecordSet for it"
+    if cause is not None and outcome is not None and outcome.source in around.forecaster.objects.unread_inputs:
+        message += f", and {cause.note}"
+    elif cause is not None:
+        message += f". If there is only the pipeline that `init` writes: {cause.note}"
+    step = Step("pipeline", ExplanationResult.WAIT, message)
+    if verdict is not None and verdict.result is Result.ON_ITS_WAY:
+        return Finding(step, Action(NOBODY, "Wait some seconds: the object is new."))
+    return Finding(step, setup.advise_unread_pipelines(kind, place) if is_assumed else setup.advise_chart(kind))
+
+
+def _zone(request: Request, around: Surroundings) -> Iterator[Finding]:
+    """Yield whether a Zone would accept the name, as far as the namespace's grants tell."""
+    namespace = request.source.key.namespace
+    known = around.places(namespace)
+    places = availability.places_of(request.name, known)
+    if not places:
+        yield from _outside(request, known, has_all_zones=around.has_all_zones)
+        return
+    refused = {place.zone: _refusal(request, place) for place in places}
+    place = min(places, key=lambda one: bool(refused[one.zone]))
+    if reason := refused[place.zone]:
+        step = Step("policy", _FAIL, f"{place} would refuse it: {reason}", Reason.NOT_ALLOWED_BY_ZONE)
+        wanted = refusals.Wanted(namespace, place.zone, place.relative(request.name), request.type, request.source.key)
+        yield Finding(step, refusals.ask_for_rule(wanted, place))
+        yield from map(Finding, refusals.usable(namespace, [place]))
+    elif place.grant or place.zone[0] == namespace:
+        yield Finding(Step("zone", ExplanationResult.OK, f"{place} allows namespace {namespace} this name"))
+    else:
+        yield Finding(Step("zone", _UNKNOWN, f"it is in {place}, which gives namespace {namespace} no ZoneGrant"))
+
+
+def _outside(request: Request, known: Sequence[Place], *, has_all_zones: bool) -> Iterator[Finding]:
+    namespace = request.source.key.namespace
+    if not has_all_zones and not any(one.grant for one in known):
+        message = f"you can see no ZoneGrant in {namespace}: no Zone admits this namespace, or grants are turned off"
+        yield Finding(Step("zone", _UNKNOWN, message))
+        return
+    action = f"Use a name of a Zone that {namespace} may use, or ask the platform for a Zone that allows this one."
+    step = Step("zone", _FAIL, f"no Zone that namespace {namespace} may use contains {request.name}")
+    yield Finding(step, Action(AUTHOR, action))
+    yield from map(Finding, refusals.usable(namespace, known))
+
+
+def _refusal(request: Request, place: Place) -> str | None:
+    """Return why a grant allows none of the types that a request can get."""
+    if place.grant is None or request.type not in ("", *_rdata.TYPES):
+        return None
+    types = [type_ for type_ in ADDRESS_TYPES if request.fits(type_)] or [request.type]
+    found = [grants.refusal(place.grant, place.relative(request.name), type_) for type_ in types]
+    return found[0] if all(found) else None

@@ -1,0 +1,54 @@
+"""`kubectl dns export`: a backup of a Zone, as manifests or in another tool's format."""
+
+import click
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.commands.export import backup
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims, grants
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
+
+
+@click.command
+@click.argument("zone", metavar="[NAMESPACE/]ZONE", type=ZONE)
+@click.option("--unmanaged", is_flag=True, help="Add the records that no RecordSet owns. Not for manifests.")
+@output_option("manifests", "bind", "octodns", "json", "csv", "tsv")
+@connected
+def command(connection: ConnectionOptions, zone: str, shape: str, *, unmanaged: bool) -> None:
+    """Write a backup of a Zone on standard output.
+
+    Manifests are the Zone and its RecordSets with `adoption`: `kubectl apply` restores them in another cluster. The
+    other formats have only the records, and `kubectl dns import` reads them again. A record set that BIND or
+    octoDNS cannot load, such as one with a routing policy, becomes a comment for `import`. Standard error names these,
+    all that are left out, and those that are not Live.
+
+    To change many records, export csv or tsv, edit the table, and `import` it. A team that may not read the Zone gets
+    the records of its namespace.
+    """
+    if unmanaged and shape == "manifests":
+        importing = spell_dns("import", zone=zone, namespace=connection.namespace)
+        message = f"--unmanaged needs -o bind, octodns or json. For manifests, run: {importing}"
+        raise click.UsageError(message)
+    with connection.open() as cluster:
+        key = _find_zone(cluster, zone, connection)
+        found = backup.read(cluster, key, shape, unmanaged=unmanaged, find_team=lambda: namespace_of(connection))
+    show(found)
+
+
+def _find_zone(cluster: Cluster, text: str, connection: ConnectionOptions) -> claims.ZoneKey:
+    """Find the Zone in --namespace, or else among those that give this namespace a grant."""
+    key, team = typed_names.zone(cluster, text, connection), connection.namespace
+    if key[0] != team or claims.readable_zone(cluster, key):
+        return key
+    elsewhere = typed_names.find_zone(cluster, text, team)
+    return elsewhere if elsewhere in grants.domains(cluster, [team]) else key
+
+
+def show(found: backup.Backup) -> None:
+    """Print a backup as UTF-8, and its summary on standard error."""
+    click.echo(found.text.encode(), nl=False)
+    for note in found.notes:
+        output.say(note)

@@ -1,0 +1,111 @@
+"""`kubectl dns history`: what dnsapi wrote at the provider, with old and new content."""
+
+from collections.abc import Sequence
+
+import click
+
+from kubectl_dns.commands.history import timeline
+from kubectl_dns.commands.history.timeline import Timeline
+from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.shared.history import events, reading
+from kubectl_dns.shared.history.writes import Subject, Write, shown_content, shown_time, start_of
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
+from kubectl_dns.terminal.errors import ExitCode
+
+HEAD = ("TIME", "NAME", "TYPE", "CAUSE", "OLD", "NEW", "RECORDSET", "GENERATION", "ZONE")
+
+
+@click.command
+@click.argument("name", type=FULL_NAME, metavar="[NAME]", default="")
+@click.option("--zone", default="", type=ZONE, metavar="[NAMESPACE/]ZONE", help="Look at this Zone only.")
+@click.option("--since", "start", default="", metavar="WHEN", help="A duration such as 20m or 2d, or an RFC 3339 time.")
+@output_option("table", "json", "yaml")
+@all_namespaces
+@connected
+def command(
+    connection: ConnectionOptions, *, name: str, zone: str, start: str, all_namespaces: bool, shape: str
+) -> int:
+    """Show what dnsapi wrote at the provider, oldest first.
+
+    NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or NAMESPACE/OBJECT. Without NAME and
+    --zone, it shows the namespace's Zones and RecordSets. If you may not read a Zone's history, it shows the Events of
+    your RecordSets, the last edit of each, and your deletions that still wait.
+
+    Exit status: 0 shown, 1 nothing is known about NAME, 2 unknown.
+    """
+    namespace = namespace_of(connection)
+    subject = (
+        reading.subject_of(name, namespace) if name else Subject(namespace="" if zone or all_namespaces else namespace)
+    )
+    with connection.open() as cluster:
+        found = timeline.read(cluster, subject, zone, namespace, start_of(start, cluster.now()) if start else None)
+    if shape == "json":
+        output.document("History", _as_json(found))
+    else:
+        _print(found)
+        _print_deletions(found.deletions, name)
+    if found.zones:
+        output.say(f"{output.count(len(found.writes), 'write')}, {output.count(len(found.gaps), 'gap')}.")
+    for note in found.hidden:
+        output.say(note)
+    if found.hidden and found.events is None and not (found.writes or found.deletions or found.edits):
+        return ExitCode.UNKNOWN
+    if name and not found.is_known:
+        hint = "Write a full name such as www.example.com, or NAMESPACE/OBJECT."
+        if found.hidden and "." in name:
+            hint = "If the name is right, ask the Zone's owner, who can read the whole history."
+        output.say(f"Nothing was found for {name}. {hint}")
+        return ExitCode.NO
+    return ExitCode.DONE
+
+
+def _as_json(found: Timeline) -> Document:
+    return {
+        "entries": [{"zone": as_reference(key), **write.entry} for key, write in found.writes],
+        "gaps": [{"zone": as_reference(gap.zone), **gap.stored} for gap in found.gaps],
+        "events": found.events and [one.as_json() for one in found.events],
+        "deletions": [{"deletedAt": time, **one.as_json()} for time, one in found.deletions],
+        "lastEdits": [edit.as_json() for edit in found.edits],
+    }
+
+
+def _print_deletions(deleted: Sequence[tuple[str, ClaimedRecord]], name: str) -> None:
+    for time, one in deleted:
+        what = f"{one.name} {one.title} ({one.shown}) is {one.why_unclaimed or 'waiting'}"
+        output.line(f"RecordSet {one.owner[1]} was deleted at {time}. Its record {what}.")
+    if deleted:
+        undo = spell_dns("undo", name) if name else spell_dns("undo", since=deleted[0][0])
+        output.say(f"To print the manifests: {undo}")
+
+
+def _print(found: Timeline) -> None:
+    columns = len(HEAD) if found.zones > 1 else -1
+    if found.writes:
+        output.table(HEAD[:columns], (_row(key, write)[:columns] for key, write in found.writes))
+    for gap in found.gaps:
+        output.line(output.Sign("! "), str(gap))
+    if shown := list(events.drop_progress(found.events or ())):
+        rows = ((shown_time(one.time), one.record_set[1], one.reason, one.message) for one in shown)
+        output.table(("TIME", "RECORDSET", "REASON", "MESSAGE"), rows)
+    for edit in found.edits:
+        for line in edit.describe():
+            output.line(line)
+
+
+def _row(zone: ZoneKey, write: Write) -> tuple[str, ...]:
+    name, type_, _ = write.key
+    return (
+        shown_time(write.time),
+        name,
+        write.title,
+        write.cause,
+        shown_content(type_, write.old),
+        shown_content(type_, write.new),
+        "/".join(write.owner) if write.owner else "-",
+        str(write.record_set.get("generation", "-")),
+        "/".join(zone),
+    )

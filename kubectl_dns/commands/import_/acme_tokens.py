@@ -1,0 +1,52 @@
+"""The TXT records that ACME clients write. A RecordSet for one would remove the token of the next renewal."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from kubectl_dns.readers.found import Found, Read
+from libdnsapi.api._deletion_delay import ACME_TOKEN, is_acme_challenge
+
+_ONLY_TOKENS = "ACME clients write it, and a RecordSet would remove the token of their next renewal"
+_OTHER_TEXTS = "it has a text that is not a token, but ACME clients write here; a RecordSet would remove their tokens"
+
+
+def without_tokens(read: Read) -> Read:
+    """Leave ACME tokens out of an import.
+
+    A token that is already a RecordSet only gets a note, because GitOps would delete it without its manifest.
+    """
+    names = _challenge_names(read.found)
+    tokens = {one.key for one in read.found if one.type == "TXT" and one.name in names}
+    if read.from_record_sets:
+        notes = (
+            f"{name} TXT stays a RecordSet; remove it if an ACME client writes there" for name, _, _ in sorted(tokens)
+        )
+        return replace(read, notes=[*read.notes, *notes])
+    return replace(read, found=[_left_out(one) if one.key in tokens else one for one in read.found])
+
+
+def _left_out(one: Found) -> Found:
+    if one.left:
+        return one
+    texts = one.body["values"] if isinstance(one.body, dict) else ()
+    is_disposable = bool(texts) and all(map(ACME_TOKEN.fullmatch, texts))
+    return replace(one, left=_ONLY_TOKENS if is_disposable or not texts else _OTHER_TEXTS, is_disposable=is_disposable)
+
+
+def _challenge_names(found: Sequence[Found]) -> set[str]:
+    """Return the names of challenges, and the names that CNAMEs delegate them to."""
+    cnames = {
+        one.name: str(one.body.get("target")) for one in found if one.type == "CNAME" and isinstance(one.body, dict)
+    }
+    names = [one.name for one in found if _is_challenge(one.name)]
+    reached: set[str] = set()
+    while names:
+        reached.add(name := names.pop())
+        if name in cnames:
+            names.append(cnames.pop(name))
+    return reached
+
+
+def _is_challenge(name: str) -> bool:
+    """Return True for the name of an ACME challenge. dns-account-01 adds `_` and the account's hash in front."""
+    return is_acme_challenge(name, "TXT") or (name.startswith("_") and is_acme_challenge(name.partition(".")[2], "TXT"))

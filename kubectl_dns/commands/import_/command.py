@@ -1,0 +1,193 @@
+"""`kubectl dns import`: manifests for the records of a zone that exists. Nothing is written to the cluster."""
+
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import click
+from click.core import ParameterSource
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.commands.import_ import FORMATS, formats, unmanaged
+from kubectl_dns.commands.import_.run import read_content, run
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims, grants, inventory
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.zone_contents import ZoneContents, read_contents
+from kubectl_dns.readers import files
+from kubectl_dns.readers.found import Read
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.reasons import Reason
+
+
+@click.command("import")
+@click.argument("file", type=click.Path(allow_dash=True), required=False)
+@click.option(
+    "--zone",
+    type=ZONE,
+    required=True,
+    metavar="[NAMESPACE/]ZONE",
+    help="The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. A name or domain is looked up in the cluster.",
+)
+@click.option("--domain", default="", help="The zone's domain, if FILE does not contain it.")
+@click.option(
+    "--owner",
+    "owners",
+    multiple=True,
+    metavar="NAMESPACE[=NAMES]",
+    help="Put these names into another namespace, such as 'team-a=*.apps,www'. Without NAMES, it gets "
+    "NAMESPACE.DOMAIN and the names below that. Can be given several times.",
+)
+@click.option(
+    "--format", "form", type=click.Choice(FORMATS), help="The file's format. Default: detected from the content."
+)
+@click.option(
+    "--provider",
+    default="",
+    metavar="PROVIDER",
+    help=f"The Zone's provider: {', '.join(row.name for row in BUILT_IN)} or NAME/VERSION. "
+    "Default: the one that FILE names, else a guess.",
+)
+@click.option(
+    "--zone-id",
+    default="",
+    metavar="ID",
+    help="The zone's id at its provider. Chooses a zone of a Terraform state, and is needed for aliases within a zone.",
+)
+@click.option(
+    "--default-ttl",
+    type=click.IntRange(1, 2**31 - 1),
+    metavar="SECONDS",
+    help="TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints and tables.",
+)
+@click.option(
+    "--octodns-target",
+    default="",
+    metavar="NAME",
+    help="The provider's name in octoDNS's configuration, for records with `included` or `excluded`.",
+)
+@click.option(
+    "--include-root",
+    type=click.Path(exists=True, file_okay=False, path_type=Path),
+    metavar="FOLDER",
+    help="Also allow included files below this folder. Default: only below the folder of FILE.",
+)
+@click.option(
+    "--name-suffix",
+    default="",
+    metavar="WORD",
+    help="End each object's name with .WORD, such as 'private' for a second Zone of the same domain.",
+)
+@click.option("--adopt/--no-adopt", default=True, show_default=True, help="Take over the existing DNS records.")
+@click.option(
+    "--protect", is_flag=True, help="Also write the Zone with spec.protection, if it lacks that. Needs the cluster."
+)
+@click.option("--removed", type=click.Path(dir_okay=False), help="Write Terraform's `removed` blocks to this file.")
+@click.option("--all", "everything", is_flag=True, help="List every record set that is changed or left out.")
+@click.option(
+    "--strict",
+    is_flag=True,
+    help="Exit with 1 if a record set or a part of its meaning is left out, except SOA, apex NS and ACME tokens.",
+)
+@output_option("yaml", "json")
+@partial(connected, namespace_help="Namespace of the RecordSets. Default: as in FILE's RecordSets, else the Zone's.")
+def command(connection: ConnectionOptions, zone: str, provider: str, **options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
+    """Write RecordSets for the records of FILE (- for standard input), or for the Zone's unmanaged records.
+
+    Without FILE, it reads what the provider's controller has stored for a Zone with the annotation
+    dns.appthrust.io/list-unmanaged. That needs no access to the provider.
+
+    FILE is a zone file (also from `dig AXFR`, Cloudflare, DNSControl or cli53), an octoDNS file or folder, the output
+    of `aws route53 list-resource-record-sets`, `gcloud dns record-sets list --format json`, `az network dns record-set
+    list` or `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
+
+    FILE can also be a table (CSV or TSV) whose header names the columns, such as name, type, ttl and value. Its rows
+    change the RecordSets that the cluster has for them. A table of `export` always needs the cluster, and its new rows
+    adopt only with --adopt. Other tables need none with --zone NAMESPACE/NAME and --domain.
+
+    The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
+    guessed, changed or left out.
+    """
+    content = options["content"] = b"" if options["file"] is None else read_content(options["file"])
+    table = formats.find_table(files.decoded(content), options["form"]) if isinstance(content, bytes) else None
+    namespace, is_offline = connection.namespace, "/" in zone and not options["protect"]
+    if options["file"] is None:
+        found, options["file"] = _read_unmanaged(zone, connection)
+    elif table and (table.is_export or not is_offline or not options["domain"]):
+        contents = _read_contents(zone, connection, protect=options["protect"])
+        found, options["record_sets"], namespace = contents.zone, contents.record_sets, namespace or contents.team
+        if table.is_export and click.get_current_context().get_parameter_source("adopt") is ParameterSource.DEFAULT:
+            options["adopt"] = False
+        elif not options["adopt"]:
+            options["record_sets"] = list(map(_drop_failed_adoption, contents.record_sets))
+    elif is_offline:
+        return run(zone=zone, provider=provider, namespace=namespace, **options)
+    else:
+        found = _looked_up(zone, connection, protect=options["protect"])
+    return run(
+        zone="/".join(claims.key_of(found)),
+        provider=provider or "{name}/{version}".format_map(found["spec"]["provider"]),
+        namespace=namespace,
+        stored_zone=found,
+        **options,
+    )
+
+
+def _read_unmanaged(text: str, connection: ConnectionOptions) -> tuple[Document, Read]:
+    with connection.open() as cluster:
+        key = typed_names.find_zone(cluster, text, namespace_of(connection))
+        zone = cluster.get("zones", key[1], key[0])
+        owned = claims.records(claims.widest(cluster, "recordsets", key[0])[0], {})
+        return zone, unmanaged.read(zone, inventory.read(cluster, zone).without(owned))
+
+
+def _drop_failed_adoption(claim: Document) -> Document:
+    """Let --no-adopt mend the result of an earlier import that found nothing to adopt."""
+    if claims.record(claim, {}).summary.reason != Reason.EXTERNAL_RESOURCE_NOT_FOUND:
+        return claim
+    return claim | {"spec": {name: value for name, value in claim["spec"].items() if name != "adoption"}}
+
+
+def _read_contents(text: str, connection: ConnectionOptions, *, protect: bool) -> ZoneContents:
+    try:
+        with connection.open() as cluster:
+            namespace = namespace_of(connection)
+            contents = read_contents(cluster, typed_names.find_zone(cluster, text, namespace), lambda: namespace)
+    except CommandError as error:
+        hint = "Without a cluster, a table needs --zone NAMESPACE/NAME and --domain, and no column `recordset`."
+        raise CommandError(f"--zone {text}: {error.message}", *error.hints, hint) from error
+    if protect and contents.team:
+        raise CommandError("--protect is for the Zone's owner")
+    return contents
+
+
+def _looked_up(text: str, connection: ConnectionOptions, *, protect: bool) -> Document:
+    """Return the Zone of a name or domain. --namespace is for the RecordSets, so it does not limit the search."""
+    try:
+        with connection.open() as cluster:
+            namespace, name = typed_names.find_zone(cluster, text, namespace_of(connection))
+            tenant = "" if protect else namespace_of(connection)
+            return _stored(cluster, (namespace, name), tenant, has_namespace=bool(connection.namespace))
+    except CommandError as error:
+        hint = "With --zone NAMESPACE/NAME, no cluster is needed. Only --protect always reads the Zone."
+        raise CommandError(f"--zone {text}: {error.message}", *error.hints, hint) from error
+
+
+def _stored(cluster: Cluster, key: tuple[str, str], tenant: str, *, has_namespace: bool) -> Document:
+    """Return a Zone, or its domain and provider from a ZoneGrant in the namespace `tenant`."""
+    try:
+        return cluster.get("zones", key[1], key[0])
+    except RequestError as error:
+        for grant in grants.granted(cluster, tenant) if tenant and error.status == FORBIDDEN else ():
+            if grants.zone_of(grant) == key:
+                if not has_namespace:
+                    output.say(f"You may not read the Zone. For RecordSets of your own, add --namespace {tenant}")
+                return {
+                    "metadata": grant["zoneRef"],
+                    "spec": {name: grant[name] for name in ("domainName", "provider")},
+                }
+        raise

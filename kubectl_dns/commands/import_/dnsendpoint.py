@@ -1,0 +1,200 @@
+"""ExternalDNS's DNSEndpoint objects. Their texts mean what the sources controller publishes for them."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any
+
+from pydantic import ValidationError
+
+from kubectl_dns.commands.import_ import route53, routing
+from kubectl_dns.readers import cloudflare
+from kubectl_dns.readers.found import ALIAS, FieldError, Found, Read, ReadOptions, each, flag, listed, seconds
+from kubectl_dns.readers.structured import single
+from kubectl_dns.readers.unknown_fields import KnownFields
+from kubectl_dns.readers.values import Spelling, merged, record_set
+from kubectl_dns.readers.zone_lines import ttl_of
+from kubectl_dns.terminal.output import count
+from libdnsapi._sources.kinds.dnsendpoint.evaluation import evaluate_dns_endpoint
+from libdnsapi._sources.objects.annotations import Annotations, ttl_seconds
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi._sources.objects.readings import COMPATIBLE
+from libdnsapi.api.externaldns._open_endpoints import OpenDNSEndpoint
+from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.dns import _quoting
+from libdnsapi.dns._alias_zones import alias_zone
+from libdnsapi.dns._hostnames import target_address
+
+DEFAULT_TTL = 300
+Document = Mapping[str, Any]
+_PROXIED, _COMMENT, _TAGS = "cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"
+_IDENTIFIER, _HEALTH = "set-identifier", "aws-evaluate-target-health"
+_ROUTING = {
+    "weight": "aws-weight",
+    "failover": "aws-failover",
+    "latencyRegion": "aws-region",
+    **{part: f"aws-geolocation-{part}-code" for part in routing.LOCATION},
+    "multiValueAnswer": "aws-multi-value-answer",
+    "healthCheckID": "aws-health-check-id",
+}
+_KNOWN = frozenset({"ttl", "alias", _PROXIED, _COMMENT, _TAGS, _IDENTIFIER, _HEALTH, *_ROUTING.values()})
+_OF_PROVIDERS = ("aws-", "azure-", "cloudflare-", "webhook-")
+"""Annotations that begin like this are options of a provider."""
+_FIELDS = KnownFields("dnsName recordType recordTTL targets setIdentifier labels providerSpecific")
+_OBJECT_FIELDS = KnownFields("apiVersion kind metadata status spec.endpoints")
+_SPELLING = Spelling(text=_quoting.from_endpoint, rdata=route53.SPELLING.rdata)
+
+
+def read(documents: Sequence[Document], options: ReadOptions) -> Read:
+    """Read all endpoints of all objects. Those of one name, type and set identifier are joined, with the lowest TTL."""
+    reader, records = _Reader(options.default_ttl or DEFAULT_TTL), list[Found]()
+    for one in objects(documents):
+        given = (one.get("metadata") or {}).get("annotations") or {}
+        annotations = Annotations(
+            {name: single(value) for name, value in given.items() if name.startswith(ANNOTATION_PREFIXES)}
+        )
+        shared = {
+            name: annotations.even_blank(name) for name in map(_bare, given) if annotations.written(name) is not None
+        }
+        entries = list(each((one.get("spec") or {}).get("endpoints") or (), partial(reader.record, shared)))
+        records += _with_differences(entries, one)
+    found = list(merged(records))
+    notes = list(_notes(found, reader, options))
+    fields = dict.fromkeys(_OBJECT_FIELDS.unknown(list(objects(documents))))
+    unread = [
+        *(f"skipped the unknown field {path[:80]}" for path in fields),
+        *other_records(documents, objects(documents)),
+    ]
+    from_cloudflare = any(one.options for one in found)
+    return Read("DNSEndpoint", found, options.domain, notes=notes, unread=unread, from_cloudflare=from_cloudflare)
+
+
+def _with_differences(entries: Sequence[Found], document: Document) -> Iterator[Found]:
+    """Yield the record sets of an object, each with what the sources would do differently."""
+    try:
+        source = OpenDNSEndpoint.model_validate({"metadata": _metadata(document), "spec": document.get("spec") or {}})
+    except ValidationError:  # a form that only files have, such as a number as an annotation
+        yield from entries
+        return
+    claimant = Claimant(SourceKey("DNSEndpoint", "", ""), Annotations(source.metadata.annotations), reading=COMPATIBLE)
+    findings = evaluate_dns_endpoint(claimant, source, Rules()).findings
+    for index, entry in enumerate(entries):
+        notes = (
+            [] if claimant.annotations.is_for_us else ["its annotation `controller` leaves it to another controller"]
+        )
+        for finding in findings:
+            uses_annotation = finding.entry is None and not source.spec.endpoints[index].record_ttl
+            if finding.reason == "InvalidTTL" and uses_annotation:
+                notes.append(f"they use their default TTL, because {finding.note}")
+            elif finding.entry == index and finding.refuses:
+                notes.append(f"they refuse it: {finding.note}")
+        is_told = notes and not entry.left
+        yield entry.changed(f"it differs from what the sources publish: {'; '.join(notes)}") if is_told else entry
+
+
+def _metadata(document: Document) -> Document:
+    return {"annotations": (document.get("metadata") or {}).get("annotations") or {}}
+
+
+def _notes(found: Sequence[Found], reader: "_Reader", options: ReadOptions) -> Iterator[str]:
+    if reader.defaulted:
+        source = "from --default-ttl" if options.default_ttl else "as by default; --default-ttl sets another"
+        yield f"{count(reader.defaulted, 'endpoint')} without a TTL got {reader.default_ttl} {source}"
+    if services := sum(alias_zone(one.body["target"]) is not None for one in found if one.type == "CNAME" and one.body):
+        yield f"{count(services, 'CNAME')} to AWS services: if Route 53 has aliases there, import its listing instead"
+
+
+def objects(documents: Sequence[Document]) -> Iterator[Document]:
+    """Yield the DNSEndpoint objects."""
+    return (one for one in _items(documents) if one.get("kind") == "DNSEndpoint")
+
+
+def other_records(documents: Sequence[Document], taken: Iterable[Document]) -> Iterator[str]:
+    """Yield a note for each skipped kind of object that seems to describe DNS records, such as those of ACK."""
+    read_ = set(map(id, taken))
+    kinds = Counter(str(one.get("kind"))[:80] for one in _items(documents) if id(one) not in read_)
+    for kind, number in kinds.items():
+        if kind == "DNSEndpoint":
+            yield f"skipped {count(number, kind)}; --format dnsendpoint reads them"
+        elif kind.lower().endswith(("record", "recordset", "dnsentry", "dnsendpoint")):
+            yield f"skipped {count(number, 'object')} of the kind {kind}: another format or apiVersion"
+
+
+def _items(documents: Sequence[Document]) -> Iterator[Document]:
+    for document in documents:
+        if document.get("kind") in ("List", "DNSEndpointList", "RecordSetList"):
+            yield from _items(document.get("items") or ())
+        else:
+            yield document
+
+
+def _bare(name: str) -> str:
+    """Return an annotation without its prefix, and a property such as `aws/weight` as the annotation `aws-weight`."""
+    bare = name.removeprefix(ANNOTATION_PREFIXES[0]).removeprefix(ANNOTATION_PREFIXES[1])
+    return annotation if (annotation := bare.replace("aws/", "aws-", 1)) in _KNOWN else bare
+
+
+@dataclass(slots=True)
+class _Reader:
+    default_ttl: int
+    defaulted: int = 0
+
+    def record(self, annotations: Mapping[str, Any], entry: Document) -> Found:
+        """Convert one endpoint to a record set. Its `providerSpecific` overrides the DNSEndpoint's annotations."""
+        own = {_bare(one["name"]): one["value"] for one in entry.get("providerSpecific") or ()}
+        settings, type_ = {**annotations, **own}, single(entry.get("recordType") or "").upper()
+        left = _unsupported(sorted(own.keys() - _KNOWN))
+        targets = [target.strip() for target in listed(entry.get("targets"), "targets")]
+        is_host = type_ == "CNAME" or (type_ == "A" and not any(map(target_address, targets)))
+        if is_host and str(settings.get("alias")).lower() == "true":
+            type_ = ALIAS
+        ttl = seconds(entry.get("recordTTL") or None) or _annotated_ttl(settings)
+        one = record_set(entry["dnsName"], type_, targets, ttl=ttl or self.default_ttl, spelling=_SPELLING, left=left)
+        one = _routed(_FIELDS.checked(one, entry), entry, settings)
+        for name in _dropped(settings):
+            one = one.reduced(f"its setting {name[:80]} is dropped")
+        proxied = flag(settings.get(_PROXIED), _PROXIED) and type_ in cloudflare.PROXIABLE
+        tags = filter(None, map(str.strip, single(settings.get(_TAGS) or "").split(",")))
+        comment = single(settings.get(_COMMENT) or "").strip()
+        self.defaulted += not (ttl or proxied or one.left)
+        options = cloudflare.with_attributes(
+            replace(one, ttl=None), proxied=proxied, comment=comment, tags=tags
+        ).options
+        return replace(one, options=options)
+
+
+def _dropped(settings: Mapping[str, Any]) -> Iterator[str]:
+    yield from (
+        name for name, value in settings.items() if value and name.startswith(_OF_PROVIDERS) and name not in _KNOWN
+    )
+    if str(settings.get("alias") or "false").lower() not in {"true", "false"}:
+        yield f"alias={settings['alias']}"
+
+
+def _unsupported(properties: Sequence[str]) -> str:
+    if any(name.startswith("aws/geoproximity-") for name in properties):
+        return routing.GEOPROXIMITY
+    return f"it has options of a provider: {', '.join(properties)}" if properties else ""
+
+
+def _routed(one: Found, entry: Document, settings: Mapping[str, Any]) -> Found:
+    given = {option: settings.get(name) for option, name in _ROUTING.items()}
+    identifier = settings.get(_IDENTIFIER) if entry.get("setIdentifier") in (None, "") else entry["setIdentifier"]
+    # ExternalDNS's documentation writes it without a value, but charts also write blanks for all that is not set.
+    if (
+        identifier
+        and given["multiValueAnswer"] == ""
+        and not any(given[one] for one in given if one != "healthCheckID")
+    ):
+        given["multiValueAnswer"] = True
+    return routing.routed(replace(one, evaluates_health=flag(settings.get(_HEALTH), _HEALTH)), identifier, given)
+
+
+def _annotated_ttl(settings: Mapping[str, Any]) -> int | None:
+    try:
+        text = single(settings.get("ttl") or "").strip()
+        return ttl_seconds(text) or ttl_of(text) if text else None
+    except ValueError as error:
+        raise FieldError("a TTL annotation that is not a time such as 300 or 5m") from error

@@ -1,0 +1,167 @@
+"""Writes manifests for a file to standard output, and a summary to standard error."""
+
+import re
+import sys
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from kubectl_dns.commands.import_ import dnssec_records, formats, protection, summary, terraform
+from kubectl_dns.commands.import_.manifests import ImportResult, make
+from kubectl_dns.objects import active_passive, zone_facts
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.readers import files
+from kubectl_dns.readers.found import Found, Read, ReadOptions
+from kubectl_dns.readers.target import (
+    ImportTarget,
+    chosen_provider,
+    given_name,
+    given_owner,
+    given_provider,
+)
+from kubectl_dns.terminal import output, yaml_output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.dns.names import domain_name_problem
+
+
+def run(  # noqa: PLR0913 — one argument an option
+    *,
+    file: str | Read,
+    zone: str,
+    domain: str,
+    namespace: str,
+    owners: tuple[str, ...],
+    form: str | None,
+    provider: str,
+    removed: str | None,
+    shape: str,
+    adopt: bool,
+    everything: bool,
+    strict: bool,
+    zone_id: str = "",
+    default_ttl: int | None = None,
+    octodns_target: str = "",
+    include_root: Path | None = None,
+    name_suffix: str = "",
+    protect: bool = False,
+    stored_zone: Document | None = None,
+    content: bytes | Path | None = None,
+    record_sets: Sequence[Document] = (),
+) -> int:
+    """Write the RecordSets of a file and return the exit code. `stored_zone` is the Zone, if it was looked up."""
+    name, key = (
+        f"Zone {zone}" if isinstance(file, Read) else formats.STANDARD_INPUT if file == "-" else file,
+        _zone(zone),
+    )
+    given = given_provider(provider) if provider else None
+    options = ReadOptions(
+        domain=domain,
+        zone=key,
+        zone_id=zone_id.removeprefix("/hostedzone/"),
+        provider=given,
+        default_ttl=default_ttl,
+        octodns_target=octodns_target,
+        include_root=include_root,
+        record_sets=record_sets,
+        strict=strict,
+    )
+    zone_domain = stored_zone["spec"]["domainName"] if stored_zone else ""
+    read = file if isinstance(file, Read) else _read(content or read_content(file), name, options, form, zone_domain)
+    if not read.domain:
+        raise CommandError(f"{name} does not name its domain: give it with --domain")
+    if problem := domain_name_problem(read.domain):
+        raise CommandError(f"{name}: no Zone can have the domain {read.domain}: it {problem}", "Is --domain right?")
+    chosen, notes = chosen_provider(given, read)
+    default = given_name(namespace, "--namespace") if namespace else ""
+    target = ImportTarget(
+        read.domain,
+        key,
+        default,
+        [given_owner(text, read.domain) for text in owners],
+        chosen,
+        adopt,
+        read.zone_id,
+        _suffix(name_suffix),
+    )
+    with files.named(name):
+        result = make(dnssec_records.left_out(read), target)
+    if read.private:
+        notes.append(f"this is a private zone: its records become public unless Zone {zone} is private, too")
+    is_private = read.private or zone_facts.is_private(stored_zone or {})
+    if is_private and not name_suffix and not read.from_record_sets:
+        notes.append("if a public Zone has this domain too, --name-suffix private keeps the objects' names apart")
+    notes += [*read.notes, *sorted(result.notes), *read.unread, *dnssec_records.notes(read, adopts=adopt)]
+    notes += filter(None, [active_passive.explain_passive(stored_zone)])
+    protected = protection.protected(stored_zone) if protect and stored_zone else None
+    if stored_zone:
+        notes += protection.notes(protected or stored_zone, result.adopting, is_printed=bool(protected))
+    if removed is not None:
+        notes += _write_removed(removed, read, result)
+    if shape == "json":
+        _write_json(read, result, notes, protected)
+    else:
+        yaml_output.write([*filter(None, [protected]), *result.manifests])
+    summary.tell(read, result, notes, everything=everything)
+    return ExitCode.NO if strict and summary.tell_missing(read, result, everything=everything) else ExitCode.DONE
+
+
+def _read(content: bytes | Path, name: str, options: ReadOptions, form: str | None, zone_domain: str) -> Read:
+    """Read a file. The Zone's domain fills in a missing one, but never replaces the file's own."""
+    try:
+        read = formats.read(content, name, options, form)
+    except CommandError as error:
+        if not zone_domain or options.domain or "--domain" not in " ".join((error.message, *error.hints)):
+            raise
+        read = None
+    if read is None or (zone_domain and not read.domain):
+        read = formats.read(content, name, replace(options, domain=zone_domain), form)
+    if zone_domain not in {"", read.domain}:
+        message = f"{name} is for {read.domain}, but Zone {'/'.join(options.zone or ())} has the domain {zone_domain}"
+        raise CommandError(message, f"To read the file for this Zone, add --domain {zone_domain}.")
+    return read
+
+
+def _write_json(read: Read, result: ImportResult, notes: list[str], zone: Document | None) -> None:
+    left = [_remark(one, one.left) for one in result.left]
+    changed = [_remark(one, how) for one, how in summary.changes(result)]
+    fields: Document = {"format": read.format, "domain": read.domain, "recordSets": result.manifests}
+    fields |= {"zone": zone} if zone else {}
+    output.document("Import", {**fields, "left": left, "changed": changed, "notes": notes})
+
+
+def _remark(one: Found, reason: str) -> dict[str, str]:
+    member = {"setIdentifier": one.set_identifier} if one.set_identifier else {}
+    return {"name": one.name, "type": one.type, **member, "reason": reason}
+
+
+def _write_removed(path: str, read: Read, result: ImportResult) -> list[str]:
+    """Write Terraform `removed` blocks to a file, and return a note for each resource that gets none."""
+    blocks, kept = terraform.removed(result.taken, result.left, read.other_addresses)
+    try:
+        Path(path).write_text(blocks, encoding="utf-8")
+    except OSError as error:
+        raise CommandError(f"--removed {path}: {error.strerror}") from error
+    return [f"no `removed` block for {address}: a record of it is left out or in another zone" for address in kept]
+
+
+def read_content(file: str) -> bytes | Path:
+    """Return the bytes of a file or of standard input, or the path of a folder."""
+    if file == "-":
+        return sys.stdin.buffer.read()
+    try:
+        return Path(file) if Path(file).is_dir() else Path(file).read_bytes()
+    except OSError as error:
+        raise CommandError(f"{file}: {error.strerror}") from error
+
+
+def _zone(text: str) -> tuple[str, str]:
+    namespace, _, name = text.partition("/")
+    if not namespace or not name or "/" in name:
+        raise CommandError(f"--zone {text}: write NAMESPACE/NAME")
+    return given_name(namespace, "--zone"), given_name(name, "--zone")
+
+
+def _suffix(text: str) -> str:
+    if text and not re.fullmatch(r"[-.]?[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?", text):
+        raise CommandError(f"--name-suffix {text}: write up to 63 lower-case letters, digits and inner hyphens")
+    return text.lstrip("-.")

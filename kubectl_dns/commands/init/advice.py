@@ -1,0 +1,182 @@
+"""What `init` says on standard error: what the manifests do, what they need, and the next step.
+
+With the common options it fits one screen. So what is true of every Zone belongs into the manual.
+"""
+
+import shlex
+from collections.abc import Iterator, Mapping
+from fnmatch import fnmatchcase
+from typing import Any
+
+from kubectl_dns.commands.init import teams
+from kubectl_dns.shared.accounts.model import ZoneRequest
+from kubectl_dns.shared.accounts.providers.table import SETUPS
+from kubectl_dns.terminal import manual
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
+from kubectl_dns.terminal.steps import Step
+from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
+from libdnsapi.api.names import GROUP
+from libdnsapi.dns.names import APEX, fqdn
+
+
+def list_facts(request: ZoneRequest) -> Iterator[str]:
+    """Yield what the manifests do."""
+    yield _describe_zone(request)
+    yield from _describe_publishers(request)
+    yield from _describe_pipeline(request)
+    yield "If this Zone is in the cluster already, repeat all earlier options: the output replaces it."
+
+
+def list_steps(request: ZoneRequest) -> Iterator[Step]:
+    """Yield what the user must do, in its order."""
+    yield from SETUPS[request.provider].preparations(request)
+    yield from _secret_steps(request)
+    yield _chart_step(request)
+    if request.follows:
+        yield from _follower_steps(request)
+    else:
+        yield _apply_step(request)
+    if request.dnssec:
+        yield _registrar_step(request)
+
+
+def _describe_zone(request: ZoneRequest) -> str:
+    can_create_zones = SETUPS[request.provider].zone_ids is not None
+    if request.zone_id or not can_create_zones:
+        return "dnsapi uses the existing zone, and leaves its present records alone."
+    creation = "dnsapi creates a NEW public zone. If the provider has the zone already, add --zone-id."
+    if request.follows:
+        return creation
+    return f"{creation} Otherwise delegate the domain to the Zone's status.nameServers, once it has all your records."
+
+
+def _describe_publishers(request: ZoneRequest) -> Iterator[str]:
+    admits_teams = request.owners or request.subdomains or request.admits_all_namespaces
+    if request.follows:
+        yield f"It gets a copy of each record that Zone {request.follows} has published. Teams change nothing."
+        yield "To let a team replace its copies, such as those of aliases, give it the same --owner as in the leader."
+    elif not admits_teams:
+        yield f"Only {request.namespace} may publish. To admit teams, add --owner NAMESPACE or --all-namespaces."
+
+    if request.subdomains:
+        yield from _describe_subdomains(request, request.subdomains)
+    yield from _describe_owners(request)
+
+    if request.admits_all_namespaces:
+        yield "Every namespace may publish A, AAAA and CNAME, but no apex, wildcard or name with an underscore."
+        if request.owners:
+            yield "WARNING: rules add up, so every namespace can also take an owner's unused host names."
+
+
+def _describe_subdomains(request: ZoneRequest, parent: str) -> Iterator[str]:
+    yield (
+        f"Each namespace with the label {teams.name_label(request.domain)}=true may publish at and below "
+        f"NAMESPACE.{fqdn(parent, request.domain)}. Whoever may create or label a namespace chooses its "
+        f"names. To limit each team, add spec.quotas: see {manual.page('how-to/many-teams.md')}."
+    )
+    if parent == APEX:
+        yield "WARNING: a namespace called www or mail gets that name, so use @ only in a zone that is just for teams."
+    # `init` reads neither the cluster nor the provider, so the Zone's status has to warn of existing records.
+    wildcard = "*" if parent == APEX else f"*.{parent}"
+    for team in request.owners:
+        if any(fnmatchcase(wildcard, pattern) for pattern in team.patterns):
+            yield f"WARNING: rules add up, so {team.namespace} can also publish in every team's subdomain."
+
+
+def _describe_owners(request: ZoneRequest) -> Iterator[str]:
+    for team in request.owners:
+        names = ", ".join(fqdn(pattern, request.domain) for pattern in team.patterns)
+        yield f"The namespace {team.namespace} may publish {names}."
+        if any(map(_decides_certificates, team.patterns)):
+            yield f"WARNING: with these names, {team.namespace} can get certificates for {request.domain} itself."
+
+
+def _decides_certificates(pattern: str) -> bool:
+    """Return True if a pattern has a name at which a CA checks who controls the whole domain."""
+    return fnmatchcase(APEX, pattern) or fnmatchcase("_acme-challenge", pattern)
+
+
+def _describe_pipeline(request: ZoneRequest) -> Iterator[str]:
+    if request.follows:
+        return
+    if not request.has_pipeline:
+        yield "Ingresses, routes and Services get records only if you add --pipeline."
+        return
+    # The chart's default leaves DNSEndpoints out, because an ExternalDNS would publish them without the Zone's rules.
+    yield (
+        "The pipeline publishes Ingresses, routes and Services. For DNSEndpoints, also set the chart value "
+        f"{CHART_VALUE}=true, but only if no ExternalDNS reads them."
+    )
+    for option in SETUPS[request.provider].options:
+        if option.key in request.pipeline_config:
+            yield option.pipeline_effect
+
+
+def _secret_steps(request: ZoneRequest) -> Iterator[Step]:
+    secret_step = SETUPS[request.provider].secret_step
+    if not request.secret or secret_step is None:
+        return
+    step = secret_step(request)
+    if request.creates_namespace:
+        # The Secret and the chart's right to read it need the namespace, and come before the manifests.
+        creation = spell_kubectl("create", "namespace", request.namespace, "--save-config")
+        step = Step(step.text, (creation, *step.lines))
+    yield step
+
+
+def _chart_step(request: ZoneRequest) -> Step:
+    options = " ".join(_helm_options(_values(request)))
+    has_list = "{" in options
+    if has_list:
+        return Step("Give the chart dnsapi these values. Helm replaces a list, so add its present entries:", (options,))
+    return Step("Give the chart dnsapi these values:", (options,))
+
+
+def _values(request: ZoneRequest) -> dict[str, Any]:
+    runtime = None if request.secret else SETUPS[request.provider].runtime_values
+    own = runtime(request) if runtime else {"settings": {"secretNamespaces": [request.namespace]}}
+    sources = {"sources": {"enabled": True}} if request.has_pipeline else {}
+    return {**sources, request.provider.name: {"enabled": True, **own}}
+
+
+def _helm_options(values: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
+    """Yield an option for each value. --set-string keeps Helm from reading a text as a number or a boolean."""
+    for key, value in values.items():
+        path = prefix + key.replace(".", r"\.")
+        if isinstance(value, dict):
+            yield from _helm_options(value, f"{path}.")
+        elif value is True:
+            yield f"--set {path}=true"
+        else:
+            text = f"{{{','.join(value)}}}" if isinstance(value, list) else value
+            yield shlex.join(["--set-string", f"{path}={text}"])
+
+
+def _apply_step(request: ZoneRequest) -> Step:
+    command = spell_kubectl("wait", *_name_zone(request), "--for=condition=Programmed", "--timeout=5m")
+    return Step("Apply the manifests, and wait for the Zone. If that fails, `kubectl dns check` says why:", (command,))
+
+
+def _follower_steps(request: ZoneRequest) -> Iterator[Step]:
+    yield Step("Save the manifests, and see which records cannot be copied:", (spell_dns("plan", filename="FILE"),))
+    yield Step(
+        "Apply the manifests, and wait until the Zone is Equal. This also names the records that differ:",
+        (spell_dns("zones", namespace=request.namespace),),
+    )
+    yield Step(
+        "To answer from both providers, set spec.follows.serve to Together, and wait until it is Serving. To "
+        "change providers, or for a second domain, delegate the domain to the Zone's status.nameServers."
+    )
+
+
+def _registrar_step(request: ZoneRequest) -> Step:
+    return Step(
+        "When the domain is delegated and signing is Ready, which can take two days, enter the value of `ds` at "
+        "the registrar or in the parent zone. `kubectl dns check` then compares it with public DNS:",
+        (spell_kubectl("get", *_name_zone(request), "--output", "jsonpath={.status.dnssec}"),),
+    )
+
+
+def _name_zone(request: ZoneRequest) -> tuple[str, ...]:
+    """Return the words with which kubectl finds the Zone. Other operators also have a kind Zone."""
+    return f"zones.{GROUP}/{request.name}", "--namespace", request.namespace

@@ -1,0 +1,105 @@
+"""`kubectl dns init`: the manifests that set up a zone. It connects to nothing."""
+
+import sys
+from typing import Any
+
+import click
+
+from kubectl_dns.commands.init.layout import MAX_WIDTH, lay_out_advice
+from kubectl_dns.commands.init.manifests import manifests
+from kubectl_dns.commands.init.reading import InitOptions, read
+from kubectl_dns.inputs.options import NAMESPACE, F
+from kubectl_dns.shared.accounts.providers.table import NAMES, OPTIONS, SETUPS
+from kubectl_dns.terminal import output, yaml_output
+from kubectl_dns.terminal.errors import ExitCode
+from kubectl_dns.terminal.wrapping import read_width
+
+
+class _Suggested(click.Choice):  # type: ignore[type-arg]  # generic in new releases of click only
+    """Values for completion. Any value passes, so that a wrong one is reported together with the other mistakes."""
+
+    def convert(self, value: str, param: click.Parameter | None, ctx: click.Context | None) -> str:
+        return value
+
+
+def _provider_options(function: F) -> F:
+    for key, (row, one) in reversed(OPTIONS.items()):
+        kind: dict[str, Any] = (
+            {"metavar": one.metavar, "multiple": one.is_repeatable} if one.metavar else {"is_flag": True}
+        )
+        function = click.option(one.flag, key.replace("-", "_"), help=f"{row.name}: {one.help}", **kind)(function)
+    return function
+
+
+@click.command("init")
+@click.argument("domain", required=False, metavar="DOMAIN")
+@click.option(
+    "--provider", type=_Suggested([row.name for row in SETUPS]), metavar="PROVIDER", help=f"One of {NAMES}. Required."
+)
+@click.option(
+    "--zone-id", metavar="ID", help="Use the existing zone with this id. Without it, a cloud gets a new zone."
+)
+@click.option(
+    "--secret",
+    metavar="NAME",
+    help="The name of the Secret with the credentials. Default: the controller's own credentials where the provider "
+    "has such, else the Zone's name with -credentials.",
+)
+@click.option(
+    "--owner",
+    "owners",
+    multiple=True,
+    metavar="NAMESPACE[=NAMES]",
+    help="Let a team publish these names, such as 'team-a=*.apps,www'. Without NAMES, it gets NAMESPACE.DOMAIN and the "
+    "names below that. Can be given several times.",
+)
+@click.option(
+    "--subdomains",
+    metavar="NAME",
+    help="Give each namespace with the label DOMAIN/dns=true its own subdomain, NAMESPACE.NAME.DOMAIN. "
+    "With @, it is NAMESPACE.DOMAIN.",
+)
+@click.option(
+    "--all-namespaces",
+    is_flag=True,
+    help="Let every namespace publish A, AAAA and CNAME records, except at DOMAIN itself, wildcards and names with an "
+    "underscore. The first to ask gets a name.",
+)
+@click.option(
+    "--pipeline", is_flag=True, help="Add a pipeline that publishes Ingresses, routes, Services and DNSEndpoints."
+)
+@click.option(
+    "--dnssec", is_flag=True, help="Have the provider sign the zone. At a DNS server, only watch its signing."
+)
+@click.option("--kms-key", metavar="ARN", help="The AWS KMS key to sign with. At AWS, --dnssec needs it.")
+@click.option("--follows", metavar="NAME", help="Copy all records of this Zone, which must be in the same namespace.")
+@click.option("--name", help="The name of the Zone. Default: its domain; with --follows, DOMAIN-PROVIDER.")
+@click.option(
+    "-n", "--namespace", type=NAMESPACE, default="dns-platform", show_default=True, help="The Zone's namespace."
+)
+@click.option(
+    "--create-namespace/--no-create-namespace",
+    default=True,
+    help="Also print the Namespace (the default). Leave it out if you have your own manifest for it, whose labels "
+    "kubectl apply would remove. Deleting it deletes all its Zones.",
+)
+@_provider_options
+def command(**options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
+    """Print a Namespace, an identity, a ZoneClass and a protected Zone for DOMAIN.
+
+    Pipe the output to `kubectl apply -f -`, or save it in Git. Standard error names the rights that the credentials
+    need, the chart values and the next step. This command needs no cluster, and never reads or prints a secret.
+    """
+    given = {key: options.pop(key.replace("-", "_")) for key in OPTIONS}
+    config = {key: _text(value) for key, value in given.items() if value or value == ""}
+    request = read(InitOptions(config=config, **options))
+    yaml_output.write(manifests(request))
+    width = min(read_width(sys.stderr) or MAX_WIDTH, MAX_WIDTH)
+    for line in lay_out_advice(request, width):
+        output.say(line)
+    return ExitCode.DONE
+
+
+def _text(value: object) -> str:
+    """Return an option's value as a pipeline's `spec.config` has it."""
+    return ",".join(value) if isinstance(value, tuple) else "true" if value is True else str(value)

@@ -1,0 +1,1 @@
+"""`kubectl dns migrate` and the commands below it."""

@@ -1,0 +1,98 @@
+"""`kubectl dns migrate external-dns`: the pipeline that replaces an ExternalDNS. Nothing is written to the cluster."""
+
+from typing import Any
+
+import click
+
+from kubectl_dns.commands.migrate.external_dns.request import BLANK, CHARTS, Request
+from kubectl_dns.commands.migrate.external_dns.run import run
+from kubectl_dns.inputs.options import FILE, NAMESPACE, ZONE, ConnectionOptions, connected
+from kubectl_dns.terminal.errors import CommandError
+
+
+def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -> dict[str, list[str]]:
+    """Return the values of each name. The error does not repeat the text, which may be a secret."""
+    found: dict[str, list[str]] = {}
+    for text in given:
+        name, equals, value = text.partition("=")
+        if not equals or not name:
+            raise click.BadParameter(f"write {param.metavar}", ctx, param)
+        found.setdefault(name.removeprefix("--"), []).append(value)
+    return found
+
+
+@click.command("external-dns")
+@click.argument("deployments", nargs=-1, metavar="[[NAMESPACE/]DEPLOYMENT]...")
+@click.option(
+    "-f",
+    "--filename",
+    "files",
+    type=FILE,
+    multiple=True,
+    help="Read a manifest, Helm values, HelmRelease or Application (- for standard input); can be given several times.",
+)
+@click.option("--chart", type=click.Choice(CHARTS), help="The chart that the values are for. Default: detected.")
+@click.option(
+    "--var",
+    "variables",
+    multiple=True,
+    callback=_pairs,
+    metavar="NAME=VALUE",
+    help="The value of a variable that cannot be read; can be given several times.",
+)
+@click.option(
+    "--set",
+    "flags",
+    multiple=True,
+    callback=_pairs,
+    metavar="FLAG=VALUE",
+    help="Translate as if ExternalDNS had this value for a flag; FLAG= removes the flag. Can be given several times.",
+)
+@click.option(
+    "--aws-account-id", "aws_account_ids", multiple=True, metavar="ID", help="The AWS account, if no role names it."
+)
+@click.option("--name", default="", help="The name of the pipeline. Default: that of the Deployment.")
+@click.option(
+    "--zone",
+    "zones",
+    type=ZONE,
+    multiple=True,
+    metavar="NAMESPACE/NAME",
+    help="Publish into this existing Zone; can be given several times. Default: the controller creates Zones.",
+)
+@click.option(
+    "--witness",
+    "witnesses",
+    multiple=True,
+    metavar="DOMAIN=NAME/TYPE",
+    help="For the type webhook: a zone, and a record in it that you manage yourself; can be given several times.",
+)
+@click.option("--protect", is_flag=True, help="Set spec.protection, so that deletions wait and can be taken back.")
+@click.option("--create-zones", is_flag=True, help="Create Zones although others have the same domains.")
+@click.option(
+    "--pipeline-namespace",
+    type=NAMESPACE,
+    default="",
+    help="The namespace of the pipeline's Zones and Secret. Default: that of dnsapi.",
+)
+@click.option(
+    "--values-file", type=click.Path(dir_okay=False), help="Write the values for dnsapi's chart to this file."
+)
+@click.option("--offline", is_flag=True, help="Read only the files. Do not connect to a cluster.")
+@connected
+def command(connection: ConnectionOptions, **options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
+    """Print a ClusterDNSProvider for each ExternalDNS, as a preview that changes no record.
+
+    It reads running Deployments: those that you name, or all that it finds. With --filename it reads files instead.
+
+    A report on standard error says how each flag was translated, and names the chart values, the missing rights and the
+    next steps. No secret is printed. The exit status is 1 if an installation cannot be translated, if dnsapi could
+    publish more than ExternalDNS did, or if an upgrade of dnsapi has not finished.
+
+    If something is missing, the report ends with the command to run next. Write DEPLOYMENT: before the value of --set,
+    --var, --witness, --zone or --aws-account-id to give it to one of several deployments.
+    """
+    request = Request(namespace=connection.namespace, **options)
+    if blanks := dict.fromkeys([*BLANK.findall(str(connection.flags)), *request.blanks]):
+        raise CommandError(f"the command still has blanks: replace {', '.join(blanks)}")
+    return run(connection, request)

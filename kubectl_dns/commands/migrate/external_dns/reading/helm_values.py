@@ -1,0 +1,173 @@
+"""Builds the Deployment that the chart would render from Helm values. Only the parts that affect DNS are built."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.commands.migrate.external_dns.installation import OF_POD, Installation, version_of
+from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note, Option
+from kubectl_dns.commands.migrate.external_dns.reading import bitnami, chart_versions, official
+from kubectl_dns.commands.migrate.external_dns.reading.charts import BITNAMI_DEFAULTS, CHARTS
+from kubectl_dns.commands.migrate.external_dns.reading.origins import CHART_FILE, Origin
+from kubectl_dns.commands.migrate.external_dns.reading.shapes import as_text, at, mapping, objects, text, texts
+from kubectl_dns.commands.migrate.external_dns.reading.surroundings import Surroundings
+from kubectl_dns.commands.migrate.external_dns.reading.workloads import installation_of
+from kubectl_dns.commands.migrate.external_dns.request import BITNAMI, OFFICIAL, Request
+from kubectl_dns.commands.migrate.external_dns.table.bridge import SERVED
+from kubectl_dns.terminal.errors import CommandError
+
+NAME = "external-dns"
+_RENDER = "Pass the output of helm template, or translate the running Deployment"
+_SCIENTIFIC = 1_000_000
+"""Helm writes numbers of this size or more in scientific notation, such as 1e+06."""
+_QUOTED_TEMPLATE = re.compile(r'\{\{ *(?:`([^`]*)`|"([^"]*)") *\}\}')
+
+
+def unwrapped(values: Document) -> Document:
+    """Return the values of ExternalDNS, also from those of a chart that depends on it."""
+    inner = next((values[key] for key in (NAME, "externalDns", "externaldns") if key in values), None)
+    return inner if isinstance(inner, dict) else values
+
+
+def are_values(document: Document) -> bool:
+    """Return True if a document is not a Kubernetes object and has a key that one of the charts reads."""
+    keys = unwrapped(document).keys()
+    return "kind" not in document and any(keys & chart.keys for chart in CHARTS.values())
+
+
+def detected(values: Document) -> str:
+    """Return which ExternalDNS chart these Helm values are for, or "" if a wrong guess would change their meaning."""
+    official, other = CHARTS[OFFICIAL].keys, CHARTS[BITNAMI].keys
+    if isinstance(values.get("provider"), dict):
+        return OFFICIAL
+    if "bitnami" in str(values.get("image")):
+        return BITNAMI
+    is_official, is_bitnami = bool(values.keys() & official - other), bool(values.keys() & other - official)
+    if is_official != is_bitnami:
+        return OFFICIAL if is_official else BITNAMI
+    if not is_official and text(values, "provider") in SERVED.keys() & values.keys():
+        return BITNAMI
+    return "" if is_official or text(values, "provider") in BITNAMI_DEFAULTS else OFFICIAL
+
+
+def from_values(given: Document, origin: Origin, release: str, around: Surroundings, request: Request) -> Installation:
+    """Return the installation of a release in the namespace of the request."""
+    values = unwrapped(given)
+    notes = list(_chart_notes(origin) if values is given else _parent_notes(origin))
+    if values is not given:  # the parent chart's own version says nothing about ExternalDNS
+        origin = origin.dependencies[0] if len(set(origin.dependencies)) == 1 else Origin()
+    if not (chart := request.chart or origin.chart or detected(values)):
+        words = "fit both charts of ExternalDNS, which read them differently. Add --chart official or --chart bitnami"
+        notes.append(Note(Fate.REFUSED, "these values", words, (Option("--chart", "<OFFICIAL_OR_BITNAMI>"),)))
+    version = origin.version if chart == OFFICIAL else ()
+    values = chart_versions.as_read(values, version, notes)
+    found = _rendered(values, chart or OFFICIAL, release, around, request)
+    tag = text(values, "image.tag")
+    default = chart_versions.of_bitnami(origin.version) if chart == BITNAMI else chart_versions.at_least(version)
+    found.version = found.version or (version_of(f":{tag}") if tag else default)
+    found.notes += notes
+    return found
+
+
+def _chart_notes(origin: Origin) -> Iterator[Note]:
+    if origin.is_folder and not origin.chart:
+        yield Note(Fate.WIDER, "the chart", f"has its own templates, which may set any flag. {_RENDER}")
+    elif origin.is_folder or origin.name not in {"", NAME}:
+        words = "is read as a copy of ExternalDNS's chart. If it was changed, translate the running Deployment"
+        yield Note(Fate.REMARK, "the chart", words)
+
+
+def _parent_notes(origin: Origin) -> Iterator[Note]:
+    if origin.dependencies:
+        yield Note(Fate.REMARK, "the chart and its version", f"are read from the parent chart's {CHART_FILE}")
+    if not origin.has_defaults:
+        words = "may set any flag in its own values.yaml. Translate the running Deployment"
+        yield Note(Fate.WIDER, "the parent chart", words)
+    if len(origin.dependencies) > 1:
+        yield Note(Fate.NARROWER, "the parent chart", f"has ExternalDNS several times, and only one is read. {_RENDER}")
+
+
+def _rendered(values: Document, chart: str, release: str, around: Surroundings, request: Request) -> Installation:
+    own = text(values, "nameOverride") or NAME
+    name = text(values, "fullnameOverride") or (release if own in release else f"{release}-{own}")[:63].rstrip("-")
+    namespace = text(values, "namespaceOverride") or request.namespace
+    provider = text(values, "provider.name" if isinstance(values.get("provider"), dict) else "provider")
+    arguments = [*([f"--provider={provider}"] if provider else ()), *_flags(values, chart), *_extra(values, chart)]
+    if values.get("namespaced" if chart == OFFICIAL else "watchReleaseNamespace"):
+        watched = (chart == OFFICIAL and text(values, "sourceNamespace")) or namespace or "$(RELEASE_NAMESPACE)"
+        arguments = [*(one for one in arguments if not one.startswith("--namespace=")), f"--namespace={watched}"]
+    container = {"name": NAME, "args": arguments, "volumeMounts": objects(values, "extraVolumeMounts")}
+    container |= bitnami.container(values, name, provider or "aws") if chart == BITNAMI else official.container(values)
+    others = objects(values, "sidecars") if chart == BITNAMI else official.sidecars(values, provider)
+    pod = {
+        "metadata": {"annotations": mapping(values, "podAnnotations") | mapping(values, "serviceAccount.annotations")},
+        "spec": {
+            "serviceAccountName": text(values, "serviceAccount.name") or name,
+            "containers": [container, *others],
+            "volumes": bitnami.volumes(values) if chart == BITNAMI else official.volumes(values, name),
+            **{key: values[key] for key in OF_POD if key in values},
+        },
+    }
+    kind = "DaemonSet" if chart == BITNAMI and values.get("useDaemonset") else "Deployment"
+    workload = {"kind": kind, "metadata": {"name": name, "namespace": namespace}, "spec": {"template": pod}}
+    made = official.secrets(values, name) if chart == OFFICIAL else []
+    found = installation_of(workload, container, replace(around, documents=[*made, *around.documents]), request)
+    if not (chart == BITNAMI and values.get("args")):
+        found.defaults = _defaults(values, chart, provider)
+    found.gap = bitnami.GAP if chart == BITNAMI else ""
+    found.notes += _notes(values, chart)
+    return found
+
+
+def _defaults(values: Document, chart: str, provider: str) -> dict[str, list[str]]:
+    defaults = {**CHARTS[chart].defaults, **(BITNAMI_DEFAULTS.get(provider, {}) if chart == BITNAMI else {})}
+    replaced = {flag for path, flag in CHARTS[chart].flags.items() if at(values, path) is not None}
+    if "rfc2136-tsig-keyname" in defaults and at(values, "rfc2136.tsigKeyname") == "":
+        defaults["rfc2136-insecure"] = ["true"]
+    return {flag: given for flag, given in defaults.items() if flag not in replaced}
+
+
+def _flags(values: Document, chart: str) -> Iterator[str]:
+    for path, flag in CHARTS[chart].flags.items():
+        value = at(values, path)
+        if flag == "ignore-hostname-annotation" and not values.get("fqdnTemplates"):
+            continue  # the chart passes it only beside a template
+        yield from (f"--{flag}={word}" for word in _words(value, path) if word)
+
+
+def _extra(values: Document, chart: str) -> Iterator[str]:
+    extra = values.get("extraArgs")
+    if not isinstance(extra, dict):
+        yield from (_QUOTED_TEMPLATE.sub(r"\1\2", word) for word in texts(values, "extraArgs"))
+        return
+    for flag, value in extra.items():
+        if value is None or (chart == BITNAMI and not value):  # Bitnami's chart switches a flag on for false, too
+            yield f"--{flag}"
+        else:
+            words = _words(value, f"extraArgs.{flag}")
+            yield from (f"--{flag}=" + _QUOTED_TEMPLATE.sub(r"\1\2", word) for word in words)
+
+
+def _words(value: object, path: str) -> list[str]:
+    if path == "txtOwnerId" and isinstance(value, int | float) and value >= _SCIENTIFIC:
+        message = f"{path} is a large number without quotes, which Helm may have written as 1.2e+11"
+        raise CommandError(message, "Translate the running Deployment, or quote the id exactly as it is written there.")
+    return [as_text(one, path) for one in (value if isinstance(value, list) else [value])]
+
+
+def _notes(values: Document, chart: str) -> Iterator[Note]:
+    own, (other,) = CHARTS[chart], (one for name, one in CHARTS.items() if name != chart)
+    yield Note(Fate.REMARK, "values", f"read as those of {own.title}, with its defaults; --chart chooses another")
+    unread = [key for key in values if key not in own.keys and key not in {"fullnameOverride", "nameOverride", "image"}]
+    if foreign := [key for key in unread if key in other.keys]:
+        words = f"only {other.title} reads this, so ExternalDNS never got it, and it is not translated"
+        yield Note(Fate.UNSUPPORTED, f"values {', '.join(foreign)}", words)
+    if rest := [key for key in unread if key not in foreign]:
+        yield Note(
+            Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart turns them into no flag that dnsapi could use"
+        )
+    if at(values, "provider.webhook") and at(values, "provider.name") != official.WEBHOOK:
+        yield Note(Fate.NOT_NEEDED, "values provider.webhook", "the chart reads them only for the provider webhook")
+    if chart == BITNAMI and (unknown := list(bitnami.unknown(values))):
+        yield Note(Fate.UNSUPPORTED, f"values {', '.join(unknown)}", "not known here, and not translated")

@@ -1,0 +1,99 @@
+"""The report on standard error: the outcome for each setting, the rights, the chart values and the next steps. Pure."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.commands.migrate.external_dns.draft import Draft
+from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note
+from kubectl_dns.terminal import manual, yaml_output
+from kubectl_dns.terminal.commands import spell_dns, spell_helm, spell_kubectl
+from kubectl_dns.terminal.steps import Step, indented, numbered, wrapped
+from libdnsapi import __version__
+
+PAGE = "docs/reference/external-dns.md"
+_STOPS = {
+    "DaemonSet": ("delete", "daemonset"),
+    "CronJob": ("delete", "cronjob"),
+    "Deployment": ("scale", "--replicas=0", "deployment"),
+    "StatefulSet": ("scale", "--replicas=0", "statefulset"),
+}
+
+
+def lines(drafts: Sequence[Draft], values: Document, unchecked: Sequence[str]) -> Iterator[str]:
+    """Yield the report. What needs attention is repeated at the end, where a terminal shows it."""
+    for draft in drafts:
+        yield from _section(draft)
+    if printed := [one for one in drafts if not one.has(Fate.REFUSED)]:
+        yield from ("Values for the chart dnsapi:", *indented(yaml_output.text(values).splitlines(), 4), "")
+        yield "Next steps:"
+        yield from numbered(_steps(printed))
+        yield ""
+    for text in unchecked:
+        yield from wrapped(f"{text}.", "")
+    for draft in drafts:
+        yield from _summary(draft)
+
+
+def _summary(draft: Draft) -> Iterator[str]:
+    if draft.has(Fate.REFUSED):
+        yield f"error: no pipeline for {draft.installation.title}: see {_subjects(draft, Fate.REFUSED)} above."
+        return
+    for fate, word in ((Fate.NARROWER, "less"), (Fate.WIDER, "more")):
+        if causes := _subjects(draft, fate):
+            yield f"WARNING: {draft.name} could publish {word} than ExternalDNS: see {causes} above."
+
+
+def _subjects(draft: Draft, fate: Fate) -> str:
+    return ", ".join(dict.fromkeys(one.subject for one in draft.notes if one.fate is fate))
+
+
+def _advice(note: Note, draft: Draft) -> str:
+    """Return a report line's text. With several deployments, limit the options that it suggests to this one."""
+    if any(one.is_shared for one in note.options):
+        return note.text
+    return re.sub(r"--(?:set|var|witness|zone) (?=\S+[=/])", lambda option: option[0] + draft.scope, note.text)
+
+
+def _section(draft: Draft) -> Iterator[str]:
+    is_refused = draft.has(Fate.REFUSED)
+    result = "no pipeline" if is_refused else f"ClusterDNSProvider {draft.name}"
+    yield from (f"{draft.installation.kind} {draft.installation.title}: {result}", "")
+    for fate in Fate:
+        subjects: dict[str, list[str]] = {}
+        for note in (one for one in draft.notes if one.fate is fate):
+            subjects.setdefault(_advice(note, draft), []).append(note.subject)
+        if subjects:
+            yield "Can be translated:" if is_refused and fate is Fate.TRANSLATED else f"{fate.value}:"
+            for text, names in subjects.items():
+                yield from wrapped(f"{', '.join(names)}: {text}", "  - ")
+            yield ""
+    if draft.rights and not is_refused:
+        yield "Rights that the credentials need:"
+        for step in draft.rights:
+            yield from step.shown("  - ")
+        yield ""
+
+
+def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
+    if any(one.rights for one in drafts):
+        yield Step("Grant the rights above.")
+    file = drafts[0].request.values_file
+    chart = f"dnsapi-{__version__}.tgz"
+    upgrade = ["upgrade", "--install", "dnsapi", chart, "--namespace", drafts[0].release_namespace]
+    yield Step(
+        f"Set the values{'' if file else ' (--values-file FILE writes them)'}. Helm replaces lists as a whole. "
+        f"If you installed dnsapi from another chart than {chart}, name that chart instead:",
+        (spell_helm(*upgrade, "--reset-then-reuse-values", "--values", file or "FILE"),),
+    )
+    yield from (step for one in drafts for step in one.steps)
+    yield Step("Apply this command's output with kubectl apply. It is a preview, and changes nothing at the provider.")
+    yield Step("See what the switch would change:", tuple(spell_dns("migrate status", one.name) for one in drafts))
+    found = [one.installation for one in drafts]
+    stops = tuple(spell_kubectl(*_STOPS[one.kind], one.name, *one.in_namespace) for one in found)
+    yield Step("Stop ExternalDNS, also in Helm or GitOps, and wait until its pod is gone:", stops)
+    patch = "--type", "merge", "--patch", '{"spec":{"preview":null}}', "--field-manager=dnsapi"
+    yield Step(
+        f"Switch. To finish or go back, see {manual.page('how-to/migrate.md')}:",
+        tuple(spell_kubectl("patch", "clusterdnsprovider", one.name, *patch) for one in drafts),
+    )

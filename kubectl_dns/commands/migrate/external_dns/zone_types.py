@@ -1,0 +1,58 @@
+"""Public and private hosted zones: which of them ExternalDNS served, and whether named Zones fit that. Pure."""
+
+from collections import Counter
+from collections.abc import Mapping
+
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.commands.migrate.external_dns.draft import Draft
+from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.reading.shapes import text
+from libdnsapi.api.externaldns._described import DESCRIBED
+
+FLAG = "aws-zone-type"
+BOTH = frozenset({"public", "private"})
+_SUBJECT = "private hosted zones"
+
+
+def translate(draft: Draft) -> None:
+    """Set the pipeline's zone type. It is always written, because the default would select only public zones."""
+    given = draft.one(FLAG)
+    if given and given not in BOTH:
+        draft.revise(FLAG, Fate.REFUSED, "must be public or private. ExternalDNS finds no zone with another value")
+        return
+    draft.put(f"spec.config.{FLAG}", given or "any")
+    if given != "public":
+        words = (
+            "ExternalDNS wrote a name into all that match; dnsapi uses only the one with the longest domain. For "
+            "several, translate once for each, with --set zone-id-filter=ID and --name"
+        )
+        draft.note(Fate.REMARK, _SUBJECT, words)
+
+
+def types_of(draft: Draft) -> frozenset[str]:
+    """Return the types of zones that a pipeline uses."""
+    if described := DESCRIBED.get(draft.spec.get("type", "")):
+        is_managed = "zones" not in draft.spec and not draft.request.zones
+        return BOTH & {described.wanted_visibility(draft.spec.get("config", {}), is_managed=is_managed)} or BOTH
+    return BOTH & {text(draft.spec, f"config.{FLAG}")} or BOTH
+
+
+def type_of(zone: Document) -> str:
+    """Return the type of a Zone."""
+    return text(zone, "status.visibility").lower() or "public"
+
+
+def check_named(draft: Draft, zones: Mapping[str, Document]) -> None:
+    """Report the Zones of `--zone` that the pipeline would not use, and a type for which none is named."""
+    alike = Counter((text(zone, "spec.domainName"), type_of(zone)) for zone in zones.values())
+    described = DESCRIBED.get(draft.spec["type"])
+    flag = (described.visibility_key or "provider") if described else FLAG
+    for key, zone in zones.items():
+        if type_of(zone) not in types_of(draft):
+            draft.note(Fate.REFUSED, f"--zone {key}", f"this Zone is {type_of(zone)}, and --{flag} excludes it")
+        elif alike[text(zone, "spec.domainName"), type_of(zone)] > 1:
+            words = "a pipeline has one Zone of a domain and type. Translate once for each, with --name"
+            draft.note(Fate.REFUSED, f"--zone {key}", words)
+    if text(draft.spec, f"config.{FLAG}") == "any" and {type_ for _, type_ in alike} != BOTH:
+        words = "ExternalDNS served public and private hosted zones. One that has no Zone here gets no more updates"
+        draft.note(Fate.REMARK, "--zone", words)

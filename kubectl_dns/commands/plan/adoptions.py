@@ -1,0 +1,195 @@
+"""Says whether a RecordSet gets the unmanaged record at its name, by the engine's rule. If not, it says what works."""
+
+from dataclasses import dataclass, replace
+
+from kubectl_dns.client.cluster import FIELD_MANAGER
+from kubectl_dns.commands.plan.existing_content import Mismatch, compare_content
+from kubectl_dns.objects import claims, sharing, zone_facts
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.inventory import Unmanaged
+from kubectl_dns.shared.plans.changes import Adoption, PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.shared.plans.protection import NEEDS_PERMISSION
+from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.dns._adoption_rule import AdoptionFacts, Obstacle, find_obstacle, must_find_record
+
+NOTHING_TO_ADOPT = "The provider has no such record to adopt. To create it, remove spec.adoption."
+CANNOT_TELL = "Cannot tell whether the provider has an equal record. Without one, the adoption fails."
+_SHOWN = 80
+"""The maximum length of an unmanaged record's values in a note."""
+
+
+@dataclass(frozen=True, slots=True)
+class AdoptionWish:
+    """The fields of `spec.adoption`, which differ a little between providers."""
+
+    is_asked: bool = False
+    creates_missing: bool = False
+    overwrites: bool = False
+    record_ids: int = 0
+    """How many records it names by their ids."""
+    needs_marker: bool = False
+
+    @property
+    def needs_record(self) -> bool:
+        """True if it fails where the provider has no record."""
+        return must_find_record(is_asked=self.is_asked, creates_missing=self.creates_missing)
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneTerms:
+    """A Zone as it is after the plan."""
+
+    zone: Document
+    is_shared: bool
+
+    @property
+    def is_closed(self) -> bool:
+        """True if the zone is shared and lacks the permission. Not even its owner can then take a record over."""
+        return self.is_shared and not zone_facts.allows(self.zone, ALLOW_ADOPTION_ANNOTATION)
+
+    def collect_facts(self, change: PlannedChange) -> AdoptionFacts:
+        """Return the facts of an adoption that do not depend on the existing record."""
+        wish = read_wish(change.after)
+        return AdoptionFacts(
+            is_asked=wish.is_asked,
+            overwrites=wish.overwrites,
+            is_shared=self.is_shared,
+            may_adopt_in_shared_zone=not self.is_closed,
+            may_adopt_in_protected_zone=not sharing.needs_permission(self.zone, change.key[1]),
+        )
+
+    def advise_permission(self) -> str:
+        """Return the step that lets RecordSets adopt in a shared or protected Zone."""
+        namespace, name = claims.key_of(self.zone)
+        words = ("zone", name, "--namespace", namespace, f"{ALLOW_ADOPTION_ANNOTATION}=true", "--overwrite")
+        command = spell_kubectl("annotate", *words, f"--field-manager={FIELD_MANAGER}")
+        if self.is_shared:
+            return f"The zone is shared. Its owner can permit adoptions, in one cluster at a time: {command}"
+        return f"The Zone is protected. Its owner can permit adoptions: {command}"
+
+    def advise_takeover(self, change: PlannedChange, *, replaces_other_types: bool = False) -> str:
+        """Return the step that works for any object and any content, also for an Ingress."""
+        if self.is_closed:
+            return self.advise_permission()
+        namespace = self.zone["metadata"]["namespace"]
+        command = spell_dns("restore", namespace=namespace, replace_other_types=replaces_other_types)
+        who = "The Zone's owner" if change.action is PlannedAction.NONE else "Apply it anyway. Then the Zone's owner"
+        return f"{who} can take the name over: {command}"
+
+
+def read_wish(spec: Document | None) -> AdoptionWish:
+    """Return what a RecordSet's spec asks of an adoption."""
+    adoption = (spec or {}).get("adoption")
+    if not isinstance(adoption, dict):
+        return AdoptionWish()
+    record_ids = len(adoption.get("recordIDs") or ())
+    return AdoptionWish(
+        is_asked=adoption.get("enabled", bool(record_ids)) is True,
+        creates_missing=adoption.get("whenMissing") == "Create",
+        overwrites=adoption.get("whenDifferent") == "Overwrite",
+        record_ids=record_ids,
+        needs_marker="marker" in adoption,
+    )
+
+
+def describe_record(existing: Unmanaged) -> str:
+    """Return the sentence that names an unmanaged record."""
+    record = existing.record
+    return f"The provider has the unmanaged record {record.name} {record.title} ({record.shown[:_SHOWN]})."
+
+
+def judge_existing(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms) -> PlannedChange:
+    """Judge a RecordSet whose name, type and set identifier an unmanaged record has."""
+    spec = change.after or {}
+    wish = read_wish(spec)
+    mismatch = compare_content(existing.spec, spec)
+    # Such values come later, from a load balancer or a child Zone.
+    lacks_values = change.lacks_address or claims.child_of(spec, change.key[1]) is not None
+    facts = replace(
+        terms.collect_facts(change),
+        is_same=lacks_values or (mismatch.is_equal and existing.is_usable),
+        has_named_ids=wish.record_ids in (0, len(existing.record.values)),
+    )
+    change = _without_warning(change)
+    has = describe_record(existing)
+
+    if obstacle := find_obstacle(facts):
+        if change.of_source and not lacks_values and mismatch.has_same_answers and existing.is_usable:
+            stays = "It gives the same answer, but will not follow this object."
+            return replace(change, is_answered=True).warned(f"{has} {stays}", terms.advise_takeover(change))
+        advice = _advise(obstacle, facts, change, existing, terms)
+        if change.lacks_address:
+            return doubt_address(change, has, advice)
+        cause = _explain_obstacle(obstacle, facts, existing, mismatch)
+        return change.refused(f"{has} {cause}".rstrip(), advice)
+
+    if wish.needs_marker:  # the list of unmanaged records has no markers
+        change = change.noted("Cannot tell whether a marker of ExternalDNS names the owner. Without one, it fails.")
+    if lacks_values:
+        result = "overwritten" if wish.overwrites else "not adopted, and keeps the name"
+        return replace(change, adoption=Adoption.UNCHECKED).warned(f"{has} If its values differ, it is {result}.")
+    if not facts.is_same:
+        return replace(change, adoption=Adoption.OVERWRITES).warned(f"{has} It is taken over and overwritten.")
+    if wish.record_ids:
+        return replace(change, adoption=Adoption.EQUAL).noted("Cannot tell whether spec.adoption has the right ids.")
+    if existing.text:
+        doubt = f"The values are equal, but their form at the provider cannot be compared: {existing.text[:_SHOWN]}"
+        return replace(change, adoption=Adoption.EQUAL).noted(doubt)
+    return replace(change, adoption=Adoption.EQUAL)
+
+
+def doubt_address(change: PlannedChange, has: str, advice: str) -> PlannedChange:
+    """Judge an object that has no address yet, at an unmanaged record. That record may give the right answer."""
+    doubt = f"{has} Cannot tell whether the object will get the same address."
+    return replace(change, verdict=PlanVerdict.UNKNOWN).warned(doubt, advice)
+
+
+def judge_missing(change: PlannedChange) -> PlannedChange:
+    """Judge a RecordSet whose record the provider is known not to have. Creating one needs no permission."""
+    change = _without_warning(change)
+    return change.refused(NOTHING_TO_ADOPT) if read_wish(change.after).needs_record else change
+
+
+def judge_unseen(change: PlannedChange, terms: ZoneTerms | None) -> PlannedChange:
+    """Judge a RecordSet whose record the provider may have. `terms` is None if the Zone cannot be read either."""
+    wish = read_wish(change.after)
+    if not wish.needs_record:
+        return change
+    if terms is not None and find_obstacle(terms.collect_facts(change)):
+        return _without_warning(change).refused(f"It adopts nothing. {terms.advise_permission()}")
+    doubt = "Cannot tell what the provider has. Another record is overwritten." if wish.overwrites else CANNOT_TELL
+    return replace(change, adoption=Adoption.UNCHECKED).noted(doubt)
+
+
+def _without_warning(change: PlannedChange) -> PlannedChange:
+    """Remove the warning about the permission, which was written without a look at the provider's records."""
+    return replace(change, notes=tuple(note for note in change.notes if note != NEEDS_PERMISSION))
+
+
+def _explain_obstacle(obstacle: Obstacle, facts: AdoptionFacts, existing: Unmanaged, mismatch: Mismatch) -> str:
+    if obstacle is Obstacle.OTHER_IDS:
+        return "It has more or fewer records than spec.adoption has ids, so it is not adopted."
+    if facts.is_same or facts.overwrites or not facts.is_asked:
+        return ""
+    if not existing.is_usable:
+        return "No RecordSet can say exactly that, so it is not adopted."
+    return f"It has {mismatch}, so it is not adopted."
+
+
+def _advise(
+    obstacle: Obstacle, facts: AdoptionFacts, change: PlannedChange, existing: Unmanaged, terms: ZoneTerms
+) -> str:
+    """Return a step after which no other obstacle is left. The author of a source object cannot edit its RecordSet."""
+    if obstacle is Obstacle.OTHER_IDS:
+        return "Write the ids of all its records."
+    if change.of_source:
+        # An address that is not known yet may turn out to be a host name, which needs another type.
+        return terms.advise_takeover(change, replaces_other_types=change.lacks_address)
+    if not find_obstacle(replace(facts, is_asked=True)):
+        return "To adopt it, add `adoption: {enabled: true}` to the spec."
+    if not find_obstacle(replace(facts, may_adopt_in_protected_zone=True, may_adopt_in_shared_zone=True)):
+        return terms.advise_permission()
+    if existing.is_usable and not find_obstacle(replace(facts, is_same=True)):
+        return "Write what the provider has into the manifest. You can change it after the adoption."
+    return terms.advise_takeover(change)

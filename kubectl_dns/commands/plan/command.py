@@ -1,0 +1,111 @@
+"""`kubectl dns plan`: shows what manifests would change in DNS, without changing anything."""
+
+from collections.abc import Sequence
+
+import click
+
+from kubectl_dns.commands.plan import markdown, pipelines, planning
+from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.shared.plans import manifests, texts
+from kubectl_dns.shared.plans.changes import PlannedChange
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
+
+LIMIT = 65000
+"""The maximum length of a GitHub comment, minus a margin."""
+
+
+@click.command
+@click.option(
+    "-f", "--filename", "files", type=FILE, multiple=True, required=True, help="File or folder; - for standard input."
+)
+@click.option("-R", "--recursive", is_flag=True, help="Also read subfolders.")
+@click.option(
+    "--old",
+    type=FILE,
+    multiple=True,
+    metavar="PATH",
+    help="The previous manifests. Objects that are missing from -f count as deleted.",
+)
+@click.option(
+    "--prune",
+    default="",
+    metavar="SELECTOR",
+    help="Objects with these labels count as deleted if they are missing from -f.",
+)
+@click.option("--dns", "ask", is_flag=True, help="Warn about new names that already exist in DNS.")
+@click.option("--offline", is_flag=True, help="Use no cluster: check the manifests and compare them with --old.")
+@click.option("--exit-code", is_flag=True, help="Exit with 3 if anything changes.")
+@click.option("--name", default="default", show_default=True, help="Name to show in the first line of the Markdown.")
+@click.option("--limit", default=LIMIT, show_default=True, help="Maximum length of the Markdown, in characters.")
+@output_option("text", "markdown", "json", "yaml")
+@connected
+def command(  # noqa: PLR0913 — one argument an option
+    connection: ConnectionOptions,
+    *,
+    files: tuple[str, ...],
+    old: tuple[str, ...],
+    recursive: bool,
+    prune: str,
+    ask: bool,
+    offline: bool,
+    exit_code: bool,
+    name: str,
+    limit: int,
+    shape: str,
+) -> int:
+    """Say what manifests would do to DNS. Nothing is written.
+
+    Each change is sent to the API server as a dry run, so you need the right to make it. All changes are then judged
+    together: a deletion frees its name, and a Zone's new rules apply. Values are compared by meaning, and only those
+    that differ are shown. A line with ! names the file, the field and the correct form. In a protected Zone, notes say
+    which deletions wait or are held, and which records are taken over. An Ingress, route, Service or DNSEndpoint gets a
+    line for each record set that the sources would write for it.
+
+    Exit status: 0 all would be accepted, 1 something would be refused, 2 unknown, 3 with --exit-code: accepted, and
+    there are changes.
+    """
+    if prune and offline:
+        raise CommandError("--prune needs a cluster. With --offline, use --old")
+    namespace = "default" if offline and not connection.namespace else namespace_of(connection)
+    new = manifests.read(files, namespace, recursive=recursive)
+    before = manifests.read(old, namespace, recursive=recursive)
+    has_sources = new.endpoints or before.endpoints or manifests.source_keys(new) or manifests.source_keys(before)
+    if not any((new.objects, new.unnamed, before.objects, has_sources, offline and new.unplanned)):
+        message = f"there are no Zones, ZoneClasses, RecordSets and source objects in these files: {', '.join(files)}"
+        if pipelines.list_pipelines(new) or pipelines.list_pipelines(before):
+            raise CommandError(message, pipelines.NOT_PREDICTED)
+        raise CommandError(message)
+    if offline:
+        plan = planning.offline(new, before)
+    else:
+        with connection.open() as cluster:
+            plan = planning.online(cluster, new, before, prune, ask=ask)
+    _print(plan, shape, name, limit)
+    output.say(plan.summary)
+    return _code(plan.changes, exit_code=exit_code)
+
+
+def _print(plan: planning.Plan, shape: str, name: str, limit: int) -> None:
+    found, notes, domains = plan.changes, plan.notes, plan.domains
+    if shape == "json":
+        listed = [texts.as_json(one, domains) for one in found]
+        output.document("Plan", {"summary": texts.totals(found), "changes": listed, "notes": notes})
+    elif shape == "markdown":
+        comment = markdown.comment(found, domains, notes, name, limit, changes_pipeline=plan.changes_pipeline)
+        click.echo(comment, nl=False)
+    else:
+        for line in texts.lines(found, domains):
+            output.line(line[:2], output.Sign(line[2]), line[3:])
+        for note in notes:
+            output.paragraph(note)
+
+
+def _code(found: Sequence[PlannedChange], *, exit_code: bool) -> ExitCode:
+    verdicts = {str(one.verdict) for one in found}
+    if "refused" in verdicts:
+        return ExitCode.NO
+    if "unknown" in verdicts:
+        return ExitCode.UNKNOWN
+    return ExitCode.CHANGES if exit_code and any(one.action != "none" for one in found) else ExitCode.DONE

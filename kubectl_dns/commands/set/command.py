@@ -1,0 +1,106 @@
+"""`kubectl dns set`: replace, add or remove values of a RecordSet, or change its TTL."""
+
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+
+import click
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.commands.set import edit, selection
+from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.shared.edits import placement, progress, results, run, writers
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api.states import State
+
+RETRIES = 20
+"""How often --add and --remove begin again because somebody else has written first."""
+
+
+@click.command
+@click.argument("name", type=FULL_NAME)
+@click.argument("words", nargs=-1, metavar="TYPE [VALUE]...")
+@click.option("--add", is_flag=True, help="Keep the old values. Merges SPF policies, and creates a missing record.")
+@click.option("--remove", is_flag=True, help="Remove only these values, or these senders from the SPF policy.")
+@click.option("--ttl", default="", help="Seconds, or a time such as 1h. Default: the TTL stays.")
+@click.option("--zone", default="", type=ZONE, metavar="NAMESPACE/ZONE", help="The Zone, if several have the record.")
+@results.options
+@connected
+def command(  # noqa: PLR0913 — one argument an option
+    connection: ConnectionOptions,
+    *,
+    name: str,
+    words: tuple[str, ...],
+    ttl: str,
+    zone: str,
+    add: bool,
+    remove: bool,
+    **shared: object,
+) -> int:
+    """Change the values or the TTL of a record, such as: set www.example.com A 192.0.2.20
+
+    The VALUEs are written as for create. Without --add or --remove, they replace all old values. With --ttl and no
+    VALUE, only the TTL changes. NAME is a full DNS name or rset/OBJECT. Exit status: 0 done, 1 no such record, refused
+    or in conflict, 4 timed out.
+    """  # noqa: D400, D415 — a full stop would look like a part of the example
+    options, request = results.read_options(shared), selection.read(name, words, namespace_of(connection), ttl, zone)
+    if add or remove:
+        if (add and remove) or not request.values:
+            raise CommandError("give either --add or --remove, and at least one VALUE")
+        request = replace(request, mode="add" if add else "remove")
+    with connection.open() as cluster:
+        for _ in range(RETRIES if add or remove else 0):
+            with suppress(results.OvertakenError):
+                return _write_record(cluster, request, options)
+        return _write_record(cluster, request, options)
+
+
+def _write_record(cluster: Cluster, request: selection.Request, options: results.WriteOptions) -> ExitCode:
+    try:
+        return _edit_record(cluster, request, options)
+    except selection.AbsentError:
+        zone = placement.ZoneOptions(request.namespace, request.zone)
+        has_edit = partial(edit.is_applied, request.name, request)
+        return run.create_record(cluster, edit.plan_first(request), zone, options, has_edit=has_edit)
+
+
+def _edit_record(cluster: Cluster, request: selection.Request, options: results.WriteOptions) -> ExitCode:
+    claim, record = selection.find(cluster, request)
+    change, shape, wait = edit.planned(claim, record.name, request), options.shape, options.wait
+    results.warn_of(change.adjustments)
+    if change.fields:
+        claim = edit.submit(cluster, change, options)
+    result = ("changed" if change.fields else "unchanged") + results.DRY_RUNS[options.dry_run]
+    is_over = options.dry_run != "none" or (not change.fields and not wait and record.summary.state is State.LIVE)
+    if is_over or shape in {None, "name"}:
+        results.show(claim, shape, result)
+    if change.fields:
+        _compare(change, shape)
+    for note in change.combined.notes if change.combined else ():
+        output.say(f"  note: {note}")
+    if is_over:
+        return ExitCode.DONE
+    pipeline = writers.reverting_pipeline(change.claim)
+    if not pipeline and (way_back := change.spell_way_back(request)):
+        output.say(f"To take it back: {way_back}")
+    has_edit = partial(edit.is_applied, record.name, request)
+    claim = progress.follow(cluster, claim, record.name, options, is_new=False, writer=pipeline, has_edit=has_edit)
+    if shape in {"json", "yaml"}:
+        results.show(claim, shape, result)
+    return results.conclude(claim, f"{record.name} {record.title} in Zone {'/'.join(record.zone)}", wait=wait)
+
+
+def _compare(change: edit.Edit, shape: str | None) -> None:
+    """Print the old and the new content. With -o, standard output has only the object."""
+    write = output.say if shape else output.line
+    write(f"  old: {_content(change.claim)}")
+    write(f"  new: {_content(change.result)}")
+
+
+def _content(claim: Document) -> str:
+    spec = claim["spec"]
+    texts = claims.values(spec, claim["metadata"]["namespace"]) or ("no values",)
+    return ", ".join([*texts, f"TTL {spec['ttl']}" if "ttl" in spec else "no TTL"])

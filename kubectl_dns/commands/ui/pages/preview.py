@@ -1,0 +1,129 @@
+"""The page that says what a record or some manifests would do. It makes only dry runs."""
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import NamedTuple
+
+from kubectl_dns.commands.plan import planning
+from kubectl_dns.commands.set import edit, selection
+from kubectl_dns.commands.ui.visit import Page, Visit
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.readers.files import decoded
+from kubectl_dns.shared.edits import harms, neighbours, placement, results, submission, values, writers
+from kubectl_dns.shared.exports.manifests import written_metadata
+from kubectl_dns.shared.plans import manifests, texts
+from kubectl_dns.shared.plans.manifests import Manifests
+from kubectl_dns.terminal import yaml_output
+from kubectl_dns.terminal.commands import spell_dns
+from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.dns import _quoting
+from libdnsapi.dns._rdata import TYPES, is_text
+
+MOST_OBJECTS = 100
+DEFAULT_TTL = "300"
+
+
+class RecordDraft(NamedTuple):
+    """The manifest for the form's record, and the command that makes the same record."""
+
+    claim: Document
+    warnings: list[str]
+    command: str
+
+
+def form(visit: Visit, *commands: str, **outcome: object) -> Page:
+    """Show both forms, with what the user has entered."""
+    commands += (visit.command("plan", filename="FILE", namespace=visit.text("namespace") or visit.session.home),)
+    zones = sorted("/".join(one.zone) for one in visit.snapshot.view.known)
+    return Page("preview", "Preview", commands, {"types": [*TYPES], "zones": zones, "ttl": DEFAULT_TTL, **outcome})
+
+
+def result(visit: Visit) -> Page:
+    """Show the verdict above the forms, and for a record its manifest."""
+    outcome: dict[str, object] = {"warnings": ()}
+    commands = list[str]()
+    try:
+        if "type" in visit.fields:
+            claim, outcome["warnings"], command = _draft_record(visit)
+            commands.append(command)
+            new, outcome["manifest"] = manifests.of([claim]), yaml_output.joined([claim])
+        else:
+            new = _pasted(visit)
+        plan = planning.online(visit.live, new, Manifests())
+    except CommandError as error:
+        return form(visit, error=error)
+    changes = [(one, texts.described(one, plan.domains)) for one in texts.told(plan.changes)]
+    touched = {one.place[0] for one in plan.changes if one.place}
+    paused = [one for one in visit.snapshot.zones or () if one.paused and one.key in touched]
+    return form(visit, *commands, plan=plan, changes=changes, paused=paused, **outcome)
+
+
+def _draft_record(visit: Visit) -> RecordDraft:
+    """Return what `create` would send, or `set` if the namespace has the record already."""
+    if not (given := _values(visit)):
+        raise CommandError("the record has no value", "Write one value in each line.")
+    if visit.text("name").startswith("rset/"):
+        return _draft_edit(visit, visit.chosen_zone)
+    name, type_ = values.full_name(visit.text("name")), visit.text("type")
+    example = values.EXAMPLES.get(type_, "192.0.2.10")
+    with _advice(f"Write a TTL such as 300 or 1h, and one value in each line, such as: {example}"):
+        found = values.read(name, type_, given, visit.text("ttl") or DEFAULT_TTL)
+    place, own = placement.find(visit.live, found.name, placement.ZoneOptions(visit.namespace, visit.chosen_zone))
+    claim = submission.manifest(found, place, visit.namespace, "", own)
+    try:
+        neighbours.check_unclaimed(claim, own)
+    except results.OvertakenError:
+        return _draft_edit(visit, "/".join(place.zone))
+    warnings = [*results.warnings(found.changes), *neighbours.excluding(claim, own)[:1]]
+    return RecordDraft(claim, warnings, _spell_dry_run(visit, "create", visit.chosen_zone))
+
+
+def _draft_edit(visit: Visit, zone: str) -> RecordDraft:
+    words = [visit.text("type"), *_values(visit)]
+    request = selection.read(visit.text("name"), words, visit.namespace, visit.text("ttl"), zone)
+    stored, record = selection.find(visit.live, request)
+    change = edit.planned(stored, record.name, request)
+    warnings = [f"This replaces all values of RecordSet {'/'.join(record.owner)}, which has: {record.shown}"]
+    warnings += results.warnings(change.adjustments)
+    lost = harms.find_lost_texts(stored["spec"], change.result["spec"], are_named=False)
+    warnings += [f"Warning: {text}" for text in lost]
+    if warning := writers.warning(stored):
+        warnings.append(f"Warning: {warning}")
+    head = {"apiVersion": stored["apiVersion"], "kind": stored["kind"], "metadata": written_metadata(stored)}
+    return RecordDraft(head | {"spec": change.result["spec"]}, warnings, _spell_dry_run(visit, "set", zone))
+
+
+def _spell_dry_run(visit: Visit, command: str, zone: str) -> str:
+    words = [visit.text("name"), visit.text("type"), *_values(visit)]
+    options = {"ttl": visit.text("ttl"), "zone": zone, "namespace": visit.namespace}
+    return visit.command(command, *words, dry_run="client", **options, output="yaml")
+
+
+@contextmanager
+def _advice(text: str) -> Iterator[None]:
+    """Replace the hints of an error, which are about a command line."""
+    try:
+        yield
+    except CommandError as error:
+        raise CommandError(error.message, text) from error
+
+
+def _values(visit: Visit) -> list[str]:
+    """Return the lines as arguments. Several texts get quotes, without which they could be the words of one."""
+    lines = [line for line in re.split(r"\r?\n", visit.fields.get("values", "")) if line.strip()]
+    if len(lines) > 1 and visit.text("type") in TYPES and is_text(visit.text("type")):
+        return [line if line.lstrip("( \t").startswith('"') else _quoting.zone_strings(line) for line in lines]
+    return lines
+
+
+def _pasted(visit: Visit) -> Manifests:
+    text = decoded(visit.fields.get("yaml", "").encode()).replace("\n\ufeff", "\n")  # several files of a Windows editor
+    found = manifests.parsed([("the pasted text", text)], visit.namespace)
+    number = len(found.objects) + len(found.unnamed) + len({*found.endpoints, *manifests.source_keys(found)})
+    if not number:
+        raise CommandError("the pasted text has no Zone, ZoneClass, RecordSet or source object")
+    if number > MOST_OBJECTS:
+        hint = f"For more, run: {spell_dns('plan', filename='FILE')}"
+        raise CommandError(f"a preview takes at most {MOST_OBJECTS} objects, and these are {number}", hint)
+    return found

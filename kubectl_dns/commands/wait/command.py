@@ -1,0 +1,158 @@
+"""`kubectl dns wait`: waits until records are live or gone. It ends at once if waiting cannot help."""
+
+import time
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+import click
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.commands.wait import report
+from kubectl_dns.commands.wait.arguments import Awaited, read_names
+from kubectl_dns.commands.wait.poll import Poll
+from kubectl_dns.commands.wait.rows import Goal, Row, decide
+from kubectl_dns.commands.wait.survey import Survey
+from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import active_passive, claims
+from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api.states import State
+
+PAUSE_SECONDS = 1.0
+PAUSE_PER_POLL = 2
+"""After a slow poll, the pause is this many times as long as the poll, so that large waits spare the API server."""
+SETTLE_SECONDS = 10.0
+"""For how long no row must change before we believe that the controllers have nothing more to write."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Ending:
+    """The last poll of a wait."""
+
+    code: ExitCode
+    rows: Sequence[Row]
+    notes: Sequence[str]
+    zones: set[ZoneKey]
+    """The Zones of the RecordSets of all polls."""
+
+
+@click.command
+@click.argument("names", nargs=-1, metavar="NAME...", type=RECORD_SET)
+@click.option("-l", "--selector", default="", help="Wait for the RecordSets with these labels.")
+@click.option(
+    "-f",
+    "--filename",
+    "files",
+    type=FILE,
+    multiple=True,
+    help="Wait for the RecordSets and source objects of this file or folder.",
+)
+@click.option(
+    "--for", "goal", type=click.Choice(["programmed", "resolvable", "gone"]), default="programmed", show_default=True
+)
+@click.option("--timeout", default="5m", show_default=True, help="How long to wait, such as 90s or 3m.")
+@click.option(
+    "--name-server",
+    "servers",
+    multiple=True,
+    metavar="HOST[:PORT]",
+    help="The name server to query for --for resolvable.",
+)
+@output_option("text", "json", "yaml")
+@connected
+def command(  # noqa: PLR0913 — one argument an option
+    connection: ConnectionOptions,
+    *,
+    names: tuple[str, ...],
+    selector: str,
+    files: tuple[str, ...],
+    goal: str,
+    timeout: str,
+    servers: tuple[str, ...],
+    shape: str,
+) -> int:
+    """Wait until records are live, or gone.
+
+    NAME is an object that asks for names, such as ingress/OBJECT, service/OBJECT, httproute/OBJECT or
+    dnsendpoint/OBJECT, or a RecordSet: OBJECT, NAMESPACE/OBJECT or rset/OBJECT. A full DNS name means all that the
+    namespace asks for there.
+
+    `programmed`: the provider has the records. `resolvable`: the Zone's name servers return them too (for a group, any
+    member), and a CNAME leads to an address. For a private Zone, only --name-server is queried.
+
+    Exit status: 0 done, 1 waiting does not help, 2 cannot tell, 4 timed out.
+    """
+    if [bool(names), bool(selector), bool(files)].count(True) != 1:
+        raise CommandError("name the RecordSets, or give either --selector or --filename")
+    namespace = namespace_of(connection)
+    begun = time.monotonic()
+    until = begun + seconds("--timeout", timeout)
+    with connection.open() as cluster:
+        awaited = _read_files(cluster, files, namespace) if files else read_names(cluster, names, namespace)
+        awaited.selector = selector
+        ending = _wait(cluster, awaited, namespace, Goal(goal), servers, until)
+        rows = report.add_problems(cluster, ending.rows)
+        for note in ending.notes:
+            output.say(note)
+        if shape == "json":
+            output.document("Wait", report.as_json(rows, ending.code, round(time.monotonic() - begun)))
+        else:
+            report.show_result(rows, Goal(goal), ending.code)
+        if goal == Goal.GONE:
+            _warn_of_passive_zones(cluster, rows[0].owner[0] if rows else namespace, ending.zones)
+    return ending.code
+
+
+def _read_files(cluster: Cluster, files: Sequence[str], namespace: str) -> Awaited:
+    from kubectl_dns.commands.wait.files import read_files  # noqa: PLC0415 — slow imports that the other ways do not need
+
+    return read_files(cluster, files, namespace)
+
+
+def _wait(
+    cluster: Cluster, awaited: Awaited, namespace: str, goal: Goal, servers: Sequence[str], until: float
+) -> _Ending:
+    """Poll until the result is known, or the monotonic clock has reached `until`."""
+    survey = Survey(awaited, namespace)
+    progress = report.Progress(goal)
+    zones: set[ZoneKey] = set()
+    rows: list[Row] = []
+    changed_at = time.monotonic()
+    while True:
+        started = time.monotonic()
+        is_settled = started >= changed_at + SETTLE_SECONDS
+        # A RecordSet on its way may be what answers for another object's name.
+        is_writing = any(row.record_set is not None and row.state is State.PENDING for row in rows)
+        poll = Poll(cluster, goal, servers, is_stalled=is_settled and not is_writing)
+        before = _list_progress(rows)
+        rows = survey.list_rows(poll)
+        if not rows and not awaited.selector and goal is not Goal.GONE:
+            raise CommandError("no object in these files asks for a name that dnsapi publishes", *poll.notes)
+        zones.update(claims.zone_of(row.record_set) for row in rows if row.record_set)
+        if _list_progress(rows) != before:
+            changed_at = started
+            is_settled = False
+            if poll.is_stalled:  # a new cause gets its time too
+                continue
+
+        now = time.monotonic()
+        code = decide(rows, goal, is_settled=is_settled, is_late=now >= until)
+        if code is not None:
+            return _Ending(code, rows, poll.notes, zones)
+        progress.show(rows)
+        time.sleep(min(max(PAUSE_SECONDS, PAUSE_PER_POLL * (now - started)), until - now))
+
+
+def _list_progress(rows: Sequence[Row]) -> list[tuple[str, str, bool]]:
+    """Return what changes while the controllers work. A cause that begins to count as a refusal is no change."""
+    return [(row.label, row.reason, row.state is State.LIVE) for row in rows]
+
+
+def _warn_of_passive_zones(cluster: Cluster, namespace: str, used: set[ZoneKey]) -> None:
+    known = active_passive.read_zones(cluster, namespace)
+    # A RecordSet that was gone from the start may have been in any Zone.
+    for key in sorted(used or known):
+        if passive := active_passive.explain_passive(known.get(key)):
+            output.say(f"{passive} The active cluster's records stay when you delete RecordSets here.")

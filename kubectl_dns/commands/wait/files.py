@@ -1,0 +1,62 @@
+"""Finds the RecordSets and source objects in the files of `wait --filename`."""
+
+from collections.abc import Sequence
+from functools import partial
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.commands.wait.arguments import Awaited, Need
+from kubectl_dns.objects import availability
+from kubectl_dns.objects.source_kinds import BY_NAME, DNS_ENDPOINT, SourceName
+from kubectl_dns.shared.plans import manifests
+from kubectl_dns.shared.plans.manifests import Manifests
+from kubectl_dns.shared.sources.forecasts import Forecaster
+from kubectl_dns.shared.sources.reading import SourceReader
+from kubectl_dns.terminal.errors import CommandError
+from libdnsapi._sources.forecast.outcomes import RequestOutcome
+from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi.api.meta import ObjectKey
+
+
+def read_files(cluster: Cluster, paths: Sequence[str], namespace: str) -> Awaited:
+    """Return what to wait for. Most Services ask for no name, and must not hold up the others."""
+    found = manifests.read(paths, namespace)
+    _check_names(found)
+    if not (_list_record_sets(found) or found.endpoints or manifests.source_keys(found)):
+        raise CommandError("there are no RecordSets or source objects, such as Ingresses, in these files")
+
+    awaited = Awaited(record_sets=_list_record_sets(found))
+    for key in found.endpoints:
+        awaited.objects[SourceName(*key)] = Need.NAMED
+
+    keys = [SourceKey(*key) for key in manifests.source_keys(found) if key[0] != DNS_ENDPOINT.name]
+    asking = _find_asking(cluster, found, keys) if keys else set()
+    for source in keys:
+        need = Need.IN_FILE if source in asking else Need.NONE
+        awaited.objects[SourceName(source.kind, source.namespace, source.name)] = need
+    return awaited
+
+
+def _check_names(found: Manifests) -> None:
+    """Raise CommandError for an object that cannot have been applied under its name. Success would leave it out."""
+    for unnamed in found.unnamed:
+        kind = unnamed.key[0]
+        if kind in BY_NAME and kind != DNS_ENDPOINT.name:
+            raise CommandError(f"{unnamed.file}: {kind}: {unnamed.problem}")
+    for key, document in {**found.objects, **found.endpoints}.items():
+        if problem := manifests.find_unquoted_name(document):
+            raise CommandError(f"{found.files[key]}: {key[0]}: {problem}")
+
+
+def _list_record_sets(found: Manifests) -> list[tuple[str, str]]:
+    return [(namespace, name) for kind, namespace, name in found.objects if kind == "RecordSet"]
+
+
+def _find_asking(cluster: Cluster, found: Manifests, keys: Sequence[SourceKey]) -> set[SourceKey]:
+    """Return the objects whose manifests ask for a name of ours."""
+    edits = {}
+    for resource, documents in found.inputs.items():
+        edits[resource] = {ObjectKey(*key): document for key, document in documents.items()}
+    forecaster = Forecaster(SourceReader(cluster), [], partial(availability.read_places, cluster, []), edits)
+    return {
+        outcome.source for outcome in forecaster.predict(keys).outcomes if outcome.fate is not RequestOutcome.NOT_OURS
+    }

@@ -1,0 +1,148 @@
+"""The rows of arguments that are a RecordSet's name or a DNS name."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import cache, partial
+from typing import TYPE_CHECKING
+
+from kubectl_dns.commands.wait.poll import Poll
+from kubectl_dns.commands.wait.record_sets import RecordSetJudge
+from kubectl_dns.commands.wait.rows import Goal, Row
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, KINDS, Request
+from kubectl_dns.shared.diagnosis.sources import marks
+from kubectl_dns.terminal import output
+
+if TYPE_CHECKING:
+    from kubectl_dns.commands.wait.requests import RequestJudge
+
+Listing = Callable[[str], list[ClaimedRecord]]
+
+
+class NameJudge:
+    """Judges the arguments in all polls."""
+
+    def __init__(self, texts: Sequence[str], namespace: str, record_sets: RecordSetJudge) -> None:
+        """Resolve nothing yet."""
+        self._texts = texts
+        self._namespace = namespace
+        self._record_sets = record_sets
+        self._objects: dict[str, list[ZoneKey]] = {}
+        """The arguments whose RecordSets are settled. Those of a DNS name change, as when an A replaces a CNAME."""
+        self._dns_names: set[str] = set()
+        """The arguments that have had RecordSets by their DNS name. One list is enough for all of them."""
+
+    def judge(self, poll: Poll) -> list[Row]:
+        """Return the rows of the RecordSets, and those of the source objects that ask for a DNS name."""
+        listing = cache(partial(typed_names.records_in, poll.cluster))
+        keys = {text: self._objects.get(text) or self._resolve(poll, text, listing) for text in self._texts}
+        found = poll.find_record_sets([key for own in keys.values() for key in own])
+
+        hosts: dict[str, _Hosts] = {}
+        rows: dict[str, Row] = {}
+        for text, own_keys in keys.items():
+            own = [self._record_sets.judge(poll, key, found[key]) for key in own_keys]
+            namespace, name = claims.named(text, self._namespace)
+            if poll.goal is not Goal.GONE and self._is_dns_name(text, found[own_keys[0]]):
+                if namespace not in hosts:
+                    hosts[namespace] = _Hosts(poll, namespace, self._record_sets)
+                own = hosts[namespace].add_requests(typed_names.dns_name(name), own)
+            rows |= {row.label: row for row in own}
+        return list(rows.values())
+
+    def _resolve(self, poll: Poll, text: str, listing: Listing) -> list[ZoneKey]:
+        key = claims.named(text, self._namespace)
+        fitting = typed_names.select_by_dns_name(listing(key[0]), key[1]) if text in self._dns_names else []
+        if not fitting:
+            key, fitting = typed_names.record_sets(poll.cluster, text, self._namespace, listing)
+        if poll.goal is Goal.GONE and key[1] == typed_names.dns_name(key[1]):
+            fitting = _keep_leaving(text, fitting)
+        keys = [record.owner for record in fitting]
+        note = f"{text} is the DNS name of {', '.join('/'.join(owner) for owner in keys)}."
+
+        if poll.goal is Goal.GONE:
+            self._objects[text] = keys or [key]
+            if keys:
+                output.say(note)
+        elif keys:
+            self._dns_names.add(text)
+            poll.notes.append(note)
+        elif poll.cluster.find("recordsets", key):
+            self._objects[text] = [key]
+        return keys or [key]
+
+    def _is_dns_name(self, text: str, first: Document | None) -> bool:
+        """Return True unless an argument is only an object's name. A RecordSet may be called like its DNS name."""
+        _, name = claims.named(text, self._namespace)
+        if "." not in name or typed_names.without_kind("recordsets", text) != text:
+            return False
+        return text not in self._objects or (first is not None and claims.record(first, {}).name == name)
+
+
+class _Hosts:
+    """What the source objects of a namespace ask for, in one poll."""
+
+    def __init__(self, poll: Poll, namespace: str, record_sets: RecordSetJudge) -> None:
+        self._poll = poll
+        self._namespace = namespace
+        self._record_sets = record_sets
+        self._judge: RequestJudge | None = None
+        self._requests: dict[str, list[Request]] = {}
+        sources = []
+        for kind in KINDS:
+            if kind is not CERTIFICATE:
+                sources += poll.reader.sources(kind, namespace)
+        if not sources or not poll.view(namespace).around.may_list:
+            return
+        for request in poll.view(namespace).around.requests(sources):
+            self._requests.setdefault(request.name, []).append(request)
+
+    def add_requests(self, name: str, rows: Sequence[Row]) -> list[Row]:
+        """Return the rows of a name's RecordSets, corrected by what the objects ask for."""
+        asked = [row for request in self._requests.get(name, ()) for row in self._judge_request(request)]
+        if not asked:
+            self._note_unread_kinds(name, rows)
+            return list(rows)
+
+        judged = {row.label: row for row in rows if row.record_set is not None}
+        for row in asked:
+            if row.record_set is None:
+                judged[row.label] = row
+                continue
+            key = claims.key_of(row.record_set)
+            label = "/".join(key)
+            is_provisional = row.is_provisional or (label in judged and judged[label].is_provisional)
+            judged[label] = replace(
+                row, owner=key, label=label, kind="RecordSet", more={}, is_provisional=is_provisional
+            )
+        return list(judged.values())
+
+    def _judge_request(self, request: Request) -> list[Row]:
+        from kubectl_dns.commands.wait.requests import RequestJudge  # noqa: PLC0415 — slow imports for source objects only
+
+        if self._judge is None:
+            self._judge = RequestJudge(self._poll, self._poll.view(self._namespace), self._record_sets)
+        return self._judge.judge(request)
+
+    def _note_unread_kinds(self, name: str, rows: Sequence[Row]) -> None:
+        """Say if an object that the user may not see could want more of a name than its RecordSets give."""
+        record_sets = [row.record_set for row in rows if row.record_set is not None]
+        is_by_hand = not any(map(marks.contributors, record_sets))
+        has_address = any(claim["spec"]["type"] in ADDRESS_TYPES for claim in record_sets)
+        unread = ", ".join(kind.name for kind in self._poll.reader.unread)
+        if unread and not (has_address and is_by_hand):
+            note = f"Cannot tell whether these ask for {name}, because you may not list them in {self._namespace}"
+            self._poll.notes.append(f"{note}: {unread}.")
+
+
+def _keep_leaving(text: str, fitting: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:
+    """Return the RecordSets that are being deleted. Others with the same DNS name may stay, and are not waited for."""
+    if staying := ["/".join(record.owner) for record in fitting if not record.deleted]:
+        output.say(
+            f"Skipped, because they are not being deleted: {', '.join(staying)}. To wait for all, write {text}. with "
+            "a dot."
+        )
+    return [record for record in fitting if record.deleted]

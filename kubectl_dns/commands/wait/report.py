@@ -1,0 +1,131 @@
+"""Prints the progress and the result of `wait`. A failure ends with one next step."""
+
+import sys
+from collections.abc import Sequence
+from dataclasses import replace
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.commands.wait.rows import FINAL, Goal, Row
+from kubectl_dns.objects import claims, problems, zone_facts
+from kubectl_dns.objects.claimed_record import as_reference
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
+from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import State, summarise
+
+RESULTS = {ExitCode.DONE: "met", ExitCode.NO: "refused", ExitCode.UNKNOWN: "unknown", ExitCode.TIMEOUT: "timeout"}
+MOST_PROGRESS = 3
+"""The number of messages while we wait, and of the objects in one."""
+MOST_ROWS = 16
+"""A terminal gets up to this many rows. Of more, it gets only the first that need attention."""
+MOST_TROUBLED = 4
+
+
+class Progress:
+    """Says what we are waiting for, each cause once."""
+
+    def __init__(self, goal: Goal) -> None:
+        """Nothing is said yet."""
+        self._goal = goal
+        self._is_first = True
+        self._causes: set[str] = set()
+
+    def show(self, rows: Sequence[Row]) -> None:
+        """Say what is new after a poll that has not ended the wait."""
+        absent = [row.label for row in rows if row.state is None]
+        if self._is_first and absent and self._goal is not Goal.GONE:
+            output.say(f"Waiting for these objects to be created: {_shorten(absent)}")
+        elif self._is_first and sys.stderr.isatty():
+            unmet = [row.label for row in rows if not _is_met(row, self._goal) or row.is_provisional]
+            output.say(f"Waiting for {_shorten(unmet) or 'a RecordSet with these labels'}.")
+        self._is_first = False
+
+        for row in rows:
+            # A RecordSet on its way is no news, but a missing address can last until the timeout.
+            is_cause = row.record_set is None and row.reason not in {"", NOT_WRITTEN}
+            if is_cause and row.reason not in self._causes and len(self._causes) < MOST_PROGRESS:
+                self._causes.add(row.reason)
+                output.say(f"Waiting for {row.label}: {row.message}")
+
+
+def _shorten(labels: Sequence[str]) -> str:
+    if len(labels) <= MOST_PROGRESS or not sys.stderr.isatty():
+        return ", ".join(labels)
+    return f"{', '.join(labels[:MOST_PROGRESS])} and {len(labels) - MOST_PROGRESS} more"
+
+
+def _is_met(row: Row, goal: Goal) -> bool:
+    return row.state is (None if goal is Goal.GONE else State.LIVE)
+
+
+def add_problems(cluster: Cluster, rows: Sequence[Row]) -> list[Row]:
+    """Add why a record that the provider has still needs a person."""
+    zones = claims.zones_of(cluster, [row.record_set for row in rows if row.record_set and row.state is State.LIVE])
+    completed = []
+    for row in rows:
+        record = claims.record(row.record_set, {}, zones) if row.record_set else None
+        is_live = row.state is State.LIVE and record is not None and record.summary.state is State.LIVE
+        if not (is_live and record and row.record_set and record.problem):
+            completed.append(row)
+            continue
+        warnings = zone_facts.warnings(zones.get(record.zone, {})) | zone_facts.warnings(row.record_set)
+        message = f"but it needs attention. {record.problem}"
+        if said := warnings.get(record.problem):
+            message += f": {said}"
+        completed.append(replace(row, message=message, more=row.more | {"problem": record.problem}))
+    return completed
+
+
+def as_json(rows: Sequence[Row], code: ExitCode, seconds: int) -> Document:
+    """Return the fields that scripts read."""
+    objects = []
+    for row in rows:
+        fields = {"state": row.word, "reason": row.reason, "message": row.message}
+        objects.append({"owner": as_reference(row.owner), **fields, "seconds": seconds, **row.more})
+    return {"result": RESULTS[code], "objects": objects}
+
+
+def show_result(rows: Sequence[Row], goal: Goal, code: ExitCode) -> None:
+    """Print the rows, and what to do about them."""
+    unmet = sorted((row for row in rows if not _is_met(row, goal)), key=lambda row: row.state not in FINAL)
+    troubled = unmet + [row for row in rows if "problem" in row.more]
+    is_folded = sys.stdout.isatty() and (len(rows) > MOST_ROWS or len(troubled) > MOST_TROUBLED)
+    for row in troubled[:MOST_TROUBLED] if is_folded else rows:
+        message = f", {row.message}" if row.message else ""
+        output.paragraph(f"{row.label}: ", output.Sign(row.word or "absent"), message)
+    if is_folded:
+        met = f"{len(rows) - len(unmet)} of {len(rows)} are {'gone' if goal is Goal.GONE else 'live'}."
+        hidden = len(troubled) - MOST_TROUBLED
+        output.line(f"{met} To see the other {hidden} with a cause, add --output yaml." if hidden > 0 else met)
+
+    if code is not ExitCode.DONE:
+        output.say(_advise(unmet, goal, code))
+
+
+def _advise(unmet: Sequence[Row], goal: Goal, code: ExitCode) -> str:
+    """Return the result of a failed wait, and the next step. The rows that end a wait come first."""
+    first = next((row for row in unmet if row.state is not None), None)
+    if first is None:
+        return "Timed out; it may still succeed."
+    subject = "rset" if first.kind == "RecordSet" else first.kind.lower()
+    explain = spell_dns("explain", f"{subject}/{first.owner[1]}", namespace=first.owner[0])
+
+    if code is ExitCode.UNKNOWN:
+        return f"Cannot tell whether DNS gives what is asked for. To ask DNS: {explain}"
+    if code is ExitCode.TIMEOUT:
+        if goal is Goal.GONE and first.kind != "RecordSet":  # explain would not find a deleted object
+            explain = spell_dns("records", namespace=first.owner[0])
+        return f"Timed out; it may still succeed. {first.next_step or f'To see why: {explain}'}"
+    final = [row for row in unmet if row.state in FINAL]
+    if all(row.reason == Reason.QUOTA_EXCEEDED for row in final):
+        return problems.QUOTA_REMEDY
+    result = "Somebody must make room first." if all(map(_lacks_room, final)) else "Waiting does not help."
+    return f"{result} {first.next_step or f'To see who can act: {explain}'}"
+
+
+def _lacks_room(row: Row) -> bool:
+    return row.reason == Reason.QUOTA_EXCEEDED or summarise(row.record_set or {}).waits_for == WaitCause.ROOM

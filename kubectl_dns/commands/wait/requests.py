@@ -1,0 +1,170 @@
+"""The rows of the names that source objects ask for.
+
+The list of problems says whether DNS gives a name. This adds only whether to go on waiting.
+"""
+
+from dataclasses import replace
+
+from kubectl_dns.commands.wait import versions
+from kubectl_dns.commands.wait.poll import Poll
+from kubectl_dns.commands.wait.record_sets import RecordSetJudge
+from kubectl_dns.commands.wait.rows import Row
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.source_kinds import Request, SourceName
+from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
+from kubectl_dns.shared.diagnosis.results import Result
+from kubectl_dns.shared.diagnosis.sources import marks
+from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
+from kubectl_dns.shared.diagnosis.sources.verdicts import SOURCES_NEED, RequestCheck, Verdict
+from kubectl_dns.shared.diagnosis.view import View
+from kubectl_dns.shared.sources.forecasts import find_meant_name
+from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
+from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, NOT_SELECTED
+from libdnsapi._sources.objects.targets import INVALID_TARGET
+from libdnsapi._sources.pipelines.routing import UNROUTED
+from libdnsapi.api.states import State
+
+_NOT_YET = "the sources have not written its RecordSet yet"
+_NOT_FOLLOWED = "its RecordSet does not show this version of the object yet"
+_PASSING = frozenset({"WaitsForHeldObject", "AliasZoneUnknown", "ZoneVisibilityUnknown", "RouteStatusOutdated"})
+"""More causes that end without help."""
+
+
+class RequestJudge:
+    """Judges the requests of one view in one poll."""
+
+    def __init__(self, poll: Poll, view: View, record_sets: RecordSetJudge) -> None:
+        """Index the view's RecordSets."""
+        self._poll = poll
+        self._view = view
+        self._record_sets = record_sets
+        self._check = RequestCheck(view, poll.dns)
+        self._pairs = {record.owner: (claim, record) for claim, record in view.pairs if not record.unclaimed}
+        self._made: dict[SourceName, list[ZoneKey]] = {}
+        for key, (claim, record) in self._pairs.items():
+            for source in marks.contributors(claim) if not record.deleted else ():
+                self._made.setdefault(source, []).append(key)
+
+    def judge(self, request: Request) -> list[Row]:
+        """Return the rows of a request. It has none if nobody expects a record of it."""
+        outcome = request.outcome
+        if outcome is None:
+            return []
+        verdict = self._check.judge(request)
+        row = _begin_row(request, outcome)
+        match verdict.result:
+            case Result.NOT_WANTED:
+                return []
+            case Result.OWN_RECORD:
+                return self._judge_own(request, outcome, row)
+            case Result.OTHER_RECORD:
+                return [_judge_other(outcome, row)]
+            case Result.ON_ITS_WAY:
+                return [row]
+            case Result.UNKNOWN if outcome.is_stale and self._is_explained_by_settings(request, outcome):
+                return self._judge_own(request, outcome, row)
+            case _:
+                return [self._judge_cause(verdict, outcome, row)]
+
+    def judge_made_for(self, source: SourceName) -> list[Row]:
+        """Return the rows of an object's RecordSets, for one whose names we cannot work out."""
+        rows = []
+        for key in self._made.get(source, ()):
+            claim, record = self._pairs[key]
+            row = Row((source.namespace, source.name), f"{source} {record.name}", None, kind=source.kind)
+            # The sources may be about to delete it.
+            rows.append(replace(self._judge_record_set(row, key, claim), is_provisional=True))
+        return rows
+
+    def _judge_own(self, request: Request, outcome: Outcome, row: Row) -> list[Row]:
+        """Return a row for each RecordSet of a request, unless they show an earlier version of the object."""
+        pairs = [self._pairs[stored.key] for stored in outcome.stored]
+        if outcome.is_tls_wildcard and any(map(self._check.excuse, pairs)):
+            return []
+        is_assumed = self._view.around.forecaster.is_assumed
+        is_followed = versions.is_followed(request.source, outcome, is_assumed=is_assumed)
+        if not is_followed and not self._is_explained_by_settings(request, outcome):
+            is_unknown = is_assumed and not outcome.entries
+            doubt = "; or its pipeline, which you may not read, changes the values" if is_unknown else ""
+            return [replace(row, message=_NOT_FOLLOWED + doubt, is_unknown=is_unknown)]
+
+        rows = []
+        is_provisional = not is_followed or self._may_change_unseen(request, outcome)
+        for claim, record in pairs:
+            named = row if outcome.entries else replace(row, label=f"{row.label} {record.title}")
+            judged = self._judge_record_set(named, record.owner, claim)
+            rows.append(replace(judged, is_provisional=judged.is_provisional or is_provisional))
+        return rows
+
+    def _judge_record_set(self, row: Row, key: ZoneKey, claim: Document) -> Row:
+        judged = self._record_sets.judge(self._poll, key, claim)
+        return replace(judged, owner=row.owner, label=row.label, kind=row.kind, more=row.more)
+
+    def _is_explained_by_settings(self, request: Request, outcome: Outcome) -> bool:
+        """Return True if the RecordSets differ from our forecast, although the sources have seen this version."""
+        record_sets = [self._pairs[stored.key][0] for stored in outcome.stored]
+        return not outcome.entries and versions.is_written_after(record_sets, request.source)
+
+    def _may_change_unseen(self, request: Request, outcome: Outcome) -> bool:
+        """Return True for a fresh edit of an object whose address the user may not read, such as a route's Gateway."""
+        if outcome.wanted or self._is_explained_by_settings(request, outcome):
+            return False
+        changed = versions.find_last_change(request.source)
+        return changed is not None and self._view.around.reader.now() - changed < SOURCES_NEED
+
+    def _judge_cause(self, verdict: Verdict, outcome: Outcome, row: Row) -> Row:
+        """Return the row of a name that DNS does not give, or may not."""
+        action = verdict.finding.action if verdict.finding else None
+        next_step = f"Who can act: {action.who}. {action.text}" if action else ""
+        row = replace(row, message=verdict.message, reason=verdict.reason, next_step=next_step)
+        if verdict.result is Result.UNKNOWN:
+            is_lasting = verdict.reason in {UNROUTED, NOT_SELECTED}
+            # Somebody who can read the pipelines knows that the RecordSet is due, whatever else answers meanwhile.
+            is_due = verdict.reason == NOT_WRITTEN and not self._view.around.forecaster.is_assumed
+            # A DNSEndpoint is good for nothing else, so another answer for its name could not excuse it.
+            row = replace(row, is_unknown=not is_due and not outcome.entries)
+        else:
+            is_lasting = not _may_pass(verdict)
+
+        # Most causes count only after a while, because the Zone, the pipeline or the Gateway may be just as new.
+        if is_lasting and (self._poll.is_stalled or self._is_mistake(outcome)):
+            return replace(row, state=State.REFUSED)
+        return row
+
+    def _is_mistake(self, outcome: Outcome) -> bool:
+        """Return True for a cause that only an edit of the object ends."""
+        cause = outcome.cause
+        if cause is None:
+            return False
+        if cause.reason == UNROUTED:
+            return bool(find_meant_name(outcome.name, [place.domain for place in self._view.known]))
+        is_own_text = bool(outcome.entries) or cause.reason in {INVALID_HOSTNAME, INVALID_TARGET}
+        return is_own_text and cause == outcome.fault and not cause.lacks_targets
+
+
+def _may_pass(verdict: Verdict) -> bool:
+    awaits_gateway = verdict.finding is not None and verdict.finding.step.result is ExplanationResult.WAIT
+    return verdict.passes or awaits_gateway or verdict.reason in _PASSING
+
+
+def _begin_row(request: Request, outcome: Outcome) -> Row:
+    """Return the row of a request that the sources have not seen yet."""
+    key = request.source.key
+    words = [str(key), outcome.name]
+    if outcome.entries:
+        # The message of a bad entry has its path.
+        words = [str(key)] if outcome.fault else [str(key), outcome.path, outcome.name, outcome.type]
+    more = {"kind": key.kind, "entry": outcome.path or None, "name": outcome.name or None}
+    label = " ".join(filter(None, words))
+    return Row((key.namespace, key.name), label, State.PENDING, _NOT_YET, kind=key.kind, more=more)
+
+
+def _judge_other(outcome: Outcome, row: Row) -> Row:
+    """Return the row of a name that another record answers."""
+    if outcome.fate is RequestOutcome.NO_ADDRESS and outcome.cause is not None:
+        # That answer is not known to lead to this object.
+        message = f"{outcome.cause.note}; until then, another record answers"
+        return replace(row, message=message, reason=outcome.cause.reason)
+    may_get_own_record = outcome.fate is not RequestOutcome.NOT_OURS and not outcome.lacks_pipeline
+    message = "another record answers for this name"
+    return replace(row, state=State.LIVE, message=message, reason="", is_provisional=may_get_own_record)

@@ -1,0 +1,48 @@
+"""Collects the rows of everything that the user waits for."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from kubectl_dns.commands.wait.arguments import Awaited
+from kubectl_dns.commands.wait.names import NameJudge
+from kubectl_dns.commands.wait.poll import Poll
+from kubectl_dns.commands.wait.record_sets import RecordSetJudge
+from kubectl_dns.commands.wait.rows import Row
+from kubectl_dns.objects import active_passive, claims
+from libdnsapi.api.states import State
+
+
+class Survey:
+    """Looks at the same objects in each poll."""
+
+    def __init__(self, awaited: Awaited, namespace: str) -> None:
+        """Read nothing yet."""
+        self._awaited = awaited
+        self._namespace = namespace
+        self._record_sets = RecordSetJudge()
+        self._names = NameJudge(awaited.names, namespace, self._record_sets)
+
+    def list_rows(self, poll: Poll) -> list[Row]:
+        """Return the rows as they are now: first the RecordSets, then the source objects."""
+        awaited = self._awaited
+        found = poll.find_record_sets(awaited.record_sets)
+        if awaited.selector:
+            selected = poll.cluster.list("recordsets", self._namespace, selector=awaited.selector)
+            found |= {claims.key_of(claim): claim for claim in selected}
+        rows = [self._record_sets.judge(poll, key, claim) for key, claim in found.items()]
+        rows += self._names.judge(poll)
+
+        if awaited.objects:
+            from kubectl_dns.commands.wait.source_objects import judge_objects  # noqa: PLC0415 — slow imports for these only
+
+            rows += judge_objects(poll, awaited.objects, self._record_sets)
+        return _await_activation(poll, rows)
+
+
+def _await_activation(poll: Poll, rows: Sequence[Row]) -> list[Row]:
+    """Return the rows, with Pending for those that still say Passive after their Zone was activated."""
+    passive = [row for row in rows if row.state is State.PASSIVE]
+    zones = active_passive.read_zones(poll.cluster, passive[0].owner[0]) if passive else {}
+    active = {key for key, zone in zones.items() if not active_passive.explain_passive(zone)}
+    late = {row.label for row in passive if row.record_set and claims.zone_of(row.record_set) in active}
+    return [replace(row, state=State.PENDING) if row.label in late else row for row in rows]

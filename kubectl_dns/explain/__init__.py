@@ -1,1 +1,0 @@
-"""What `kubectl dns explain` says about a name."""

@@ -1,1 +1,0 @@
-"""Reads and shows what dnsapi wrote to zones."""

@@ -1,1 +1,0 @@
-"""The lists of records and of Zones, for the terminal and the console."""

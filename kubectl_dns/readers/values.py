@@ -1,0 +1,141 @@
+"""Makes record sets from values that are written as in a zone file."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from kubectl_dns.objects.names import canonical
+from kubectl_dns.readers import cloudflare
+from kubectl_dns.readers.found import ALIAS, Found, seconds
+from libdnsapi.dns import _generic, _quoting, _rdata
+
+TtlRule = Callable[[Found, Sequence[int]], int | None]
+"""Chooses among the different TTLs of a record set."""
+ALIAS_AND_VALUE = "it has an alias and another value"
+_STRING = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*(")?', re.DOTALL)
+"""Matches a quoted string, even an unclosed one, so that the search does not restart at each quote inside."""
+_JOINED = "its strings are joined into one text, which is published with the first edit"
+_JOINED_BY_READERS = re.compile(r"v=(?:spf|DKIM|DMARC|STSv|TLSRPTv)1", re.IGNORECASE)
+"""Texts whose readers must join the strings (RFC 7208, 6376, 7489, 8461 and 8460)."""
+
+
+@dataclass(frozen=True, slots=True)
+class Spelling:
+    """How a format differs from a zone file."""
+
+    text: Callable[[str], str] = _quoting.from_zone
+    """Reads the strings of TXT and CAA."""
+    name: Callable[[str], str] = canonical
+    rdata: Callable[[str], str] = str
+    """Rewrites a value of `rdata` as a zone file has it."""
+
+
+ZONE_FILE = Spelling()
+
+
+def record_set(
+    name: str, type_: str, values: Iterable[str], *, ttl: object, spelling: Spelling = ZONE_FILE, left: str = ""
+) -> Found:
+    """Return a record set with the body that its values give, or with the reason why it is left out."""
+    type_, given, full = type_.strip().upper(), list(values), name.strip().rstrip(".").lower()
+    try:
+        full = canonical(name)
+    except ValueError:
+        left = left or "its name cannot be read"
+    empty = Found(full, type_, seconds(ttl))
+    if left := left or _unreadable(type_, given):
+        return replace(empty, left=left)
+    try:
+        body = _body(type_, given, spelling)
+    except ValueError as error:
+        return replace(empty, left="a value cannot be read" + (f": {error}" if _rdata.is_generic(type_) else ""))
+    one = Found(full, type_, empty.ttl, body)
+    joined = [spelling.text(value) for value in given if _rdata.is_text(type_) and _quoting.has_own_strings(value)]
+    if not joined:
+        return one
+    means_the_same = "._domainkey." in full or all(map(_JOINED_BY_READERS.match, joined))
+    return one.changed(_JOINED) if means_the_same else one.reduced(_JOINED)
+
+
+def aliased(name: str, type_: str, target: str, hosted_zone: str, *, evaluate: bool) -> Found:
+    """Return a record set that is an alias of Route 53, or the reason why it is left out."""
+    empty = record_set(name, type_, (), ttl=None, left="its target cannot be read")
+    zone = hosted_zone.removeprefix("/hostedzone/")
+    try:
+        alias = {"dnsName": f"{canonical(target)}.", "hostedZoneID": zone, "evaluateTargetHealth": evaluate}
+    except ValueError:
+        return empty
+    return replace(empty, options={"alias": alias}, left="")
+
+
+def merged(records: Iterable[Found], ttl_of: TtlRule = lambda _, ttls: min(ttls)) -> Iterator[Found]:
+    """Yield one record set for each name, type and set identifier."""
+    sets: dict[tuple[str, str, str], list[Found]] = {}
+    for one in records:
+        sets.setdefault(one.key, []).append(one)
+    for same in sets.values():
+        yield same[0] if len(same) == 1 else _merge(same, ttl_of)
+
+
+def _merge(same: Sequence[Found], ttl_of: TtlRule) -> Found:
+    """Merge records into one record set.
+
+    If one record is left out, all are, because an incomplete set would replace the complete one.
+    """
+    first = replace(
+        same[0],
+        addresses=tuple(address for one in same for address in one.addresses),
+        changes=tuple(dict.fromkeys(change for one in same for change in one.changes)),
+        losses=tuple(dict.fromkeys(loss for one in same for loss in one.losses)),
+    )
+    if left := next((one.left for one in same if one.left), ""):
+        return replace(first, body=None, left=left)
+    if any(one.routing != first.routing for one in same):
+        return replace(first, body=None, left="the file has this set identifier with different routing policies")
+    if any(one.body is None for one in same):
+        is_repeated = all(one.options == first.options for one in same)
+        return first if is_repeated else replace(first, body=None, left=ALIAS_AND_VALUE)
+    row = _row(first.type)
+    listed = (value for one in same if one.body for value in ([one.body[row.key]] if row.single else one.body[row.key]))
+    values = list({repr(value): value for value in listed}.values())
+    if row.single and len(values) > 1:
+        return replace(first, body=None, left=f"it has {len(values)} targets, and may have only one")
+    first = replace(first, body=row.body(values))
+    ttls = list(dict.fromkeys(one.ttl for one in same if one.ttl is not None))
+    if len(ttls) > 1:
+        shown, ttl = ", ".join(map(str, ttls[:5])), ttl_of(first, ttls)
+        first = first.changed(f"its records have different TTLs ({shown}); all get {ttl}", ttl=ttl)
+    return cloudflare.with_shared_options(first, same)
+
+
+def _row(type_: str) -> _rdata.Row:
+    return _rdata.TYPES["CNAME" if type_ == ALIAS else type_]
+
+
+def _unreadable(type_: str, values: Sequence[str]) -> str:
+    if type_ != ALIAS and type_ not in _rdata.TYPES:
+        return f"{type_} records are not supported" if type_ else "it has no type"
+    if _row(type_).single and len(values) > 1:
+        return f"it has {len(values)} targets, and may have only one"
+    return "" if values else "it has no value"
+
+
+def _body(type_: str, values: Iterable[str], spelling: Spelling) -> _rdata.Body:
+    """Raise ValueError for a value that cannot be read."""
+    row = _row(type_)
+    if _rdata.is_generic(type_):
+        return row.body(_canonical(type_, spelling.rdata(value)) for value in values)
+    reader = _rdata.reader(name=spelling.name, unquote=spelling.text)
+    return row.body(row.read(value if _rdata.is_text(type_) else value.strip(), reader) for value in values)
+
+
+def _canonical(type_: str, text: str) -> str:
+    """Return the canonical text. The parser would drop a comment or a second line silently."""
+    unquoted = _STRING.sub(lambda found: " " if found[1] else found[0], text.strip())
+    if "@" in unquoted.split():  # the parser would read it as the root
+        message = 'it has "@" as its target; write the full name'
+        raise ValueError(message)
+    if re.search(r"[;\n]", unquoted):
+        message = "it has a semicolon or a line break outside of quotes"
+        raise ValueError(message)
+    return _generic.canonical(type_, text.strip())

@@ -1,1 +1,0 @@
-"""The steps of `kubectl dns restore`: load a backup, list what would change, and finish."""

@@ -1,0 +1,1 @@
+"""What several commands know about DNS, one folder for each subject. Nothing here imports a command."""

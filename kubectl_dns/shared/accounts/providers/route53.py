@@ -1,0 +1,138 @@
+"""Route 53: the options for an AWS account, and the IAM policy."""
+
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+
+from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup, ZoneIds, ZoneRequest
+from kubectl_dns.shared.accounts.secrets import store_step
+from kubectl_dns.terminal.steps import Step
+from libdnsapi.api._dnssec import SIGNED
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.route53._account import REGIONS, ROLE_ACCOUNT, account_id, identity_spec, region
+from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.route53.payloads import HOSTED_ZONE_ID_PATTERN, ZoneClassParameters
+
+ROLE, REGION = "aws-assume-role", "aws-region"
+_ACTIONS = {
+    "*": ("ListHostedZones", "ListHostedZonesByName", "CreateHostedZone"),
+    "hostedzone/*": (
+        *("GetHostedZone", "DeleteHostedZone", "ListTagsForResource", "ChangeTagsForResource"),
+        *("ListResourceRecordSets", "ChangeResourceRecordSets"),
+    ),
+    "change/*": ("GetChange",),
+}
+_FOR_SIGNING = (
+    *("GetDNSSEC", "EnableHostedZoneDNSSEC", "DisableHostedZoneDNSSEC"),
+    *(f"{verb}KeySigningKey" for verb in ("Create", "Activate", "Deactivate", "Delete")),
+)
+_KEY_USES, _KEY_GRANT = ("kms:DescribeKey", "kms:GetPublicKey", "kms:Sign"), "kms:CreateGrant"
+_KEYS = ("aws_access_key_id", "aws_secret_access_key")
+
+
+def actions_without(*omitted: str) -> dict[str, list[str]]:
+    """Return the IAM actions that the controller uses for public zones, by resource, except the omitted ones."""
+    return {part: [f"route53:{one}" for one in names if one not in omitted] for part, names in _ACTIONS.items()}
+
+
+def policy(actions: Mapping[str, Sequence[str]], partition: str) -> tuple[str, ...]:
+    """Return the lines of an IAM policy that allows these actions on their resources."""
+    resources = {
+        part: part if part.startswith(("*", "arn:")) else f"arn:{partition}:route53:::{part}" for part in actions
+    }
+    *first, last = (
+        json.dumps({"Effect": "Allow", "Action": actions[part], "Resource": resources[part]}) for part in actions
+    )
+    return ('{"Version": "2012-10-17", "Statement": [', *(f"  {one}," for one in first), f"  {last}", "]}")
+
+
+def _key_statements(request: ZoneRequest) -> tuple[str, ...]:
+    """Let Route 53 use the key for this account's zones. Source: its guide, "customer managed key permissions"."""
+    allow = {"Effect": "Allow", "Principal": {"Service": "dnssec-route53.amazonaws.com"}, "Resource": "*"}
+    account = {"aws:SourceAccount": account_id(dict(request.config))}
+    uses = {**allow, "Action": _KEY_USES, "Condition": {"StringEquals": account}}
+    grant = {**allow, "Action": _KEY_GRANT, "Condition": {"Bool": {"kms:GrantIsForAWSResource": True}}}
+    return f"{json.dumps(uses)},", json.dumps(grant)
+
+
+def _partition(request: ZoneRequest) -> str:
+    """Return the partition of the region. Regions of one partition share their start, such as `us-gov`."""
+    start = region(dict(request.config)).rsplit("-", 2)[0]
+    return next((name for name, default in REGIONS.items() if default.rsplit("-", 2)[0] == start), "aws")
+
+
+def _problems(request: ZoneRequest) -> Iterator[tuple[str, str]]:
+    role = ROLE_ACCOUNT.fullmatch(request.config.get(ROLE, ""))
+    if role and REGION in request.config and role["partition"] != _partition(request):
+        yield REGION, f"must be a region in the partition of {ROLE}"
+
+
+def _preparations(request: ZoneRequest) -> Iterator[Step]:
+    own = "the user of the access key" if request.secret else "the controller's role"
+    role = request.config.get(ROLE)
+    if not request.secret:
+        yield Step(
+            f"Give the service account {request.provider.process} an IAM role, with EKS Pod Identity or with the chart "
+            "value route53.aws.roleARN. To use an access key instead, add --secret NAME."
+        )
+    if request.dnssec:
+        yield Step(
+            "The KMS key must be an ECC_NIST_P256 signing key in us-east-1. Add these statements to its key policy:",
+            _key_statements(request),
+        )
+    yield _policy_step(request, role or own)
+    if role:
+        yield Step(f"Let {role} trust {own}, and allow {own} sts:AssumeRole on it.")
+
+
+def _policy_step(request: ZoneRequest, holder: str) -> Step:
+    """Return the instruction to grant the rights. It has the policy only if the manual's would not be enough."""
+    partition = _partition(request)
+    needs_own_policy = request.dnssec or request.follows or partition != "aws"
+    if not needs_own_policy:
+        return Step(f'Give {holder} the policy under Permissions on the manual\'s page "Route 53".')
+
+    unneeded = ["ListHostedZones", "DeleteHostedZone"]
+    if request.zone_id:
+        unneeded.append("CreateHostedZone")
+    actions = actions_without(*unneeded)
+    if request.dnssec:
+        actions["hostedzone/*"] += (f"route53:{action}" for action in _FOR_SIGNING)
+        actions[str(request.kms_key)] = [*_KEY_USES, _KEY_GRANT]
+    elif request.follows:  # Together checks that the zone is not signed
+        actions["hostedzone/*"].append("route53:GetDNSSEC")
+    return Step(f"Give {holder} this policy:", policy(actions, partition))
+
+
+def _adoption(_: ZoneRequest, text: str) -> JsonObject | None:
+    bare = text.removeprefix("/hostedzone/")
+    return {"hostedZoneId": bare} if re.fullmatch(HOSTED_ZONE_ID_PATTERN, bare) else None
+
+
+def _key_parameters(arn: str) -> JsonObject | None:
+    parameters: JsonObject = {"dnssec": {"kmsKeyARN": arn}}
+    try:
+        ZoneClassParameters.model_validate(parameters)
+    except ValueError:
+        return None
+    return parameters
+
+
+SETUP = ProviderSetup(
+    options=(
+        ProviderOption("aws-account-id", "ID", "The AWS account of the zone. Required unless a role names it."),
+        ProviderOption(ROLE, "ARN", "A role to assume, such as one in another account."),
+        ProviderOption("aws-assume-role-external-id", "ID", "The external id that the role's trust policy asks for."),
+        ProviderOption(REGION, "REGION", "The region for STS. Default: us-east-1, or one in the role's partition."),
+    ),
+    model=Route53Identity,
+    identity=identity_spec,
+    preparations=_preparations,
+    secret_step=lambda request: store_step("the access key", request.secret, request.namespace, _KEYS),
+    runtime_values=lambda _: {},
+    dnssec={"state": SIGNED},
+    key_parameters=_key_parameters,
+    zone_ids=ZoneIds(_adoption, "the id of the hosted zone, such as Z0123456789ABCDEFGHIJ"),
+    parameters={"sameNameZonePolicy": "Deny"},
+    problems=_problems,
+)

@@ -1,0 +1,133 @@
+"""Predicts what a zone answers for a name, from its published records and the library's rule of visibility."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import NamedTuple
+
+from kubectl_dns.objects.availability import Place
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from libdnsapi.api._domains import APEX, is_subdomain
+from libdnsapi.api._providers import wildcards_cover_empty_names
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._wildcards import ADDRESS_TYPES, ancestors, find_wildcard
+from libdnsapi.dns.name_order import NameOrder
+from libdnsapi.dns.visibility import visibility
+
+_NOBODY = ObjectKey("", "")
+
+
+class Origin(StrEnum):
+    """Where the answer for a name comes from."""
+
+    RECORD = "record"
+    WILDCARD = "wildcard"
+    DELEGATION = "delegation"
+    NONE = "none"
+
+
+@dataclass(frozen=True, slots=True)
+class Prediction:
+    """The expected answer for a name. `records` give it."""
+
+    origin: Origin
+    records: Sequence[ClaimedRecord] = ()
+    ended: ClaimedRecord | None = None
+    """The wildcard that would answer but for `blocker`."""
+    blocker: ClaimedRecord | None = None
+
+
+class _Member(NamedTuple):
+    """A record set as the rule of visibility needs it. That rule knows only the types of RecordSets."""
+
+    key: ObjectKey
+    name: str
+    type: RecordType
+    servers: tuple[str, ...] = ()
+
+
+class PublishedZone:
+    """The record sets that one zone is known to have."""
+
+    def __init__(self, place: Place, records: Iterable[ClaimedRecord]) -> None:
+        """Index the published ones among these records."""
+        self.domain, self._place = place.domain, place
+        self._records: dict[str, list[ClaimedRecord]] = {}
+        self._order = NameOrder()
+        for record in records:
+            if record.is_published and record.zone == place.zone and is_subdomain(record.name, place.domain):
+                self._records.setdefault(place.relative(record.name), []).append(record)
+        for name in self._records.keys() - {APEX}:
+            self._order.add(name)
+
+    def predict(self, name: str, type_: str = "") -> Prediction:
+        """Return the answer for a full name and a type. Without a type, any address or CNAME counts."""
+        relative, wanted = self._place.relative(name), {type_, "CNAME"} if type_ else ADDRESS_TYPES
+        asked = _Member(_NOBODY, relative, RecordType(type_) if type_ in set(RecordType) else RecordType.A)
+        if (cut := visibility(asked, self).hidden_by) is not None:
+            return Prediction(Origin.DELEGATION, self._of_types(cut.name, {"NS"}))
+        if found := self._of_types(relative, wanted):
+            return Prediction(Origin.RECORD, found)
+        if relative == APEX:
+            return Prediction(Origin.NONE)
+        wildcard, _ = find_wildcard(relative, self._exists)
+        if not self._exists(relative) and (found := self._of_types(wildcard, wanted)):
+            return Prediction(Origin.WILDCARD, found)
+        return self._find_blocker(relative, wanted)
+
+    def _find_blocker(self, name: str, wanted: Iterable[str]) -> Prediction:
+        """Return no answer, with the nearest wildcard of these types and the record that keeps it from answering."""
+        path = (name, *ancestors(name))
+        for top, above in zip(path, (*(f"*.{above}" for above in path[1:]), "*"), strict=True):
+            if (ended := self._of_types(above, wanted)) and self._exists(top):
+                nearest = next(filter(self._exists, path))
+                blocker = self._records.get(nearest) or self._records[next(self.below(nearest))]
+                return Prediction(Origin.NONE, ended=ended[0], blocker=blocker[0])
+        return Prediction(Origin.NONE)
+
+    def _exists(self, name: str) -> bool:
+        if name in self._records or f"*.{name}" in self._records:
+            return True
+        return bool(self.count_below(name)) and not wildcards_cover_empty_names(self._place.provider["name"])
+
+    def _of_types(self, name: str, types: Iterable[str]) -> list[ClaimedRecord]:
+        return [record for record in self._records.get(name, ()) if record.type in types]
+
+    def at(self, name: str) -> list[_Member]:
+        """Return the delegation at a name. The rule needs no other record sets to find what hides a name."""
+        delegations = self._of_types(name, {"NS"})
+        return [_Member(ObjectKey("-", name), name, RecordType.NS, _servers(record)) for record in delegations]
+
+    def below(self, name: str) -> Iterator[str]:
+        """Yield the names below a name."""
+        return self._order.below(name)
+
+    def count_below(self, name: str) -> int:
+        """Return the number of names below a name."""
+        return self._order.count_below(name)
+
+    def zone_of(self, domain: str) -> None:
+        """Return None: the caller has chosen the closest Zone."""
+
+    def has_zone(self, domain: str) -> bool:
+        """Return False, for the same reason."""
+        del domain
+        return False
+
+
+def _servers(delegation: ClaimedRecord) -> tuple[str, ...]:
+    return tuple(value.rstrip(".").lower() for value in delegation.values)
+
+
+def describe(found: Prediction, *, is_certain: bool) -> str:
+    """Return what answers for a name in place of a RecordSet of its own, as a part of a sentence, or ""."""
+    first = found.records[0] if found.records else None
+    if first and found.origin is Origin.DELEGATION:
+        return f"{first.name} is delegated to other name servers ({first.origin})"
+    if first and found.origin is Origin.WILDCARD:
+        return f"{first.name} ({first.origin}) {'answers' if is_certain else 'may answer'} for this name"
+    if found.ended and found.blocker:
+        blocker = f"{found.blocker.name} {found.blocker.title} ({found.blocker.origin})"
+        return f"the wildcard {found.ended.name} does not answer for it, because {blocker} exists"
+    return ""

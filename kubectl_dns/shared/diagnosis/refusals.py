@@ -1,0 +1,248 @@
+"""Advice for the refusals that a team meets most. It fits the one case, where a reason has several causes."""
+
+from collections.abc import Sequence
+from difflib import SequenceMatcher
+from typing import NamedTuple
+
+from kubectl_dns.objects import claims, grants, origins, problems
+from kubectl_dns.objects.availability import SHOWN, Place
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, SourceName
+from kubectl_dns.shared.diagnosis import other_types
+from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
+from kubectl_dns.shared.diagnosis.groups import Pair
+from kubectl_dns.shared.diagnosis.sources import excuses, marks
+from kubectl_dns.shared.diagnosis.view import View
+from kubectl_dns.terminal.commands import omit_identity, spell_dns
+from libdnsapi.api._domains import is_subdomain
+from libdnsapi.api.advice import AUTHOR, OPERATOR, ZONE_OWNER
+from libdnsapi.api.names import GROUP
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import State
+from libdnsapi.contract._same_values import hides_values
+from libdnsapi.dns.exclusions import dns_excludes
+
+_CLOUDFLARE = f"cloudflare.{GROUP}"
+_AGAIN = "Delete this RecordSet, and create it again with"
+_CORRECT_DS = "Correct `spec.rdata.fromZone`, or give that Zone `spec.dnssec` and wait for it."
+_CORRECT_NS = "Correct `spec.ns.fromZone`, or wait until that Zone has name servers."
+
+
+class Wanted(NamedTuple):
+    """What a namespace asks of a Zone. `name` is relative, and `type` is "" for any address."""
+
+    namespace: str
+    zone: ZoneKey
+    name: str
+    type: str
+    source: SourceName | None = None
+
+
+class Refusal(NamedTuple):
+    """The advice for a RecordSet's reason, and the steps that say what its namespace may use."""
+
+    action: Action | None = None
+    steps: Sequence[Step] = ()
+
+
+def advise(
+    pair: Pair, view: View, known: Sequence[Place], records: Sequence[ClaimedRecord], sources: Sequence[SourceName]
+) -> Refusal:
+    """Return the advice for a RecordSet that may have been made for source objects. Their owners cannot edit it."""
+    claim, record = pair
+    if record.summary.state is State.LIVE or record.deleted or not sources:
+        return of(pair, known, records, next(iter(sources), None))
+    if not record.is_published and excuses.find_tls_requests(pair, view):
+        return Refusal(advise_tls_hosts(sources[0]))
+    if problems.meets_unmanaged_record(claim, record.summary):
+        return Refusal(_advise_unmanaged_record(record, view, sources[0]))
+    is_conflict = record.summary.reason == Reason.RECORD_SET_CONFLICT
+    if is_conflict and (earlier := _find_earlier_form(record, view, sources)):
+        return Refusal(Action(AUTHOR, f"To finish the change of the set identifier, delete RecordSet {earlier}."))
+    if is_conflict and not record.set_identifier:
+        return Refusal(_advise_taken_name(pair, view, sources[0]))
+    return of(pair, known, records, sources[0])
+
+
+def _find_earlier_form(record: ClaimedRecord, view: View, sources: Sequence[SourceName]) -> str:
+    """Return the RecordSet that the same objects had before they got or lost a set identifier, or ""."""
+    for claim, other in view.at_name(record.zone, record.name):
+        has_other_form = other.type == record.type and bool(other.set_identifier) != bool(record.set_identifier)
+        if has_other_form and not other.deleted and set(marks.contributors(claim)) == set(sources):
+            return "/".join(other.owner)
+    return ""
+
+
+def advise_tls_hosts(source: SourceName) -> Action:
+    """Return the step for a wildcard that only a certificate has. Nobody should be granted `*` for it."""
+    return Action(AUTHOR, f"In spec.tls of {source}, write its own hosts in place of the wildcard.")
+
+
+def _advise_unmanaged_record(record: ClaimedRecord, view: View, source: SourceName) -> Action:
+    """Return the step for a source object whose name has an unmanaged record. A takeover removes only addresses."""
+    in_the_way = other_types.find_unmanaged_types(record, view)
+    if staying := sorted(in_the_way.difference(ADDRESS_TYPES)):
+        step = other_types.advise_avoiding(record, source)
+        deletion = f"Or have the Zone's owner delete the {' and '.join(staying)} at the provider."
+        return Action(AUTHOR, f"{step} {deletion}")
+
+    with omit_identity(when=record.zone not in view.zones):
+        command = spell_dns("restore", dry_run=True, namespace=record.zone[0], replace_other_types=bool(in_the_way))
+    takeover = f"To see it, and the command that confirms it: {command}"
+    if record.type == "CNAME" and view.inventory(record.zone).doubt:
+        otherwise = f"delete it at the provider, or have {source} get an IP address as its target"
+        return Action(
+            ZONE_OWNER, f"If the record is no address or CNAME, {otherwise}. Otherwise take it over. {takeover}"
+        )
+    return Action(ZONE_OWNER, f"Take the record over. {takeover}")
+
+
+def _advise_taken_name(pair: Pair, view: View, source: SourceName) -> Action:
+    """Return the step for a source object whose name another RecordSet has. A team sees only its own RecordSets."""
+    own_claim, record = pair
+    for claim, other in view.at_name(record.zone, record.name):
+        is_in_the_way = other.type == record.type or other_types.is_excluded_by(record, other.type, view)
+        if not is_in_the_way or not other.is_published or other.deleted or other.owner == record.owner:
+            continue
+        is_own = other.owner[0] == record.owner[0]
+        if is_own and not other.unclaimed and not origins.pipeline(claim):  # the sources would make theirs again
+            return Action(AUTHOR, f"To give {source} the name, delete RecordSet {'/'.join(other.owner)}.")
+        can_share_target = other.type == record.type or {other.type, record.type}.issubset(ADDRESS_TYPES)
+        if not can_share_target:
+            return Action(AUTHOR, other_types.advise_avoiding(record, source))
+        is_proxied = hides_values(claim["spec"])
+        if is_proxied != hides_values(own_claim["spec"]):
+            setting = f'cloudflare-proxied: "{str(is_proxied).lower()}"'
+            needs = setting if set(other.values) == set(record.values) else f"the same target and {setting}"
+            return Action(AUTHOR, f"Give {source} another name, or {needs}, like the owner of this one.")
+
+    if record.type == "CNAME" and other_types.has_earlier_answer(record, view):
+        return Action(AUTHOR, other_types.advise_avoiding(record, source))
+    step = f"Give {source} another name, or the same target as the owner of this one."
+    if not view.whole and own_claim["spec"]["provider"]["name"] == _CLOUDFLARE:
+        step += " Both also need the same setting of cloudflare-proxied."
+    if record.type == "CNAME" and not view.whole:
+        step += " If the owner has a type such as TXT or MX, an IP address as the target also works."
+    return Action(AUTHOR, step)
+
+
+def of(
+    pair: tuple[Document, ClaimedRecord],
+    known: Sequence[Place],
+    records: Sequence[ClaimedRecord],
+    source: SourceName | None,
+) -> Refusal:
+    """Return the advice for a refused RecordSet. It has no action if the reason's general advice fits."""
+    claim, record = pair
+    wanted = Wanted(record.owner[0], record.zone, claim["spec"].get("name", ""), record.type, source)
+    place = next((one for one in known if one.zone == record.zone), None)
+    action, shown, retains = None, None, record.deleted and claims.deletion_policy(claim) == "Retain"
+    match record.summary.reason:
+        case Reason.ZONE_NOT_RESOLVED | Reason.NOT_ALLOWED_BY_ZONE if retains:
+            action = Action(AUTHOR, "To delete the record, remove the annotation `deletion-policy`.")
+        case Reason.ZONE_NOT_RESOLVED if record.from_zone is None:
+            action, shown = _other_zone(wanted, known), known
+        case Reason.ZONE_NOT_RESOLVED if place is not None:
+            action = Action(AUTHOR, _CORRECT_DS if record.type == "DS" else _CORRECT_NS)
+        case Reason.NOT_ALLOWED_BY_ZONE:
+            action, shown = _not_allowed(claim, wanted, place), [place] if place and place.grant else known
+        case Reason.PROVIDER_MISMATCH if place is not None and source is None:
+            provider = f"{{name: {place.provider['name']}, version: {place.provider['version']}}}"
+            action = Action(AUTHOR, f"{_AGAIN} `provider: {provider}`.")
+        case Reason.RECORD_SET_CONFLICT:
+            action = _conflict(record, records)
+        case Reason.PROVIDER_CONFLICT | Reason.EXTERNAL_RESOURCE_NOT_MARKED if _needs_owner(claim, record, records):
+            zone = "/".join(record.zone)
+            action = Action(
+                ZONE_OWNER, f"Ask the owner of Zone {zone} to do what the message says, or use another name."
+            )
+        case _:
+            pass
+    return Refusal(action, [] if shown is None else usable(wanted.namespace, shown))
+
+
+def _needs_owner(claim: Document, record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> bool:
+    """Return True if a team's RecordSet meets a record at the provider. A team can mend only its own group there."""
+    group = (
+        one for one in records if (one.zone, one.name, one.owner[0]) == (record.zone, record.name, record.owner[0])
+    )
+    is_in_own_group = bool(claim["spec"].get("setIdentifier")) and any(one is not record for one in group)
+    return record.owner[0] != record.zone[0] and not is_in_own_group
+
+
+def usable(namespace: str, known: Sequence[Place]) -> list[Step]:
+    """Return the steps that list the Zones, names and types that a namespace may use."""
+    own = _own(namespace, known)
+    lines = [
+        f"{namespace} may use {one.domain}, {one}: {grants.allowed(one.grant) if one.grant else 'all names'}"
+        for one in own[:SHOWN]
+    ]
+    lines += [f"and {len(own) - SHOWN} more: see `{spell_dns('zones')}`"] if own[SHOWN:] else []
+    lines = lines or [f"you can see no ZoneGrant in namespace {namespace}"]
+    return [Step("grant", ExplanationResult.INFO, line) for line in lines]
+
+
+def ask_for_rule(wanted: Wanted, place: Place | None) -> Action:
+    """Return the advice for a name or type that no rule of a Zone allows."""
+    from libdnsapi.api.dns.bodies import RecordType  # noqa: PLC0415 — slow imports that a live name does not need
+    from libdnsapi.dns.policy import is_reserved  # noqa: PLC0415 — the same
+
+    zone, what = "/".join(wanted.zone), f'{wanted.type or "an address"} at "{wanted.name}"'
+    if is_reserved(wanted.name, RecordType(wanted.type or "A")):
+        return Action(ZONE_OWNER, f"No rule can allow {what}. Ask the owner of Zone {zone} to create this record.")
+    ask = f"Ask the owner of Zone {zone} to allow {what} for namespace {wanted.namespace} in `spec.allowedRecordSets`."
+    if place is None or place.grant is None or (wanted.source and wanted.source.kind == CERTIFICATE.name):
+        return Action(ZONE_OWNER, ask)
+    return Action(ZONE_OWNER, f"{ask} Or change {wanted.source or 'your manifest'} to what the grant allows.")
+
+
+def relative_name(name: str, place: Place | None) -> Action:
+    """Return the advice for a full name in `spec.name`."""
+    meant = f'`name: "{place.relative(name)}"`' if place else "a name without the Zone's domain"
+    return Action(AUTHOR, f"`spec.name` is relative to the Zone. {_AGAIN} {meant}.")
+
+
+def _own(namespace: str, known: Sequence[Place]) -> list[Place]:
+    return [one for one in known if one.grant or one.zone[0] == namespace]
+
+
+def _not_allowed(claim: Document, wanted: Wanted, place: Place | None) -> Action:
+    if place is not None and wanted.source is None and is_subdomain(wanted.name, place.domain):
+        return relative_name(wanted.name, place)
+    grant = place.grant if place else None
+    if claim["spec"].get("adoption") and not (grant and grants.refusal(grant, wanted.name, wanted.type)):
+        return Action(ZONE_OWNER, "Ask the Zone's owner for the permission that the message names.")
+    return ask_for_rule(wanted, place)
+
+
+def _other_zone(wanted: Wanted, known: Sequence[Place]) -> Action:
+    zone = "/".join(wanted.zone)
+    if wanted.source is not None:
+        return Action(OPERATOR, f"Create Zone {zone} again, or give the pipeline another one.")
+
+    def likeness(place: Place) -> float:
+        return max(SequenceMatcher(None, wanted.zone[1], one).ratio() for one in (place.zone[1], place.domain))
+
+    later = "If the Zone is yet to be created, wait: the record follows by itself."
+    if (best := max(_own(wanted.namespace, known), key=likeness, default=None)) is None:
+        return Action(AUTHOR, f"Ask the platform which Zone {wanted.namespace} may use. {later}")
+    reference = f"`zoneRef: {{namespace: {best.zone[0]}, name: {best.zone[1]}}}`"
+    return Action(AUTHOR, f"{_AGAIN} a Zone that you may use, such as {reference}. {later}")
+
+
+def _conflict(record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> Action | None:
+    beside = (one for one in records if (one.zone, one.name) == (record.zone, record.name) and one is not record)
+    holders = [one for one in beside if one.summary.state not in {State.REFUSED, State.CONFLICT}]
+    replaced = [one for one in holders if one.deleted and one.owner[0] == record.owner[0]]
+    holders = [one for one in holders if one not in replaced]
+    if other := next((one for one in holders if one.type != record.type and dns_excludes(one.type, record.type)), None):
+        text = f"A CNAME must be alone at its name. Remove this {record.type} or the {other.type} of RecordSet"
+        return Action(AUTHOR, f"{text} {'/'.join(other.owner)}, or choose another name.")
+    same = (one for one in holders if (one.type, one.owner[0]) == (record.type, record.owner[0]) and not one.unclaimed)
+    if (other := next(same, None)) and not record.set_identifier and not other.set_identifier:
+        return Action(AUTHOR, f"One RecordSet holds all values: keep either this one or {'/'.join(other.owner)}.")
+    if old := next((one for one in replaced if one.type == record.type or dns_excludes(one.type, record.type)), None):
+        back = f"To go back, first apply RecordSet {'/'.join(old.owner)} again, then delete this one."
+        return Action(AUTHOR, f"Ask the owner of the RecordSet in the message to remove it. {back}")
+    return None

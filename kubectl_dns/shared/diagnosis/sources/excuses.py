@@ -1,0 +1,116 @@
+"""Finds why a RecordSet that is not live is no problem: DNS gives its values anyway, or nobody needs it."""
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from kubectl_dns.objects import availability, problems
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import ALIAS
+from kubectl_dns.objects.source_kinds import INGRESS, Request
+from kubectl_dns.shared.diagnosis import other_types
+from kubectl_dns.shared.diagnosis.groups import Pair
+from kubectl_dns.shared.diagnosis.results import Result
+from kubectl_dns.shared.diagnosis.sources import marks
+from kubectl_dns.shared.diagnosis.view import View
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import State
+from libdnsapi.contract._same_values import has_same_values, hides_values
+
+
+class Excuse(NamedTuple):
+    """Why a RecordSet needs nobody. With UNKNOWN, the user cannot see whether it does."""
+
+    result: Result
+    message: str
+
+
+_SHARED = Excuse(Result.OTHER_RECORD, "another RecordSet publishes the same values")
+
+
+def find_excuse(pair: Pair, view: View, servers: Sequence[str] | None) -> Excuse | None:
+    """Return the excuse of a RecordSet, if it has one. Unless `servers` is None, DNS may be asked."""
+    claim, record = pair
+    if record.deleted or record.unclaimed or record.set_identifier or record.summary.state is State.LIVE:
+        return None
+    if problems.has_shared_answer(claim):
+        return None if record.problem else _SHARED
+    if not record.problem or record.is_published:
+        return None
+    requests = find_tls_requests(pair, view)
+    if requests and all(len(request.siblings) > 1 for request in requests):
+        return Excuse(Result.NOT_WANTED, f"only spec.tls of {requests[0].source.key} has this wildcard")
+    if record.summary.reason == Reason.RECORD_SET_CONFLICT:
+        return _excuse_conflict(pair, view, servers)
+    if problems.meets_unmanaged_record(claim, record.summary) and _has_unmanaged_twin(pair, view, servers):
+        return Excuse(Result.OTHER_RECORD, "an unmanaged record has the same values, and follows no edit")
+    return None
+
+
+def may_be_answered(pair: Pair, view: View, servers: Sequence[str] | None) -> bool:
+    """Return True if an unmanaged record is in the way, and the user cannot see whether it has the same values."""
+    claim, record = pair
+    if not problems.meets_unmanaged_record(claim, record.summary) or other_types.has_earlier_answer(record, view):
+        return False
+    return _has_unmanaged_twin(pair, view, servers) is None
+
+
+def find_tls_requests(pair: Pair, view: View) -> list[Request]:
+    """Return the requests for a wildcard's RecordSet, if all its objects have the name only in `spec.tls`."""
+    claim, record = pair
+    authors = marks.contributors(claim)
+    if not authors or not record.name.startswith("*."):
+        return []
+    ingresses = [source for source in view.around.reader.sources(INGRESS, record.owner[0]) if source.key in authors]
+    requests = [request for request in view.around.requests(ingresses, record.name) if request.name == record.name]
+    tls_only = [request for request in requests if request.outcome and request.outcome.is_tls_wildcard]
+    return tls_only if len(tls_only) == len(authors) else []
+
+
+def _excuse_conflict(pair: Pair, view: View, servers: Sequence[str] | None) -> Excuse | None:
+    """Compare a RecordSet with the owner of its name. Core says nothing of values that public DNS does not show."""
+    claim, record = pair
+    for other_claim, other in view.at_name(record.zone, record.name):
+        if other.type == record.type and other.summary.state is State.LIVE and not other.deleted:
+            return _SHARED if has_same_values(claim["spec"], other_claim["spec"]) and not other.problem else None
+    is_private = any(place.private for place in view.known if place.zone == record.zone)
+    is_proxied = hides_values(claim["spec"])
+    is_secret = is_private or is_proxied
+    if view.whole or not is_secret or not marks.contributors(claim) or problems.awaits_takeover(record.summary):
+        return None
+    is_answered = None if is_proxied else _is_answered(record, view, servers)
+    if is_answered is None:
+        return Excuse(Result.UNKNOWN, "another namespace has the name, and you may not read its values")
+    return _SHARED if is_answered else None
+
+
+def _has_unmanaged_twin(pair: Pair, view: View, servers: Sequence[str] | None) -> bool | None:
+    """Return whether an unmanaged record gives the answer of a RecordSet. None if that cannot be told."""
+    claim, record = pair
+    is_proxied = hides_values(claim["spec"])
+    for unmanaged in view.inventory(record.zone).items:
+        if (unmanaged.record.name, unmanaged.record.type) == (record.name, record.type):
+            return hides_values(unmanaged.spec) == is_proxied and _is_answered(record, view, servers)
+    # Behind a proxy, a name server never shows the record's own values, so it cannot confirm them.
+    return _is_answered(record, view, None if is_proxied else servers)
+
+
+def _is_answered(record: ClaimedRecord, view: View, servers: Sequence[str] | None) -> bool | None:
+    """Return whether a Zone answers with exactly the values of a RecordSet. None if that cannot be told."""
+    from kubectl_dns.shared.diagnosis.other_answers import find_answer  # noqa: PLC0415 — slow imports that a live name does not need
+
+    places = [place for place in availability.places_of(record.name, view.known) if place.zone == record.zone]
+    if not places:
+        return None
+    answer = find_answer(view, places[0], record.name, record.type, servers)
+    # A name server shows the addresses of an alias or a proxy, so a known record says more.
+    known = [value for found in answer.predicted.records if found.name == record.name for value in found.values]
+    if known:
+        return _normalise(known) == _normalise(record.values)
+    if answer.answers is None or (record.alias and answer.heard is not None and answer.heard.type == record.type):
+        return None
+    return _normalise(answer.values) == _normalise(record.values)
+
+
+def _normalise(values: Iterable[str]) -> set[str]:
+    """Return values in a form in which an alias equals a CNAME with its target. Only texts keep their case."""
+    return {value if value.startswith('"') else value.removeprefix(ALIAS).lower().rstrip(".") for value in values}

@@ -1,0 +1,61 @@
+"""A step about a source object, with the advice for its reason."""
+
+import re
+from typing import NamedTuple
+
+from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
+from libdnsapi.api._source_advice import SOURCES
+from libdnsapi.api.advice import AUTHOR, NOTHING, OPERATOR
+
+NOT_WRITTEN = "RecordSetNotWritten"
+_FOR_THE_OPERATOR = {
+    "AddressesNotRead",
+    "AmbiguousZone",
+    "EvaluationFailed",
+    "FQDNTemplateFailed",
+    "LeftOutByFilter",
+    "ListenerSetsNotRead",
+    "NeedsCompatibility",
+    "NoPipeline",
+    "NotSelected",
+    "NotUpdatedInPreview",
+    "PipelineDeleted",
+    "PipelineNotValid",
+    "PodsNotRead",
+    "WebhookUnreachable",
+    "ZoneNotFound",
+}
+"""The reasons that lie in a pipeline or in the settings of the sources."""
+_LINK = re.compile(r"\[([^]]+)\]\([^)]+\)")
+
+
+class Finding(NamedTuple):
+    """A step, and what to do about it."""
+
+    step: Step
+    action: Action | None = None
+
+
+def fine(message: str, result: ExplanationResult = ExplanationResult.OK) -> Finding:
+    """Return a step about a source object that stops nothing."""
+    return Finding(Step("source", result, message))
+
+
+def waits(reason: str, message: str) -> Finding:
+    """Return the finding that a source object waits for another controller."""
+    return Finding(Step("source", ExplanationResult.WAIT, message, reason), advice(reason))
+
+
+def fails(reason: str, message: str, action: str = "") -> Finding:
+    """Return the finding that a source object must be changed. `action` replaces the reason's general advice."""
+    step = Step("source", ExplanationResult.FAIL, message, reason)
+    return Finding(step, Action(AUTHOR, action) if action else advice(reason))
+
+
+def advice(reason: str, own_step: str = "") -> Action | None:
+    """Return the advice for a reason of the sources, if it has any. The step of the single case goes first."""
+    if own_step:
+        return Action(AUTHOR, f"{own_step}.")
+    if reason not in SOURCES or SOURCES[reason].action == NOTHING:
+        return None
+    return Action(OPERATOR if reason in _FOR_THE_OPERATOR else AUTHOR, _LINK.sub(r"\1", SOURCES[reason].action))

@@ -1,0 +1,52 @@
+"""Creates a RecordSet and reports the result, for `create` and for `set --add`."""
+
+from collections.abc import Sequence
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.readers.found import Found
+from kubectl_dns.shared.edits import harms, neighbours, placement, progress, results, submission
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.dns.advice import name_advice
+
+
+def create_record(
+    cluster: Cluster | None,
+    found: Found,
+    zone: placement.ZoneOptions,
+    options: results.WriteOptions,
+    *,
+    object_name: str = "",
+    has_edit: progress.EditTest | None = None,
+) -> ExitCode:
+    """Create the RecordSet and wait for it. A dry run in the client may have no cluster."""
+    place, own = placement.find(cluster, found.name, zone) if cluster else (placement.choose(found.name, zone, []), [])
+    claim = submission.manifest(found, place, zone.namespace, object_name, own)
+    results.warn_of(found.changes)
+    if cluster and options.dry_run != "client":
+        claim = submission.submit(cluster, claim, own, place, options)
+    else:
+        options.consent.require(_foresee_harms(claim, own, place.domain), submission.NOTHING)
+    if cluster is None or options.dry_run != "none":
+        results.show(claim, options.shape, f"created{results.DRY_RUNS[options.dry_run]}")
+        return ExitCode.DONE
+    if options.shape in {None, "name"}:
+        results.show(claim, options.shape, "created")
+    if has_edit:
+        output.say(f"To delete the whole record: {progress.spell_deletion(claim)}")
+    claim = progress.follow(cluster, claim, found.name, options, is_new=True, has_edit=has_edit)
+    if options.shape in {"json", "yaml"}:
+        results.show(claim, options.shape, "created")
+    return results.conclude(claim, f"{found.name} {found.type} in {place}", wait=options.wait)
+
+
+def _foresee_harms(claim: Document, own: Sequence[Document], domain: str) -> list[str]:
+    found = [*harms.list_mistakes(claim["spec"]), *harms.find_lost_host(claim, own, domain)]
+    found += name_advice(RecordSetSpec.model_validate(claim["spec"]), domain)
+    try:
+        neighbours.check_unclaimed(claim, own)
+    except results.OvertakenError as error:
+        found += [error.message, *error.hints]
+    return found

@@ -1,0 +1,1 @@
+"""Turns stored objects into manifests and files."""

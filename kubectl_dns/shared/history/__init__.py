@@ -1,0 +1,1 @@
+"""Reads what dnsapi wrote to zones."""

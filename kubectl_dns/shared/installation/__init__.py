@@ -1,0 +1,1 @@
+"""Looks at the installation itself: pods, leaders, providers, pipelines and delegations."""

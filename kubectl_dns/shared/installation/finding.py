@@ -1,0 +1,25 @@
+"""One line in the answer of `kubectl dns check`."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
+
+SHOWN = 5
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """One line of the answer; `page` is a runbook or another page of the documentation."""
+
+    id: str
+    result: ExplanationResult
+    message: str
+    page: str = ""
+    hint: str = ""
+    """A command that shows more."""
+
+
+def some(texts: Sequence[str]) -> str:
+    """Join the first texts, and count the others."""
+    return ", ".join(texts[:SHOWN]) + (f" and {len(texts) - SHOWN} more" if len(texts) > SHOWN else "")

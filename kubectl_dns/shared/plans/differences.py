@@ -1,0 +1,74 @@
+"""Compares two specs. Values are compared by meaning: their order, case and final dots do not matter."""
+
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.shared.plans.changes import PlannedAction, values_of
+from libdnsapi.dns._rdata import body_field
+from libdnsapi.dns.presentation import meaning
+
+
+@dataclass(frozen=True, slots=True)
+class ValueDifference:
+    """The values that only one of two RecordSets has, and how many both have."""
+
+    removed: tuple[str, ...]
+    added: tuple[str, ...]
+    unchanged: int
+
+
+def action(before: Document | None, after: Document) -> PlannedAction:
+    """Return what a valid manifest does to an object's spec."""
+    if before is None:
+        return PlannedAction.CREATE
+    if before == after:
+        return PlannedAction.NONE
+    differing = values(before, after)
+    same = not (differing.added or differing.removed or any(fields(before, after)))
+    return PlannedAction.NONE if same else PlannedAction.CHANGE
+
+
+def values(before: Document, after: Document) -> ValueDifference:
+    """Compare the values of two RecordSets."""
+    old, new = _by_meaning(before), _by_meaning(after)
+    return ValueDifference(
+        removed=tuple(text for meaning, text in old.items() if meaning not in new),
+        added=tuple(text for meaning, text in new.items() if meaning not in old),
+        unchanged=len(old.keys() & new.keys()),
+    )
+
+
+def fields(before: Document, after: Document) -> Iterator[tuple[str, object, object]]:
+    """Yield path, old value and new value of each field that differs, except for a RecordSet's values."""
+    bodies = {body_field(spec["type"]) for spec in (before, after) if isinstance(spec.get("type"), str)}
+    old, new = ({name: value for name, value in spec.items() if name not in bodies} for spec in (before, after))
+    return _differing("", old, new)
+
+
+def shown(value: object) -> str:
+    """Return a field's value in one line."""
+    return "unset" if value is None else json.dumps(value, ensure_ascii=False)
+
+
+def _differing(path: str, old: object, new: object) -> Iterator[tuple[str, object, object]]:
+    if old == new:
+        return
+    if path in {"protection", "dnssec"} and None in (old, new):  # it counts even if it is empty
+        yield path, old, new
+    elif isinstance(old, dict | None) and isinstance(new, dict | None):
+        before, after = old or {}, new or {}
+        for name in before | after:
+            yield from _differing(f"{path}.{name}" if path else name, before.get(name), after.get(name))
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        for number, pair in enumerate(zip(old, new, strict=True)):
+            yield from _differing(f"{path}[{number}]", *pair)
+    else:
+        yield path, old, new
+
+
+def _by_meaning(spec: Document) -> dict[object, str]:
+    """Return the values by their meaning. One that cannot be read equals only itself."""
+    type_ = str(spec.get("type"))
+    return {(type_, meaning(type_, [text]) or text): text for text in values_of(spec)}

@@ -1,0 +1,166 @@
+"""Runs the sources' own planner with what the user may read. It imports the models, so import it only when needed."""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from difflib import get_close_matches
+from functools import cache, cached_property
+
+from pydantic import ValidationError
+
+from kubectl_dns.objects.availability import SHOWN, Place, places_of
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.source_kinds import Request, Source
+from libdnsapi._sources.forecast.hosts import Forecast, forecast
+from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
+from libdnsapi._sources.forecast.pipelines import Pipelines
+from libdnsapi._sources.forecast.reading import ClusterReader, Edits, SourceObjects
+from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi._sources.pipelines.model import TargetZone
+from libdnsapi._sources.pipelines.routing import UNROUTED
+from libdnsapi._sources.pipelines.visibility import Visibility
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.references import ProviderRef
+from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
+
+NO_ZONE = "you can see no Zone for this name. Ask the Zone's owner whether this namespace may use it"
+_NEARLY_EQUAL = 0.85
+
+
+class Forecaster:
+    """Predicts what becomes of source objects, as they are stored or after some edits."""
+
+    def __init__(
+        self,
+        reader: ClusterReader,
+        record_sets: Sequence[Document],
+        places: Callable[[str], Sequence[Place]],
+        edits: Edits | None = None,
+        *,
+        allows_routing: bool = False,
+    ) -> None:
+        """`record_sets` are all that the user may read. `places` returns the Zones that a namespace knows."""
+        self.objects = SourceObjects(reader, edits)
+        self.pipelines = Pipelines(self.objects, self._assume_zones, allows_routing=allows_routing)
+        self._places = cache(places)
+        self._made: dict[str, list[Document]] = {}
+        for document in record_sets:
+            if HOSTNAME_ANNOTATION in (document["metadata"].get("annotations") or ()):
+                self._made.setdefault(document["metadata"]["namespace"], []).append(document)
+        self._parsed = cache(self._parse_record_sets)
+
+    @property
+    def is_assumed(self) -> bool:
+        """True if the user may not read the pipelines."""
+        return self.pipelines.real is None
+
+    def serves(self, namespace: str) -> bool:
+        """Return True if the sources are known to have published something for a namespace."""
+        return namespace in self._made
+
+    def reads(self, kind: str) -> bool:
+        """Return True if the sources are known to have published something for a kind of object."""
+        return kind in self._published_kinds
+
+    @cached_property
+    def _published_kinds(self) -> set[str]:
+        kinds: set[str] = set()
+        for documents in self._made.values():
+            for document in documents:
+                contributors = document["metadata"]["annotations"].get(CONTRIBUTORS_ANNOTATION, "")
+                kinds.update(contributor.partition("/")[0] for contributor in contributors.split(","))
+        return kinds
+
+    def predict(
+        self, sources: Collection[SourceKey], assumed: Iterable[RecordSet] = (), *, assume_addresses: bool = False
+    ) -> Forecast:
+        """Return the forecast for these objects, as if `assumed` were stored too. A missing one counts as deleted."""
+        namespaces = dict.fromkeys(source.namespace for source in sources)
+        for namespace in namespaces:
+            self.objects.evaluate(namespace)
+        record_sets = [record_set for namespace in namespaces for record_set in self._parsed(namespace)]
+        found = forecast(
+            self.objects, self.pipelines, [*record_sets, *assumed], sources, assume_addresses=assume_addresses
+        )
+        found.outcomes = [self._with_zones(self._within_zones(outcome)) for outcome in found.outcomes]
+        return found
+
+    def requests(self, sources: Sequence[Source], name: str = "") -> Iterator[Request]:
+        """Yield what these stored objects ask for. With `name`, only the objects that ask for it are planned."""
+        by_key = {SourceKey(one.key.kind, one.key.namespace, one.key.name): one for one in sources}
+        namespaces = {key.namespace for key in by_key}
+        if len(namespaces) > 1:
+            self.objects.evaluate("")
+        for namespace in namespaces:
+            self.objects.evaluate(namespace)
+        names = {key: self._find_names(key) for key in by_key}
+        predicted = self.predict([key for key in by_key if not name or name in names[key]])
+        for outcome in predicted.outcomes:
+            remarks = predicted.remarks.get(outcome.source, ())
+            yield Request(by_key[outcome.source], outcome.name, outcome.type, outcome, names[outcome.source], remarks)
+
+    def _find_names(self, source: SourceKey) -> set[str]:
+        evaluation = self.objects.dismissed.get(source) or self.objects.evaluations.get(source)
+        if evaluation is None:
+            return set()
+        return evaluation.names | {one.subject.name for one in evaluation.findings if one.reason == "NoTarget"}
+
+    def _parse_record_sets(self, namespace: str) -> list[RecordSet]:
+        parsed = []
+        for document in self._made.get(namespace, ()):
+            for version in (document, document | {"status": {}}):
+                with suppress(ValidationError):  # a later release has stored what these models cannot read
+                    parsed.append(RecordSet.model_validate(version))
+                    break
+        return parsed
+
+    def _assume_zones(self, namespace: str) -> list[TargetZone]:
+        places = self._places(namespace)
+        return [_as_target(place) for place in places if place.leader is None]
+
+    def _within_zones(self, outcome: Outcome) -> Outcome:
+        """Take back that a name lacks a pipeline, unless it is in one of our Zones and the pipelines are known."""
+        if not outcome.lacks_pipeline:
+            return outcome
+        is_in_zone = bool(places_of(outcome.name, self._places(outcome.source.namespace)))
+        return replace(outcome, lacks_pipeline=is_in_zone and not self.is_assumed)
+
+    def _with_zones(self, outcome: Outcome) -> Outcome:
+        """Say more of a name that no pipeline covers. A team's grants tell whether any pipeline could."""
+        if outcome.cause is None or outcome.cause.reason != UNROUTED:
+            return outcome
+        places = self._places(outcome.source.namespace)
+        domains = sorted({place.domain for place in places})
+        meant = find_meant_name(outcome.name, domains)
+        advice = f"Do you mean {meant}?" if meant else f"Write a full name in {', '.join(domains[:SHOWN])}."
+        fate, note = outcome.fate, outcome.cause.note
+        if self.is_assumed and any(place.grant for place in places):
+            note = f"{outcome.name} is in no Zone that this namespace may use. {advice}"
+            # Without a sign that the sources run here, the object may be for another DNS controller.
+            is_ours = (
+                meant
+                or outcome.entries
+                or (fate is not RequestOutcome.NOT_OURS and self.serves(outcome.source.namespace))
+            )
+            fate = RequestOutcome.REFUSED if is_ours else RequestOutcome.NOT_OURS
+        elif self.is_assumed:
+            fate, note = RequestOutcome.UNKNOWN if outcome.entries else RequestOutcome.NOT_OURS, NO_ZONE
+        elif meant and self.pipelines.table(outcome.source.namespace).candidates(outcome.source.namespace):
+            fate, note = RequestOutcome.REFUSED, f"{note}. {advice}"
+        return replace(outcome, fate=fate, cause=replace(outcome.cause, note=note))
+
+
+def _as_target(place: Place) -> TargetZone:
+    provider = ProviderRef(name=place.provider["name"], version=place.provider["version"])
+    visibility = Visibility.PRIVATE if place.private else Visibility.PUBLIC
+    # A team cannot see the hosted zone's id. An alias to a name of the Zone needs one in the right form.
+    return TargetZone(ObjectKey(*place.zone), place.domain, provider, "ZUNKNOWN", visibility)
+
+
+def find_meant_name(name: str, domains: Iterable[str]) -> str:
+    """Return a name in the known domain whose last two labels are nearly its own, or ""."""
+    ends = {".".join(domain.split(".")[-2:]) for domain in domains}
+    own = ".".join(name.split(".")[-2:])
+    close = [] if own in ends else get_close_matches(own, sorted(ends), 1, _NEARLY_EQUAL)
+    return name.removesuffix(own) + close[0] if close else ""

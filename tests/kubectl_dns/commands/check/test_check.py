@@ -1,0 +1,183 @@
+"""`kubectl dns check` also checks delegations, versions and certificates."""
+
+import base64
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from typing import TYPE_CHECKING, cast
+
+import dns.resolver
+import pytest
+
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.shared.installation import delegations, leaders, pods, providers
+from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.providers import InstalledProvider
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from libdnsapi import __version__
+from libdnsapi.api.bridge.names import BRIDGE_GROUP, controller_name, lease_name
+from tests.kubectl_dns.commands.explain.test_explain import resolver_at
+from tests.kubectl_dns.name_server import serving
+from webhook.tls.authority import AUTHORITY_LIFE, new_authority
+
+if TYPE_CHECKING:
+    from kubectl_dns.client.cluster import Cluster
+
+
+@dataclass
+class Listed:
+    """A cluster with these objects; a kind that is missing may not be read."""
+
+    objects: dict[str, list[Document]]
+    texts: dict[str, str] = field(default_factory=dict)
+
+    def list(self, resource: str, *_namespace: str, **_: object) -> Sequence[Document]:
+        """Return the objects of a kind."""
+        if resource not in self.objects:
+            raise RequestError("no", FORBIDDEN)
+        return self.objects[resource]
+
+    def now(self) -> datetime:
+        """Return the server's time."""
+        return datetime.now(UTC)
+
+    def text(self, path: str) -> str:
+        """Return the answer at a path."""
+        return self.texts.get(path, "")
+
+
+def told_by_pods(cluster: Listed) -> list[Finding]:
+    return list(pods.findings(cast("Cluster", cluster)))
+
+
+def hook(days: int) -> Document:
+    """Return a configuration whose authority is valid for so many days; for 0 it has none."""
+    bundle = new_authority(datetime.now(UTC) - AUTHORITY_LIFE + timedelta(days=days, hours=1)).certificate
+    config = {"caBundle": base64.b64encode(bundle).decode()} if days else {}
+    return {"webhooks": [{"name": "zone.validate.dns.appthrust.io", "clientConfig": config}]}
+
+
+def pod(component: str, version: str = __version__) -> Document:
+    labels = {"app.kubernetes.io/component": component, "app.kubernetes.io/version": version}
+    ports = [{"name": "admission", "containerPort": 8443}, {"name": "health", "containerPort": 8081}]
+    metadata = {"namespace": "dns-system", "name": component, "labels": labels}
+    return {"metadata": metadata, "spec": {"containers": [{"ports": ports}]}}
+
+
+METRICS = "/api/v1/namespaces/dns-system/pods/webhook:8081/proxy/metrics"
+
+
+@pytest.mark.parametrize(
+    ("days", "metrics", "told"),
+    [
+        (90, "", ("ok", "the webhook's authority is valid for 90 days")),
+        (3, "", ("wait", "the webhook's authority is valid for 3 days")),
+        (90, "dnsapi_webhook_certificate_days_left 4.2", ("wait", "the webhook's certificate is valid for 4 days")),
+    ],
+)
+def test_the_age_of_the_certificate_is_that_of_the_served_one_where_it_can_be_read(
+    days: int, metrics: str, told: tuple[str, str]
+) -> None:
+    objects = {"pods": [pod("core"), pod("webhook")], "validatingwebhookconfigurations": [hook(days)]}
+    found = told_by_pods(Listed(objects, {METRICS: f"# TYPE x gauge\n{metrics}\n"}))
+
+    assert [one.id for one in found] == ["version", "certificate"]
+    assert (found[1].result, found[1].message) == told
+
+
+def test_without_a_webhook_there_is_no_certificate_and_without_rights_it_is_unknown() -> None:
+    assert told_by_pods(Listed({"pods": [], "validatingwebhookconfigurations": []})) == []
+    assert told_by_pods(Listed({"pods": [], "validatingwebhookconfigurations": [hook(0)]})) == []
+    assert [(one.id, one.result) for one in told_by_pods(Listed({}))] == [("certificate", "unknown")]
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "fits"),
+    [("0.1.0", "0.2.3", True), ("0.1.0", "0.3.0", False), ("1.0.0", "0.9.0", False), ("main", "0.1.0", True)],
+)
+def test_programs_work_together_that_are_one_minor_version_apart(one: str, other: str, fits: bool) -> None:
+    assert pods.near(one, other) is fits
+
+
+def test_the_first_zone_without_a_delegation_is_named_with_its_name_servers(monkeypatch: pytest.MonkeyPatch) -> None:
+    status = {"nameServers": ["ns1.zone.example"]}
+    zones = [{"spec": {"domainName": f"{name}.example"}, "status": status} for name in ("one", "two")]
+    cluster = cast("Cluster", Listed({"zones": zones}))
+    with serving({("one.example", "NS"): ["ns1.zone.example."]}) as server:
+        monkeypatch.setattr(dns.resolver, "default_resolver", resolver_at(server))
+        (found,) = delegations.findings(cluster)
+        first, second = (delegations.DELEGATED.get(step.result) for step in delegations.asked(zones))
+
+    assert (first, second) == (True, False)
+    assert found.result == "wait"
+    assert found.message.startswith("the parent zones delegate to 1 of 2 Zones: two.example is not delegated yet")
+    assert found.message.endswith("ns1.zone.example")
+
+
+def test_where_dns_is_blocked_delegations_are_unknown(monkeypatch: pytest.MonkeyPatch) -> None:
+    zone = {"spec": {"domainName": "one.example"}, "status": {"nameServers": ["ns1.zone.example"]}}
+    with serving({}) as server:
+        closed = resolver_at(server)
+    monkeypatch.setattr(dns.resolver, "default_resolver", closed)
+    monkeypatch.setattr("kubectl_dns.shared.diagnosis.dns_queries.SECONDS", 0.1)
+    (found,) = delegations.findings(cast("Cluster", Listed({"zones": [zone]})))
+
+    assert found.result == "unknown"
+
+
+def lease(instance: str, holder: str) -> Document:
+    spec = {"holderIdentity": holder, "leaseDurationSeconds": 3600, "renewTime": datetime.now(UTC).isoformat()}
+    return {"metadata": {"name": lease_name(instance)}, "spec": spec}
+
+
+@pytest.mark.parametrize(
+    ("holders", "needed", "results"),
+    [
+        ({"a": "pod", "b": ""}, ["a", "b"], {"dnsapi-bridge-a": "ok", "dnsapi-bridge-b": "fail"}),
+        ({"home": "pod"}, ["hoem"], {"dnsapi-bridge-hoem": "fail", "dnsapi-bridge-home": "ok"}),
+        ({"removed": ""}, [], {"dnsapi-bridge-removed": "info"}),
+        ({"a": ""}, None, {"dnsapi-bridge-a": "unknown"}),
+        ({}, [], {"dnsapi-bridge": "fail"}),
+    ],
+)
+def test_an_instance_without_a_leader_fails_if_a_class_needs_it(
+    holders: dict[str, str], needed: list[str] | None, results: dict[str, str]
+) -> None:
+    objects = {"leases": [lease(instance, holder) for instance, holder in holders.items()]}
+    if needed is not None:
+        specs = [{"provider": {"name": BRIDGE_GROUP}, "controllerName": controller_name(one)} for one in needed]
+        objects["zoneclasses"] = [{"spec": spec} for spec in specs]
+
+    _core, *found = leaders.findings(cast("Cluster", Listed(objects)), "dns", [InstalledProvider(BRIDGE_GROUP, ())])
+
+    assert {one.id: one.result for one in found} == results
+
+
+def test_an_identity_that_no_instance_has_checked_names_its_instance(monkeypatch: pytest.MonkeyPatch) -> None:
+    identity = {"kind": "BridgeIdentity", "metadata": {"name": "home"}, "spec": {"instance": "hoem"}}
+    monkeypatch.setattr(providers, "_identities", lambda *_: [identity])
+    bridge = InstalledProvider(BRIDGE_GROUP, ((BRIDGE_GROUP, "BridgeIdentity"),))
+
+    found = providers.accounts(cast("Cluster", Listed({})), [bridge])
+
+    assert (found.page, "no instance hoem has checked it" in found.message) == ("troubleshooting.md", True)
+
+
+@pytest.mark.parametrize(
+    ("holders", "pipelines", "results"),
+    [
+        (["pod"], [{"status": {"records": 1}}], ["ok"]),
+        ([""], [{"status": {"records": 1}}], ["wait"]),
+        ([""], [], []),
+        ([], [{}], ["wait"]),
+        ([], [{"status": {"records": 1}}], ["unknown"]),
+    ],
+)
+@pytest.mark.parametrize("kind", ["dnsproviders", "clusterdnsproviders"])
+def test_pipelines_need_a_leader_of_the_sources(
+    kind: str, holders: list[str], pipelines: list[Document], results: list[str]
+) -> None:
+    leases = [lease("any", holder) | {"metadata": {"name": "dnsapi-sources"}} for holder in holders]
+    found = leaders.findings(cast("Cluster", Listed({"leases": leases, kind: pipelines})), "apps", [])
+
+    assert [one.result for one in found if one.id == "dnsapi-sources"] == results

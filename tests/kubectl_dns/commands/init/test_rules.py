@@ -1,0 +1,76 @@
+"""What the rules and the pipeline of `kubectl dns init` grant, by the code that decides it in the cluster."""
+
+from pathlib import Path
+
+import pytest
+import yaml
+
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.dns.policy import zone_refusal
+from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.commands.init.test_init import AWS, CLOUDFLARE, init, printed
+from tools.generated import ROOT
+
+
+def list_allowed_types(options: str, namespace: str, name: str) -> set[str]:
+    zone = Zone.model_validate(printed(f"{AWS} {options}")["Zone"])
+    labels = {"kubernetes.io/metadata.name": namespace}
+    return {type_.value for type_ in RecordType if zone_refusal(zone, namespace, labels, name, type_) is None}
+
+
+@pytest.mark.parametrize("name", ["www", "a", "1", "api.v2.shop", "my-app", "xn--bcher-kva"])
+def test_all_namespaces_may_have_addresses_and_cnames_at_a_host_name(name: str) -> None:
+    assert list_allowed_types("--all-namespaces", "anybody", name) == {"A", "AAAA", "CNAME"}
+
+
+@pytest.mark.parametrize(
+    "name", ["@", "*", "*.apps", "_acme-challenge", "_acme-challenge.www", "s1._domainkey", "my_app", "www.my_app"]
+)
+def test_all_namespaces_get_no_apex_wildcard_or_name_with_an_underscore(name: str) -> None:
+    assert list_allowed_types("--all-namespaces", "anybody", name) == set()
+
+
+def test_an_owner_keeps_its_further_types_beside_all_namespaces() -> None:
+    options = "--all-namespaces --owner shop"
+
+    assert "TXT" in list_allowed_types(options, "shop", "_dmarc.shop")
+    assert list_allowed_types(options, "anybody", "www.shop") == {"A", "AAAA", "CNAME"}
+
+
+def test_the_guide_shows_the_rule_for_all_namespaces() -> None:
+    section = (ROOT / "docs" / "how-to" / "zones.md").read_text().partition("### Admit every namespace")[2]
+    shown = yaml.safe_load(section.split("```")[1].removeprefix("yaml"))
+
+    assert printed(f"{AWS} --all-namespaces")["Zone"]["spec"]["allowedRecordSets"] == shown["spec"]["allowedRecordSets"]
+
+
+def test_the_proxy_is_a_setting_of_the_pipeline_and_changes_no_other_object() -> None:
+    plain = printed(f"{CLOUDFLARE} --pipeline")
+    proxied = printed(f"{CLOUDFLARE} --pipeline --cloudflare-proxied")
+
+    assert proxied["ClusterDNSProvider"]["spec"].pop("config") == {"cloudflare-proxied": "true"}
+    assert proxied == plain
+
+
+def import_zone(folder: Path, owner: str) -> Ended:
+    file = folder / "example.com.zone"
+    names = ("shop", "www.shop", "workshop")
+    file.write_text("".join(f"{name}.example.com. 300 IN A 192.0.2.1\n" for name in names))
+    options = ("--zone=dns/example.com", "--domain=example.com", "--provider=route53", "--namespace=dns")
+    return called("import", file, *options, f"--owner={owner}")
+
+
+def test_import_gives_a_namespace_alone_its_subdomain(tmp_path: Path) -> None:
+    manifests = yaml.safe_load_all(import_zone(tmp_path, "shop").out)
+
+    namespaces = {manifest["spec"]["name"]: manifest["metadata"]["namespace"] for manifest in manifests}
+    assert namespaces == {"shop": "shop", "www.shop": "shop", "workshop": "dns"}
+
+
+@pytest.mark.parametrize("owner", ["shop=", "=www", "Shop", "a.b=www", "shop=www.example.com"])
+def test_import_and_init_refuse_a_wrong_owner_in_the_same_words(tmp_path: Path, owner: str) -> None:
+    imported = import_zone(tmp_path, owner)
+
+    assert imported.status == 2
+    assert imported.err == init(f"{AWS} --owner={owner}").err

@@ -1,0 +1,122 @@
+"""The table of flags agrees with itself, with the translation, and with the rest of the product."""
+
+from collections import Counter
+from functools import cache
+
+import pytest
+import yaml
+
+from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.providers.aws import MISSING_ACTIONS
+from kubectl_dns.commands.migrate.external_dns.reading.charts import BITNAMI_DEFAULTS, CHARTS
+from kubectl_dns.commands.migrate.external_dns.reading.shapes import at
+from kubectl_dns.commands.migrate.external_dns.table import providers
+from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS, SECTIONS, VARIABLES, row_of
+from kubectl_dns.commands.migrate.external_dns.table.rows import Takes
+from kubectl_dns.commands.migrate.external_dns.translation import PROVIDERS
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
+from tests.docs.test_iam import PERMISSIONS, granted
+from tests.kubectl_dns.commands.migrate.external_dns.installations import (
+    AWS,
+    BASES,
+    NEWEST,
+    SAMPLES,
+    WITNESS,
+    Translated,
+    deployment,
+    translated,
+    variables,
+)
+
+SOURCES = [f"--source={name}" for name in SOURCE_NAMES]
+VALUES = {
+    "aws-zone-type": "public",
+    "google-project": "other-project",
+    "google-zone-visibility": "private",
+    "exclude-record-types": "A",
+    "managed-record-types": "MX",
+    "policy": "create-only",
+    "aws-assume-role": "arn:aws:iam::123456789012:role/other",
+    "rfc2136-tsig-secret-alg": "hmac-sha384",
+    "source": "crd",
+    "webhook-provider-url": "http://localhost:8889",
+    "provider": "cloudflare",
+    **dict.fromkeys(("min-ttl", "rfc2136-min-ttl", "rfc2136-port"), "77"),
+    **dict.fromkeys(("target-net-filter", "exclude-target-net"), "10.0.0.0/8"),
+    **dict.fromkeys(("domain-filter", "exclude-domains", "rfc2136-zone"), "example.org"),
+    "aws-evaluate-target-health": "false",
+    "exclude-unschedulable": "false",
+    "azure-cloud": "AzureChinaCloud",
+    **{
+        f"azure-{name}-id": "22222222-2222-2222-2222-222222222222"
+        for name in ("subscription", "tenant", "client", "user-assigned-identity-client")
+    },
+}
+
+
+@cache
+def unchanged(arguments: tuple[str, ...]) -> tuple[str, Translated]:
+    text = yaml.safe_dump(deployment(*arguments, *SOURCES, image=NEWEST))
+    return text, translated(text, options=WITNESS)
+
+
+def test_no_name_has_two_rows() -> None:
+    rows = [*(row for rows in SECTIONS.values() for row in rows), *providers.VARIABLES]
+    counts = Counter(name for row in rows for name in row.names.split())
+
+    assert [name for name, count in counts.items() if count > 1 or name.startswith(providers.OTHER_PROVIDERS)] == []
+
+
+def test_rows_and_charts_name_only_what_exists() -> None:
+    of_charts = {flag for chart in CHARTS.values() for flag in (*chart.flags.values(), *chart.defaults)}
+    of_charts |= {flag for defaults in BITNAMI_DEFAULTS.values() for flag in defaults}
+    conditions = {row.only for row in (*FLAGS.values(), *VARIABLES.values())}
+
+    assert [flag for flag in of_charts if row_of(flag) is providers.UNKNOWN] == []
+    assert [one for one in conditions if not any(name.startswith(one) for name in (*SOURCE_NAMES, *PROVIDERS))] == []
+    assert PROVIDERS.keys() == PIPELINE_PROVIDERS.keys()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("flag", FLAGS)
+def test_a_flag_is_named_and_does_what_its_row_says(flag: str) -> None:
+    row = FLAGS[flag]
+    needed = ("--default-targets=192.0.2.1",) if flag == "force-default-targets" else ()
+    base, before = unchanged((*BASES.get(row.only, AWS), *needed))
+    value = VALUES.get(flag, "true" if row.takes is Takes.NOTHING else "other")
+    after = translated(base, options=f"{WITNESS} --set {flag}={value}")
+
+    assert f"--{flag} (from --set)" in after.report
+    assert after.status == (1 if row.fate in {Fate.WIDER, Fate.REFUSED} else 0)
+    if row.fate is Fate.REFUSED:
+        assert after.out == ""
+    elif row.fate is not Fate.TRANSLATED or row.is_secret:
+        assert (after.spec, after.values) == (before.spec, before.values)
+    else:
+        old, new = (at({"spec": one.spec, **one.values}, row.text) for one in (before, after))
+        assert new not in (None, old)
+
+
+@pytest.mark.parametrize("variable", VARIABLES)
+def test_a_variable_is_named(variable: str) -> None:
+    done = translated(deployment(*BASES.get(VARIABLES[variable].only, AWS), env=variables(**{variable: "eu-west-1"})))
+
+    assert f"{variable}: {VARIABLES[variable].words}" in done.report
+
+
+def test_the_samples_use_every_translated_flag() -> None:
+    used = str(SAMPLES).replace("--no-", "--")
+    translated_flags = {name for name, row in FLAGS.items() if row.fate is Fate.TRANSLATED and not row.is_secret}
+
+    assert {name for name in translated_flags if f"--{name}" not in used} == {"txt-suffix", "rfc2136-min-ttl"}
+
+
+def test_the_missing_actions_complete_the_policy_of_external_dns_for_adopted_zones() -> None:
+    theirs = {"ChangeResourceRecordSets", "ListResourceRecordSets", "ListHostedZones"}
+    unused = {"CreateHostedZone", "DeleteHostedZone"}
+    missing = {one.removeprefix("route53:"): part for part, actions in MISSING_ACTIONS.items() for one in actions}
+
+    assert missing == {
+        name: one.rpartition(":")[2] for name, one in granted(PERMISSIONS).items() if name not in theirs | unused
+    }

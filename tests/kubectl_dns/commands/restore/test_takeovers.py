@@ -1,0 +1,127 @@
+"""`kubectl dns restore` without a backup: what it lists, and what a confirmation covers."""
+
+import re
+
+import pytest
+
+from kubectl_dns.objects.claims import Document
+from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
+from libdnsapi.dns._markers import marked_names
+from tests.apiserver.manifests import changed
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.restore.test_restore import IN_CONFLICT, WWW
+from tests.kubectl_dns.exported import LIVE
+from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
+
+OFFER = {"token": "t", "found": "A (192.0.2.7)", "wanted": "A (192.0.2.1)"}
+LOST = [{"type": "Accepted", "status": "False", "reason": "RecordSetConflict", "observedGeneration": 1}]
+RIVAL = claim("rival", metadata__namespace="team-b", status__conditions=LOST)
+UNIT, ZONE = ("zoneunits", "dns", "public"), ("zones", "dns", "public")
+
+
+def offering(**fields: object) -> Document:
+    (item,), (entry,) = IN_CONFLICT["spec"]["recordSets"], IN_CONFLICT["status"]["recordSets"]
+    entry = entry | {"conditions": [LIVE[0], *entry["conditions"]], "adoptable": OFFER | fields}
+    return changed(IN_CONFLICT, spec__recordSets=[item | {"observedGeneration": 1}], status__recordSets=[entry])
+
+
+def served(monkeypatch: pytest.MonkeyPatch, *objects: Document) -> MemoryCluster:
+    """Return a cluster whose controller takes the record over when the Zone has its token."""
+    cluster = MemoryCluster(monkeypatch, PUBLIC, WWW, *objects)
+
+    def settle() -> None:
+        (entry,) = cluster.objects[UNIT]["status"]["recordSets"]
+        if cluster.objects[ZONE]["metadata"].get("annotations", {}).get(CONFIRM_ADOPTIONS_ANNOTATION) == "t":
+            del entry["adoptable"]
+            entry["conditions"] = LIVE
+
+    cluster.settle = settle
+    return cluster
+
+
+def codes() -> tuple[list[str], list[str]]:
+    """Return the codes of the rows, and that of the whole list."""
+    ended = called("restore", "--dry-run", "--timeout=0")
+    return re.findall(r"^  (\w{12})  ", ended.out, re.MULTILINE), re.findall(r"--confirm (\w{12})", ended.err)
+
+
+def test_the_list_has_both_values_and_yes_takes_nothing_over(monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = served(monkeypatch, offering())
+    ended = called("restore", "--yes", "--timeout=0")
+    assert all(word in ended.out for word in ("differs", "team-a/www", "192.0.2.7", "192.0.2.1"))
+    assert (ended.status, cluster.writes) == (1, [])
+
+
+@pytest.mark.parametrize("kind", [0, 1], ids=["row", "list"])
+def test_a_code_takes_over_and_leaves_no_annotation(kind: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = served(monkeypatch, offering())
+    assert called("restore", "--timeout=0", "--confirm", *codes()[kind]).status == 0
+    assert CONFIRM_ADOPTIONS_ANNOTATION not in cluster.objects[ZONE]["metadata"]["annotations"]
+
+
+@pytest.mark.parametrize("later", [[offering(token="other")], [offering(), RIVAL]], ids=["other values", "a rival"])  # noqa: S106 — no secret
+def test_the_codes_of_an_outdated_list_confirm_nothing(later: list, monkeypatch: pytest.MonkeyPatch) -> None:
+    served(monkeypatch, offering())
+    (row,), (whole,) = codes()
+    cluster = served(monkeypatch, *later)
+    ended = called("restore", "--timeout=0", "--confirm", row, "--confirm", whole)
+    assert (ended.status, cluster.writes) == (1, [])
+
+
+@pytest.mark.parametrize("objects", [[offering(markerOwners=["green"])], [offering(), RIVAL]], ids=["marker", "rival"])
+def test_a_doubtful_name_needs_a_confirmation_of_its_own(objects: list, monkeypatch: pytest.MonkeyPatch) -> None:
+    served(monkeypatch, *objects)
+    rows, whole = codes()
+    assert whole == []
+    assert called("restore", "--timeout=0", "--confirm", *rows).status == 0
+
+
+def test_an_answer_does_not_cover_a_rival_that_came_while_the_question_was_open(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    later = served(monkeypatch, offering(), RIVAL).objects
+    cluster = served(monkeypatch, offering())
+
+    def agree(*_: object, **__: object) -> bool:
+        is_first, cluster.objects = cluster.objects is not later, later
+        return is_first
+
+    monkeypatch.setattr("sys.stdin.isatty", lambda: True)
+    monkeypatch.setattr("click.confirm", agree)
+    assert (called("restore", "--timeout=0").status, cluster.writes) == (1, [])
+
+
+@pytest.mark.parametrize(
+    ("marker", "name"),
+    [
+        ("a-my-app.x.test", "my-app.x.test"),
+        ("k8s.cname-www.x.test", "www.x.test"),
+        ("external-dns-a-www.x.test", "www.x.test"),
+        ("a-www-txt.x.test", "www.x.test"),
+        ("_owner.a.x.test", "x.test"),
+        ("a-gone.x.test", None),
+    ],
+)
+def test_a_marker_is_found_whatever_its_prefix_or_suffix(marker: str, name: str | None) -> None:
+    assert marked_names(marker, {"x.test", "www.x.test", "my-app.x.test", "app.x.test"}) == ([name] if name else [])
+
+
+@pytest.mark.parametrize(("later", "status"), [(None, 0), ("six", 4), ("edited", 1)], ids=["gone", "waits", "changed"])
+def test_a_live_record_is_no_success_until_its_other_family_is_gone(
+    later: str | None, status: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    other = {"token": "six", "type": "AAAA", "found": "AAAA (2001:db8::1)"}
+    cluster = served(monkeypatch, offering(otherTypes=[other]))
+    monkeypatch.setattr("kubectl_dns.shared.takeovers.other_types._check_grant", lambda *_: "")
+
+    def settle() -> None:
+        (entry,) = cluster.objects[UNIT]["status"]["recordSets"]
+        if cluster.objects[ZONE]["metadata"].get("annotations", {}).get(CONFIRM_ADOPTIONS_ANNOTATION) == "t,six":
+            entry["conditions"] = LIVE
+            entry["adoptable"] = {"token": "-", "found": "", "otherTypes": [other | {"token": later}] if later else []}
+
+    cluster.settle = settle
+    command = "restore", "--timeout=0", "--replace-other-types"
+    assert (called(*command, "--confirm", *codes()[0]).status, cluster.writes) == (1, [])
+    (code,) = re.findall(r"--confirm (\w{12})", called(*command, "--dry-run").err)
+    assert called(*command, "--confirm", code).status == status

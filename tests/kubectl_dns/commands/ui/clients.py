@@ -1,0 +1,132 @@
+"""Both sides of a console: a cluster in memory on a Unix socket, and a client that reads pages."""
+
+import json
+import shlex
+from collections.abc import Callable
+from contextlib import closing
+from html.parser import HTMLParser
+from http.client import HTTPConnection, HTTPResponse
+from http.server import BaseHTTPRequestHandler
+from pathlib import Path
+from socketserver import ThreadingUnixStreamServer
+from urllib.parse import urlencode
+from xml.etree.ElementTree import Element, TreeBuilder
+
+from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.commands.ui.server import Console
+from kubectl_dns.terminal.errors import RequestError
+from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.memory_cluster import MemoryCluster
+
+
+class Api(ThreadingUnixStreamServer):
+    """Stands in for `kubectl proxy`. A path that contains `lost` fails as if the API server were gone."""
+
+    daemon_threads = True
+
+    def __init__(self, socket: Path, cluster: MemoryCluster) -> None:
+        super().__init__(str(socket), _Call)
+        self.cluster, self.lost, self.may_patch, self.paths = cluster, "", True, []
+
+    def answer(self, method: str, path: str, body: Document) -> ClusterAnswer:
+        self.paths.append(path)
+        if self.lost and self.lost in path:
+            raise RequestError("connection refused", 500)
+        if path == "/version" or path.endswith("accessreviews"):
+            return ClusterAnswer({"status": {"allowed": self.may_patch}})
+        return self.cluster.request(method, path, body)
+
+
+class _Call(BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        body = json.loads(self.rfile.read(int(self.headers.get("Content-Length", 0))) or "null")
+        try:
+            status, answer = 200, self.server.answer(self.command, self.path, body)
+        except RequestError as error:
+            status, answer = error.status, ClusterAnswer({"message": error.message})
+        self.send_response_only(status)
+        for warning in answer.warnings:
+            self.send_header("Warning", f"299 - {json.dumps(warning)}")
+        self.end_headers()
+        self.wfile.write(json.dumps(answer.document).encode())
+
+    do_POST = do_PUT = do_PATCH = do_DELETE = do_GET  # noqa: N815 — the names of http.server
+
+
+class Seen(HTMLParser):
+    """A response. Tags that are not properly nested fail the test."""
+
+    def __init__(self, response: HTTPResponse) -> None:
+        super().__init__()
+        self.status, self.headers, self.body = response.status, response.headers, response.read().decode()
+        self._tree = TreeBuilder()
+        self.feed(f"<root>{self.body if self.headers.get_content_type() == 'text/html' else ''}</root>")
+        self.root = self._tree.close()
+        self.text = text_of(self.root) or self.body
+
+    def handle_starttag(self, tag: str, attrs: list) -> None:
+        self._tree.start(tag, {name: value or "" for name, value in attrs})
+        if tag in {"meta", "link", "img", "input"}:
+            self._tree.end(tag)
+
+    def handle_endtag(self, tag: str) -> None:
+        assert self._tree.end(tag).tag == tag
+
+    def handle_data(self, data: str) -> None:
+        self._tree.data(data)
+
+    def table(self, title: str) -> list[list[str]]:
+        return [[*map(text_of, row)] for row in self.root.findall(f".//table[@aria-label='{title}']/tbody/tr")]
+
+    def link(self, text: str) -> str:
+        return next(one.get("href") for one in self.root.iter("a") if text_of(one) == text)
+
+    @property
+    def form(self) -> dict[str, str]:
+        return {one.get("name"): one.get("value") for one in self.root.findall(".//form[@method='post']/input")}
+
+    @property
+    def manifest(self) -> str:
+        return self.root.find(".//*[@id='manifest']//pre").text + "\n"
+
+    @property
+    def commands(self) -> list[str]:
+        return [one.text for one in self.root.findall(".//footer//pre")]
+
+    def run(self, number: int = 0, *more: str) -> Ended:
+        """Run a command that the page offers."""
+        return called(*shlex.split(self.commands[number])[2:], *more)
+
+    def json(self, number: int = 0) -> Document:
+        return json.loads(self.run(number, "-o", "json").out)
+
+
+def text_of(element: Element) -> str:
+    return " ".join(" ".join(element.itertext()).split())
+
+
+class Client:
+    """A browser that has opened the printed address. A header with the value None is left out."""
+
+    def __init__(self, console: Console, api: Api) -> None:
+        self.console, self.api, self.port = console, api, console.server_address[1]
+        self.headers = {"Host": f"127.0.0.1:{self.port}", "Origin": f"http://127.0.0.1:{self.port}"}
+        self.entry = console.guard.new_address().removeprefix(self.headers["Origin"])
+        self.welcome = self.send("GET", self.entry)
+        self.root = self.welcome.link("Open the console")
+        self.headers["Cookie"] = self.welcome.headers["Set-Cookie"].partition(";")[0]
+
+    def get(self, page: str = "", /, **fields: str) -> Seen:
+        return self.send("GET", self.root + page.removeprefix("./") + (f"?{urlencode(fields)}" if fields else ""))
+
+    def post(self, page: str, /, **fields: str) -> Seen:
+        return self.send("POST", self.root + page, urlencode(fields))
+
+    def send(self, method: str, path: str, body: str | None = None, headers: Document | None = None) -> Seen:
+        given = {name: value for name, value in (self.headers | (headers or {})).items() if value is not None}
+        with closing(HTTPConnection("127.0.0.1", self.port, timeout=60)) as connection:
+            connection.request(method, path, body, given)
+            return Seen(connection.getresponse())
+
+
+Start = Callable[..., Client]

@@ -1,0 +1,100 @@
+"""The console changes only annotations, only when asked, and only as it has shown."""
+
+import pytest
+
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.commands.ui.pages.actions import ACTIONS
+from libdnsapi.api.names import PAUSED_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
+from tests.apiserver.manifests import changed
+from tests.kubectl_dns.commands.ui.clients import Start
+from tests.kubectl_dns.histories import at
+from tests.kubectl_dns.memory_cluster import MemoryCluster
+from tests.kubectl_dns.protected import DELAYING, HOLDING, ledger
+
+ZONE, KEY = "dns/public", ("zones", "dns", "public")
+PAUSED = changed(DELAYING, metadata__annotations={PAUSED_ANNOTATION: "true"})
+
+
+@pytest.mark.parametrize(
+    ("action", "zone", "name"),
+    [
+        ("pause", DELAYING, ""),
+        ("resume", PAUSED, ""),
+        ("confirm", DELAYING, ""),
+        ("confirm", DELAYING, "www.example.com"),
+        ("confirm", HOLDING, ""),
+    ],
+)
+def test_an_action_leaves_the_zone_as_its_command_does(
+    start: Start, monkeypatch: pytest.MonkeyPatch, action: str, zone: Document, name: str
+) -> None:
+    client = start(ours := MemoryCluster(monkeypatch, zone, ledger()), allow_changes=True)
+    seen = client.get(action, zone=ZONE, name=name)
+    assert ours.writes == []
+    assert [row[0] for row in seen.table("Records")] == ["www.example.com"] * (action != "pause")
+
+    after = client.get(client.post(action, **seen.form).headers["Location"])
+
+    theirs = MemoryCluster(monkeypatch, zone, ledger())
+    seen.run(0, *(["--yes", "--held", seen.form["token"]] if action == "confirm" else []))
+    assert (ours.objects, ours.writes) == (theirs.objects, ["PATCH dns/public"])
+    assert ("Paused:" in after.text) is (action == "pause")
+
+
+def test_a_comparison_of_a_paused_zone_promises_no_correction(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    client = start(cluster := MemoryCluster(monkeypatch, PAUSED), allow_changes=True)
+    seen = client.get("reconcile", zone=ZONE)
+
+    client.post("reconcile", **seen.form)
+
+    assert "nothing is corrected" in seen.text
+    assert RECONCILE_REQUEST_ANNOTATION in cluster.objects[KEY]["metadata"]["annotations"]
+
+
+@pytest.mark.parametrize("action", ACTIONS)
+@pytest.mark.parametrize(("allowed", "reason"), [(False, "read-only"), (True, "may not patch")])
+def test_an_action_needs_the_option_and_the_right(
+    start: Start, monkeypatch: pytest.MonkeyPatch, action: str, allowed: bool, reason: str
+) -> None:
+    client = start(cluster := MemoryCluster(monkeypatch, DELAYING, ledger()), allow_changes=allowed)
+    client.api.may_patch = not allowed
+    seen = client.get(action, zone=ZONE)
+
+    assert seen.root.find(".//main//button[@disabled]") is not None
+    assert reason in seen.text
+    assert reason in client.post(action, **seen.form).text
+    assert cluster.writes == []
+
+
+def test_a_deletion_that_was_not_shown_is_never_confirmed(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    client = start(cluster := MemoryCluster(monkeypatch, DELAYING, ledger()), allow_changes=True)
+    form = client.get("confirm", zone=ZONE).form
+    later = ledger({}, {"recordSetName": "api", "name": "api", "waitingSince": at(12)})
+    cluster.objects["zoneunits", "dns", "public"] = later
+
+    assert "have changed" in client.post("confirm", **form).text
+    assert "have changed" in client.post("confirm", zone=ZONE).text
+    assert cluster.writes == []
+
+
+def test_the_next_page_of_a_confirmation_belongs_to_the_same_list(
+    start: Start, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    items = [{"recordSetName": f"r{number}", "name": f"r{number}"} for number in range(101)]
+    client = start(cluster := MemoryCluster(monkeypatch, DELAYING, ledger(*items)), allow_changes=True)
+    first = client.get("confirm", zone=ZONE)
+    assert client.get(first.link("Next")).form == first.form
+    cluster.objects["zoneunits", "dns", "public"] = ledger(*items, {"name": "aaa", "waitingSince": at(12)})
+
+    second = client.get(first.link("Next"))
+
+    assert (second.form, "have changed" in second.text) == ({}, True)
+    assert "aaa.example.com" in client.get(client.get(second.link("Refresh")).headers["Location"]).text
+
+
+def test_resuming_does_not_list_held_deletions(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    zone = changed(HOLDING, metadata__annotations={PAUSED_ANNOTATION: "true"})
+
+    seen = start(MemoryCluster(monkeypatch, zone, ledger(held=True))).get("resume", zone=ZONE)
+
+    assert (seen.table("Records"), "held ones still need a confirmation" in seen.text) == ([], True)
