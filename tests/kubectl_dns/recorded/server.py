@@ -37,6 +37,7 @@ from webhook.review import Review
 from webhook.routes import ENTRIES
 from webhook.settings import WebhookSettings
 
+CLUSTER_FILE = Path(__file__).with_name("cluster.json")
 OWNER = "owner"
 HOMES = {OWNER: "dns", "tenant": "team-a"}
 """The users, with the namespace of their kubeconfig context."""
@@ -64,9 +65,9 @@ class Recording:
     objects: list[Document]
 
 
-def read_recording() -> Recording:
-    """Read `cluster.json`. Its controllers have today's version, so that a release changes no transcript."""
-    text = Path(__file__).with_name("cluster.json").read_text()
+def read_recording(file: Path = CLUSTER_FILE) -> Recording:
+    """Read a recorded cluster. Its controllers have today's version, so that a release changes no transcript."""
+    text = file.read_text()
     recorded = json.loads(re.sub(r'(?<=/leader-version":")\S+', __version__, text))
     return Recording(datetime.fromisoformat(recorded["recordedAt"]), recorded["objects"])
 
