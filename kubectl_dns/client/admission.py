@@ -7,7 +7,7 @@ from libdnsapi.api.names import API_VERSION
 ABSENT = {"name": "absent.example", "version": "v1"}
 
 
-def answers(cluster: Cluster, namespace: str) -> bool:
+def is_webhook_running(cluster: Cluster, namespace: str) -> bool:
     """Return True if the server warns about a RecordSet that only the webhook objects to, or refuses the dry run."""
     spec = {"zoneRef": {"name": "absent"}, "provider": ABSENT, "type": "A", "name": "absent", "ttl": 60}
     spec |= {"a": {"addresses": ["192.0.2.1"]}}

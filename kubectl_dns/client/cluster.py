@@ -4,11 +4,12 @@ import contextlib
 import re
 import socket
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
 from http.client import HTTPConnection, HTTPException, HTTPResponse
+from itertools import chain
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlencode
@@ -65,10 +66,11 @@ class Cluster:
         """Return one object; raises RequestError, with status 404 if it does not exist."""
         return self.request("GET", f"{collection(resource, namespace, group)}/{quote(name)}").document
 
-    def find(self, resource: str, key: tuple[str, str]) -> Document | None:
+    def find(self, resource: str, key: tuple[str, str], group: str = DNS) -> Document | None:
         """Return the object of a namespace and name, None if it does not exist."""
+        namespace, name = key
         try:
-            return self.get(resource, key[1], key[0])
+            return self.get(resource, name, namespace, group)
         except RequestError as error:
             if error.status == NOT_FOUND:
                 return None
@@ -83,7 +85,7 @@ class Cluster:
         third of the time.
         """
         pages = self._pages(resource, namespace, group, selector, exact=exact)
-        return [one for page in pages for one in page["items"]]
+        return list(chain.from_iterable(page["items"] for page in pages))
 
     def _pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
         """Yield the server's answers to a list, each read only when it is needed."""
@@ -194,8 +196,3 @@ def _answer(response: HTTPResponse, content: bytes) -> ClusterAnswer:
     if response.status < 400:  # noqa: PLR2004 — HTTP: from here on errors
         return ClusterAnswer(document, warnings)
     raise RequestError(str(document.get("message", response.reason)), response.status, str(document.get("reason", "")))
-
-
-def conditions(obj: Mapping[str, Any]) -> Mapping[str, Document]:
-    """Return an object's conditions by type."""
-    return {one["type"]: one for one in (obj.get("status") or {}).get("conditions") or ()}

@@ -63,9 +63,9 @@ def connected(command: F, namespace_help: str = "The namespace. Default: that of
             except CommandError as error:
                 for line in (error.message, *error.hints):
                     notice_commands(line)
-                error.hints += caller.reminder
+                error.hints += (*caller.warnings.values(), *caller.reminder)
                 raise
-        for line in caller.reminder:
+        for line in (*caller.warnings.values(), *caller.reminder):
             say(line)
         return result
 

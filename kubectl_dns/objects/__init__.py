@@ -1,1 +1,1 @@
-"""Reads and annotates Zones, RecordSets and related objects, as plain JSON."""
+"""Reads and annotates Zones, RecordSets and related objects, as the models of `libdnsapi.api`. Begin at `models.py`."""

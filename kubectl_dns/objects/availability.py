@@ -4,9 +4,12 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, followers, grants, zone_facts
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects import claims, grants, reading, zone_facts
+from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api._domains import is_subdomain, relative_name
+from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
+from libdnsapi.api.dns.references import ProviderRef
+from libdnsapi.api.meta import ObjectKey
 
 SHOWN = 5
 """The maximum number of domains in a message."""
@@ -16,61 +19,80 @@ class Place(NamedTuple):
     """A Zone that can contain a name, with the facts that the user may read."""
 
     domain: str
-    zone: ZoneKey
-    provider: Document
+    zone: ObjectKey
+    provider: ProviderRef
     private: bool = False
-    grant: Document | None = None
-    leader: ZoneKey | None = None
+    grant: ZoneGrantSpec | None = None
+    leader: ObjectKey | None = None
     name_servers: Sequence[str] = ()
 
     def __str__(self) -> str:
         """Return the Zone's name for messages."""
-        return f"{'private ' * self.private}Zone {'/'.join(self.zone)}"
+        return f"private Zone {self.zone}" if self.private else f"Zone {self.zone}"
 
     def relative(self, name: str) -> str:
         """Return a full name as `spec.name` has it."""
         return relative_name(name, self.domain)
 
 
-def places(zones: Sequence[Document], listed: Sequence[Document], granted: Sequence[Document] = ()) -> list[Place]:
+def places(zones: Sequence[Zone], listed: Sequence[RecordSet], granted: Sequence[ZoneGrantSpec] = ()) -> list[Place]:
     """Return the Zones that the user knows of: readable Zones, and those named by ZoneGrants or RecordSets."""
-    found, by_zone = dict[ZoneKey, Place](), {grants.zone_of(one): one for one in granted}
-    for zone in zones:
-        key, spec = claims.key_of(zone), zone["spec"]
-        private, leader = zone_facts.is_private(zone), followers.leader_of(zone)
-        found[key] = Place(
-            spec["domainName"], key, spec["provider"], private, by_zone.get(key), leader, zone_facts.name_servers(zone)
-        )
-    for key, grant in by_zone.items():
-        private = grant.get("visibility") == zone_facts.PRIVATE
-        leader, servers = grants.leader_of(grant), grant.get("nameServers", ())
-        found.setdefault(key, Place(grant["domainName"], key, grant["provider"], private, grant, leader, servers))
-    domains = claims.domains((), listed)
+    grant_of = {grant.zone_ref.key: grant for grant in granted}
+    found = {zone.key: _describe_zone(zone, grant_of.get(zone.key)) for zone in zones}
+    for key, grant in grant_of.items():
+        found.setdefault(key, _describe_grant(grant))
+    domains = claims.index_domains((), listed)
     for claim in listed:
-        if domain := domains.pop(key := claims.zone_of(claim), None):
-            found.setdefault(key, Place(domain, key, claim["spec"]["provider"]))
+        key = claim.zone_key
+        if key not in found and domains.get(key):
+            found[key] = Place(domains[key], key, claim.spec.provider)
     return list(found.values())
 
 
-def read_places(cluster: Cluster, listed: Sequence[Document], namespace: str) -> list[Place]:
+def _describe_zone(zone: Zone, grant: ZoneGrantSpec | None) -> Place:
+    return Place(
+        domain=zone.spec.domain_name,
+        zone=zone.key,
+        provider=zone.spec.provider,
+        private=zone_facts.is_private(zone),
+        grant=grant,
+        leader=zone.leader_key,
+        name_servers=zone_facts.name_servers(zone),
+    )
+
+
+def _describe_grant(grant: ZoneGrantSpec) -> Place:
+    return Place(
+        domain=grant.domain_name,
+        zone=grant.zone_ref.key,
+        provider=grant.provider,
+        private=grant.visibility == zone_facts.PRIVATE,
+        grant=grant,
+        leader=grants.leader_of(grant),
+        name_servers=grant.name_servers or (),
+    )
+
+
+def read_places(cluster: Cluster, listed: Sequence[RecordSet], namespace: str) -> list[Place]:
     """Return the Zones that a namespace knows of. `listed` are RecordSets that were read already."""
     accepted = [claim for claim in listed if claims.has_name(claim)]
-    return places(claims.widest(cluster, "zones", namespace)[0], accepted, grants.granted(cluster, namespace))
+    return places(reading.list_visible(cluster, Zone, namespace), accepted, grants.read_granted(cluster, namespace))
 
 
 def places_of(name: str, known: Sequence[Place]) -> list[Place]:
     """Return the closest public and the closest private Zones that a name can be in. Followers count only if alone."""
     fitting = sorted(
-        (one for one in known if is_subdomain(name, one.domain)), key=lambda one: (one.private, len(one.domain))
+        (place for place in known if is_subdomain(name, place.domain)),
+        key=lambda place: (place.private, len(place.domain)),
     )
-    closest = {one.private: one.domain for one in fitting}
-    fitting = [one for one in fitting if one.domain == closest[one.private]]
-    return [one for one in fitting if not one.leader] or fitting
+    closest = {place.private: place.domain for place in fitting}
+    fitting = [place for place in fitting if place.domain == closest[place.private]]
+    return [place for place in fitting if not place.leader] or fitting
 
 
 def nowhere(known: Sequence[Place]) -> str:
     """Say that a name is in none of the Zones."""
-    domains = sorted({one.domain for one in known})
+    domains = sorted({place.domain for place in known})
     seen = ", ".join(domains[:SHOWN]) + (" and others" if len(domains) > SHOWN else "")
     return (
         f"It is not in any Zone that you may read ({seen or 'there is none'}). For another Zone, add --zone "

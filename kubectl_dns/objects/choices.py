@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet
 
 ONLY_HELP = "Only the deletions of this namespace, of namespaces such as 'pr-*', or at this full name. Can be repeated."
 NEEDS_LEDGER = "to choose deletions, you must be able to read the Zone's ledger (ZoneUnits and ZoneUnitSlices)"
@@ -18,17 +18,18 @@ class Only:
     namespaces: Sequence[str]
     names: Sequence[str]
 
-    def covers(self, claim: Document) -> bool:
+    def covers(self, claim: RecordSet) -> bool:
         """Return True if a RecordSet is chosen."""
-        namespace = claim["metadata"]["namespace"]
-        return claim["spec"]["name"] in self.names or any(fnmatchcase(namespace, one) for one in self.namespaces)
+        if claim.spec.name in self.names:
+            return True
+        return any(fnmatchcase(claim.metadata.namespace, pattern) for pattern in self.namespaces)
 
 
-def count_namespaces(record_sets: Iterable[Document]) -> dict[str, int]:
+def count_namespaces(record_sets: Iterable[RecordSet]) -> dict[str, int]:
     """Return the number of RecordSets of each namespace, the largest first."""
-    return dict(Counter(sorted(one["metadata"]["namespace"] for one in record_sets)).most_common())
+    return dict(Counter(sorted(claim.metadata.namespace for claim in record_sets)).most_common())
 
 
-def list_namespaces(record_sets: Iterable[Document]) -> str:
+def list_namespaces(record_sets: Iterable[RecordSet]) -> str:
     """Return a text such as `ci (30), shop (1)`. It leaves no namespace out."""
     return ", ".join(f"{name} ({count})" for name, count in count_namespaces(record_sets).items())

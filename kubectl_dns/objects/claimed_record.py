@@ -5,18 +5,17 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from kubectl_dns.objects import members
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import Summary
 from libdnsapi.dns._shown_values import ALIAS, FROM_ZONE
 
-UNCLAIMED = "unclaimed"
-"""The key that marks a ledger item in the form of a RecordSet. Its value says why."""
-KEPT, ORPHANED, WAITING = "kept", "orphaned", "waiting"
+KEPT = "kept"
+ORPHANED = "orphaned"
+WAITING = "waiting"
 UNMANAGED = "unmanaged"
 """The value of `unclaimed` for a record that only the provider has."""
-UNGUARDED = "unguarded"
-"""The field of a waiting record that no hold stops, because it is disposable or the Zone's owner has chosen it."""
-DUE_AT = "deletionDueAt"
-"""The field of a waiting item, also in the form of a RecordSet."""
+NOT_UNDERSTOOD = "(unknown to this version of kubectl dns)"
+"""Stands for the values of a record type from a later release."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,13 +27,13 @@ class ClaimedRecord:
     type: str
     ttl: int | None
     values: tuple[str, ...]
-    zone: tuple[str, str]
-    owner: tuple[str, str]
+    zone: ObjectKey
+    owner: ObjectKey
     summary: Summary
     set_identifier: str = ""
     routing: Mapping[str, Any] = field(default_factory=dict)
     """The options with a member's policy and health check."""
-    from_zone: tuple[str, str] | None = None
+    from_zone: ObjectKey | None = None
     """The child Zone whose name servers or DS it publishes."""
     problem: str = ""
     """The reason why the RecordSet needs a person's attention, or ""."""
@@ -47,17 +46,19 @@ class ClaimedRecord:
     """True if it is deleted and a source made it, so that only the source object brings it back."""
     is_copy: bool = False
     """True for a follower's copy."""
-    original: str = ""
-    """Namespace/name of a copy's original. The record of a deleted copy has none."""
+    original: ObjectKey | None = None
+    """The key of a copy's original. The record of a deleted copy has none."""
     is_published: bool = False
     """True if the provider has a record for it, maybe with earlier values."""
     is_flattened: bool = False
     """True for a CNAME that name servers show as addresses, as Cloudflare does at the apex and behind its proxy."""
+    is_unfit: bool = False
+    """True if the RecordSet has a value that this release does not understand."""
 
     @property
     def origin(self) -> str:
         """Whose record it is, for sentences."""
-        return "unmanaged" if self.unclaimed == UNMANAGED else f"RecordSet {'/'.join(self.owner)}"
+        return "unmanaged" if self.unclaimed == UNMANAGED else f"RecordSet {self.owner}"
 
     @property
     def why_unclaimed(self) -> str:
@@ -72,7 +73,7 @@ class ClaimedRecord:
     @property
     def is_unresolved(self) -> bool:
         """True if the record uses `fromZone`, and the child Zone's values are unknown."""
-        return self.from_zone is not None and any(one.startswith(FROM_ZONE) for one in self.values)
+        return self.from_zone is not None and any(value.startswith(FROM_ZONE) for value in self.values)
 
     @property
     def has_no_ds(self) -> bool:
@@ -87,8 +88,12 @@ class ClaimedRecord:
     @property
     def shown(self) -> str:
         """The record's values in one line."""
-        child = f"{FROM_ZONE}{'/'.join(self.from_zone)}: " if self.from_zone and not self.is_unresolved else ""
-        return child + ("no DS" if self.has_no_ds else ", ".join(self.values))
+        if self.is_unfit and not self.values:
+            return NOT_UNDERSTOOD
+        values = "no DS" if self.has_no_ds else ", ".join(self.values)
+        if self.from_zone is None or self.is_unresolved:
+            return values
+        return f"{FROM_ZONE}{self.from_zone}: {values}"
 
     @property
     def alias(self) -> bool:
@@ -124,11 +129,11 @@ class ClaimedRecord:
             "message": self.summary.message,
             "problem": self.problem or None,
             "unclaimed": self.unclaimed or None,
-            DUE_AT: self.due_at or None,
-            **({"original": as_reference(self.original.partition("/")[::2])} if self.original else {}),
+            "deletionDueAt": self.due_at or None,
+            **({"original": as_reference(self.original)} if self.original else {}),
         }
 
 
-def as_reference(key: tuple[str, str]) -> dict[str, Any]:
+def as_reference(key: ObjectKey) -> dict[str, Any]:
     """Return namespace and name as manifests and scripts have them."""
-    return {"namespace": key[0], "name": key[1]}
+    return {"namespace": key.namespace, "name": key.name}

@@ -1,227 +1,208 @@
 """Zones and RecordSets as people see them: full names, values in one line, owners and states."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
 
-from kubectl_dns.objects import followers, grants, members, origins, problems
-from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, ClaimedRecord, as_reference
-from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
+from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.objects import followers, grants, members, origins, problems, reading
+from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
+from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
 from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, Summary
 from libdnsapi.contract._same_values import hides_values
 from libdnsapi.dns import _shown_values
-from libdnsapi.dns._rdata import body_field
-
-if TYPE_CHECKING:
-    from kubectl_dns.client.cluster import Cluster
-
-Document = dict[str, Any]
-ZoneKey = tuple[str, str]
-ALIAS, child_of, values = _shown_values.ALIAS, _shown_values.child_of, _shown_values.values
 
 
-def records(
-    found: Iterable[Document], domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document] | None = None
+def describe_records(
+    found: Iterable[RecordSet], domains: Mapping[ObjectKey, str], zones: Mapping[ObjectKey, Zone] | None = None
 ) -> list[ClaimedRecord]:
     """Return RecordSets as records, sorted by name from the right, as zones are read."""
-    listed = [record(one, domains, zones) for one in found]
-    return sorted(listed, key=lambda one: (one.name.split(".")[::-1], one.type, one.set_identifier, one.owner))
+    records = [describe_record(claim, domains, zones) for claim in found]
+    return sorted(records, key=_rank_record)
 
 
-def record(
-    claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document] | None = None
+def _rank_record(record: ClaimedRecord) -> tuple[list[str], str, str, ObjectKey]:
+    return record.name.split(".")[::-1], record.type, record.set_identifier, record.owner
+
+
+def describe_record(
+    claim: RecordSet, domains: Mapping[ObjectKey, str], zones: Mapping[ObjectKey, Zone] | None = None
 ) -> ClaimedRecord:
     """Summarise a RecordSet for display. `zones` tell which deletions are held, and what resolvers reach."""
-    spec, metadata, zone = claim["spec"], claim["metadata"], zone_of(claim)
-    status, child = claim.get("status") or {}, child_of(spec, metadata["namespace"])
-    name = status.get("fqdn") or _full(spec.get("name", ""), domains.get(zone), zone)
-    resolved = tuple(status.get("ds" if spec["type"] == "DS" else "nameServers") or ()) if child else ()
-    known = zones or {}
-    summary = problems.summary_of(claim, known.get(zone))
+    spec = claim.spec
+    zones = zones or {}
+    zone_key = claim.zone_key
+    zone = zones.get(zone_key)
+    summary = problems.summary_of(claim, zone)
+    is_deleted = claim.metadata.deleting
+    is_flattened = spec.type is RecordType.CNAME and (spec.name == "@" or hides_values(spec_document(claim)))
     return ClaimedRecord(
-        name=name,
-        type=spec.get("type", ""),
-        ttl=spec.get("ttl"),
-        values=() if has_no_ds(claim) else resolved or values(spec, metadata["namespace"]),
-        zone=zone,
-        owner=(metadata["namespace"], metadata["name"]),
+        name=full_name(claim, domains),
+        type=str(spec.type),
+        ttl=spec.ttl,
+        values=_list_shown_values(claim),
+        zone=zone_key,
+        owner=claim.key,
         summary=summary,
-        set_identifier=members.identifier(spec),
-        routing=members.routing(spec),
-        from_zone=child,
-        problem=problems.problem(claim, summary, known.get(zone), known.values()),
-        deleted=bool(metadata.get("deletionTimestamp")),
-        unclaimed=claim.get(UNCLAIMED, ""),
-        due_at=claim.get(DUE_AT, ""),
-        of_source=bool(metadata.get("deletionTimestamp")) and origins.is_of_source(claim),
-        is_copy=followers.is_copy(claim, known.get(zone)),
-        original=followers.original(claim),
+        set_identifier=spec.set_identifier or "",
+        routing=members.read_routing(spec.set_identifier, spec.options),
+        from_zone=claim.child_key,
+        problem=problems.find_problem(claim, summary, zone, zones.values()),
+        deleted=is_deleted,
+        unclaimed=claim.unclaimed,
+        due_at=claim.due_at,
+        of_source=is_deleted and origins.is_of_source(claim),
+        is_copy=followers.is_copy(claim, zone),
+        original=claim.original_key,
         is_published=_is_published(claim, summary),
-        is_flattened=spec.get("type") == "CNAME" and (spec.get("name") == "@" or hides_values(spec)),
+        is_flattened=is_flattened,
+        is_unfit=bool(claim.unfit),
     )
 
 
-def _is_published(claim: Document, summary: Summary) -> bool:
-    if summary.state is State.LIVE or claim.get(UNCLAIMED):
+def full_name(claim: RecordSet, domains: Mapping[ObjectKey, str]) -> str:
+    """Return a RecordSet's full name. If the domain is unknown, the Zone in brackets takes its place."""
+    if claim.status.fqdn:
+        return claim.status.fqdn
+    name = claim.spec.name
+    domain = domains.get(claim.zone_key)
+    if domain is None:
+        return f"{name}.[{claim.zone_key}]"
+    return domain if name == "@" else f"{name}.{domain}"
+
+
+def spec_document(claim: RecordSet) -> Document:
+    """Return a RecordSet's spec as JSON, with the fields that its model does not know."""
+    spec: Document = claim.document.get("spec") or {}
+    return spec
+
+
+def list_values(claim: RecordSet) -> tuple[str, ...]:
+    """Return what a RecordSet's spec asks for, as a zone file writes it; an alias as its target."""
+    return _shown_values.values(spec_document(claim), claim.metadata.namespace)
+
+
+def _list_shown_values(claim: RecordSet) -> tuple[str, ...]:
+    """Return the values of the spec, or those that core has taken from the child Zone."""
+    if claim.child_key is None:
+        return list_values(claim)
+    if has_no_ds(claim):
+        return ()
+    resolved = claim.status.ds if claim.spec.type is RecordType.DS else claim.status.name_servers
+    return resolved or list_values(claim)
+
+
+def _is_published(claim: RecordSet, summary: Summary) -> bool:
+    if summary.state is State.LIVE or claim.unclaimed:
         return not has_no_ds(claim)
     if summary.reason == Reason.PASSIVE:
         return summary.waits_for == WaitCause.PASSIVE_EQUAL
-    is_later = claim["metadata"].get("generation", 1) > 1 or summary.state is not State.PENDING
-    return has_finalizer(claim) and is_later and summary.reason not in problems.NOT_AT_PROVIDER
+    is_first_write = claim.metadata.generation <= 1 and summary.state is State.PENDING
+    if is_first_write or summary.reason in problems.NOT_AT_PROVIDER:
+        return False
+    return has_finalizer(claim)
 
 
-def zone_of(claim: Document) -> ZoneKey:
-    """Return the key of the Zone that a RecordSet refers to."""
-    reference = claim["spec"].get("zoneRef") or {}
-    return reference.get("namespace") or claim["metadata"]["namespace"], reference.get("name", "")
-
-
-def movable(claim: Document) -> Document:
+def make_movable_spec(claim: RecordSet) -> Document:
     """Return the spec of a RecordSet so that it follows the same child Zone in any namespace."""
-    child = child_of(claim["spec"], claim["metadata"]["namespace"])
-    return {
-        **claim["spec"],
-        **({body_field(claim["spec"]["type"]): {"fromZone": as_reference(child)}} if child else {}),
-    }
+    spec = dict(spec_document(claim))
+    if child := claim.child_key:
+        spec[claim.spec.type.body] = {"fromZone": as_reference(child)}
+    return spec
 
 
-def has_no_ds(claim: Document) -> bool:
+def has_no_ds(claim: RecordSet) -> bool:
     """Return True if a DS follows a child Zone that offers none. It is accepted, but has no item and no record."""
-    return (claim.get("status") or {}).get("ds") == [] and child_of(claim["spec"], "") is not None
+    return claim.status.ds == () and claim.child_key is not None
 
 
-def accepted(claim: Document) -> bool:
-    """Return whether the Zone has accepted any generation of a RecordSet."""
-    conditions = (claim.get("status") or {}).get("conditions") or ()
-    return any(one["type"] == ConditionType.ACCEPTED and one["status"] == ConditionStatus.TRUE for one in conditions)
+def is_accepted(claim: RecordSet | Zone) -> bool:
+    """Return whether core has accepted any generation of a RecordSet or Zone."""
+    condition = find_condition(claim.status.conditions, ConditionType.ACCEPTED)
+    return condition is not None and condition.is_true
 
 
-def read_quota_refusal(claim: Document) -> str:
+def read_quota_refusal(claim: RecordSet) -> str:
     """Return the message with which a quota has refused any generation of a RecordSet, or ""."""
-    conditions = (claim.get("status") or {}).get("conditions") or ()
-    return next((one["message"] for one in conditions if one.get("reason") == Reason.QUOTA_EXCEEDED), "")
+    for condition in claim.status.conditions:
+        if condition.reason == Reason.QUOTA_EXCEEDED:
+            return condition.message
+    return ""
 
 
-def is_preview(claim: Document) -> bool:
-    """Return True if a RecordSet is only compared with the provider. It owns nothing."""
-    return (claim["spec"].get("adoption") or {}).get("preview") is True
+def is_preview(claim: RecordSet | Zone) -> bool:
+    """Return True if a RecordSet or Zone is only compared with the provider. It owns nothing."""
+    return (claim.spec.adoption or {}).get("preview") is True
 
 
-def has_tokens(claim: Document) -> bool:
+def has_tokens(claim: RecordSet) -> bool:
     """Return True if a RecordSet of the cluster is made from cert-manager's Challenges: tokens or a wildcard's copy."""
-    labels = claim["metadata"].get("labels") or {}
-    return is_wildcard_copy(labels) or is_token_set(labels, (claim["spec"].get("txt") or {}).get("values") or ())
+    labels = claim.metadata.labels
+    texts = claim.spec.txt.values if claim.spec.txt else ()
+    return is_wildcard_copy(labels) or is_token_set(labels, texts)
 
 
-def has_name(claim: Document) -> bool:
+def has_name(claim: RecordSet) -> bool:
     """Return True if a RecordSet owns its name. It stays the owner if an edit or a new policy gets it refused."""
     if is_preview(claim) or read_quota_refusal(claim):
         return False
-    return has_finalizer(claim) or accepted(claim)
+    return has_finalizer(claim) or is_accepted(claim)
 
 
-def has_finalizer(claim: Document) -> bool:
+def has_finalizer(claim: RecordSet) -> bool:
     """Return True if core must release a RecordSet before it can go."""
-    return RECORDSET_FINALIZER in (claim["metadata"].get("finalizers") or ())
+    return RECORDSET_FINALIZER in claim.metadata.finalizers
 
 
-def deletion_policy(claim: Document) -> str:
+def deletion_policy(claim: RecordSet) -> str:
     """Return a RecordSet's deletion policy. The value may be invalid."""
-    return str((claim["metadata"].get("annotations") or {}).get(DELETION_POLICY_ANNOTATION, "Delete"))
+    return claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete")
 
 
-def key_of(obj: Document) -> ZoneKey:
-    """Return namespace and name of an object."""
-    return obj["metadata"]["namespace"], obj["metadata"]["name"]
-
-
-def named(text: str, namespace: str) -> ZoneKey:
+def parse_key(text: str, namespace: str) -> ObjectKey:
     """Parse the argument [NAMESPACE/]NAME."""
     before, slash, after = text.partition("/")
-    return (before, after) if slash else (namespace, text)
+    return ObjectKey(before, after) if slash else ObjectKey(namespace, text)
 
 
-def domains(zones: Iterable[Document], listed: Iterable[Document] = ()) -> dict[ZoneKey, str]:
+def index_domains(zones: Iterable[Zone], listed: Iterable[RecordSet] = ()) -> dict[ObjectKey, str]:
     """Return the domain of each Zone. If a Zone may not be read, derive it from the full names of its RecordSets."""
-    found = {}
+    domains = {}
     for claim in listed:
-        if full := (claim.get("status") or {}).get("fqdn"):
-            found[zone_of(claim)] = full.removeprefix(f"{claim['spec']['name']}.")
-    return found | {key_of(one): one["spec"]["domainName"] for one in zones}
+        if claim.status.fqdn:
+            domains[claim.zone_key] = claim.status.fqdn.removeprefix(f"{claim.spec.name}.")
+    for zone in zones:
+        domains[zone.key] = zone.spec.domain_name
+    return domains
 
 
-def known_domains(cluster: "Cluster", zones: Iterable[Document], listed: Sequence[Document]) -> dict[ZoneKey, str]:
+def read_domains(cluster: Cluster, zones: Iterable[Zone], listed: Sequence[RecordSet]) -> dict[ObjectKey, str]:
     """Return the domain of each Zone, from the Zone itself, from its RecordSets, or else from a ZoneGrant."""
-    known = domains(zones, listed)
-    return grants.domains(cluster, (key_of(one)[0] for one in listed if zone_of(one) not in known)) | known
+    known = index_domains(zones, listed)
+    namespaces = [claim.metadata.namespace for claim in listed if claim.zone_key not in known]
+    return grants.read_domains(cluster, namespaces) | known
 
 
-def requested(
-    cluster: "Cluster", resource: str, namespace: str, selector: str = "", *, exact: bool = True
-) -> list[Document]:
-    """List objects in the namespace that the user asked for ("" for all). A refusal of all namespaces gets a hint."""
-    try:
-        return cluster.list(resource, namespace, selector=selector, exact=exact)
-    except RequestError as error:
-        if namespace or error.status != FORBIDDEN:
-            raise
-        raise CommandError(error.message, "You may not list all namespaces. Name yours with --namespace.") from error
-
-
-def widest(cluster: "Cluster", resource: str, namespace: str, *, exact: bool = True) -> tuple[list[Document], bool]:
-    """List objects in all namespaces, or in one if that is forbidden. Also return whether the list is complete."""
-    try:
-        return cluster.list(resource, exact=exact), True
-    except RequestError as error:
-        if error.status != FORBIDDEN:
-            raise
-    return readable(cluster, resource, [namespace]), False
-
-
-def readable(cluster: "Cluster", resource: str, namespaces: Sequence[str]) -> list[Document]:
-    """List objects in these namespaces ("" for all). Skip namespaces where that is forbidden."""
-    found: list[Document] = []
-    for namespace in namespaces:
-        try:
-            found += cluster.list(resource, namespace)
-        except RequestError as error:
-            if error.status != FORBIDDEN:
-                raise
-    return found
-
-
-def zones_of(cluster: "Cluster", listed: Iterable[Document]) -> dict[ZoneKey, Document]:
+def read_zones_of(cluster: Cluster, listed: Iterable[RecordSet]) -> dict[ObjectKey, Zone]:
     """Return the Zones of these RecordSets, except those that may not be read."""
-    keys = set(map(zone_of, listed))
-    everywhere = readable(cluster, "zones", [""]) if keys else []
-    found = everywhere or filter(None, (readable_zone(cluster, key) for key in keys))
-    return {key_of(one): one for one in found}
+    keys = {claim.zone_key for claim in listed}
+    if not keys:
+        return {}
+    if everywhere := reading.list_readable(cluster, Zone, [""]):
+        return reading.index_by_key(everywhere)
+    found = (reading.find_readable(cluster, Zone, key) for key in keys)
+    return reading.index_by_key(zone for zone in found if zone is not None)
 
 
-def leaders(cluster: "Cluster", zones: Iterable[Document], namespace: str) -> dict[ZoneKey, ZoneKey]:
+def read_leaders(cluster: Cluster, zones: Iterable[Zone], namespace: str) -> dict[ObjectKey, ObjectKey]:
     """Return the leader of each follower among these Zones and those of a namespace's ZoneGrants."""
-    granted = grants.granted(cluster, namespace) if namespace else []
-    found = {grants.zone_of(one): grants.leader_of(one) for one in granted}
-    found |= {key_of(one): followers.leader_of(one) for one in zones}
-    return {key: leader for key, leader in found.items() if leader}
-
-
-def readable_zone(cluster: "Cluster", key: ZoneKey) -> Document | None:
-    """Return a Zone, or None if it does not exist or may not be read."""
-    try:
-        return cluster.find("zones", key)
-    except RequestError as error:
-        if error.status != FORBIDDEN:
-            raise
-    return None
-
-
-def _full(name: str, domain: str | None, zone: ZoneKey) -> str:
-    if domain is None:
-        return f"{name}.[{'/'.join(zone)}]"
-    return domain if name == "@" else f"{name}.{domain}"
+    granted = grants.read_granted(cluster, namespace) if namespace else []
+    leaders = {grant.zone_ref.key: grants.leader_of(grant) for grant in granted}
+    leaders |= {zone.key: zone.leader_key for zone in zones}
+    return {key: leader for key, leader in leaders.items() if leader}

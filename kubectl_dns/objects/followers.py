@@ -1,57 +1,70 @@
 """Recognises Zones that follow another and their copies, and says how far a follower is."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import zone_facts
-from kubectl_dns.objects.claimed_record import UNCLAIMED, as_reference
-from kubectl_dns.objects.zone_facts import Zone
+from kubectl_dns.objects.claimed_record import as_reference
+from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.times import spell_time
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._followers import FollowerState, copy_name, original_of
-
-Key = tuple[str, str]
-Claim = Mapping[str, Any]
+from libdnsapi.api._followers import FollowerState
+from libdnsapi.api.dns._followers import Following
+from libdnsapi.api.meta import ObjectKey
 
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """A follower's leader, and its `status.following`. That is empty until core has written it."""
+    """A follower's leader, and its `status.following`. That is None until core has written it."""
 
-    leader: Key
-    status: Mapping[str, Any]
+    leader: ObjectKey
+    status: Following | None
+    document: Document
+    """The JSON of `status`."""
 
     @property
     def is_behind(self) -> bool:
         """True unless the follower is known to have all records."""
-        return self.status.get("state") in {None, FollowerState.FILLING, FollowerState.BEHIND}
+        return self.status is None or self.status.state in {FollowerState.FILLING, FollowerState.BEHIND}
 
     @property
     def summary(self) -> str:
         """The state and the counts."""
-        counts = (f"{self.status[word]} {word}" for word in ("equal", "differing") if self.status.get(word))
-        return ", ".join([self.status.get("state", "no state yet"), *counts])
+        if self.status is None:
+            return "no state yet"
+        parts = [str(self.status.state)]
+        if self.status.equal:
+            parts.append(f"{self.status.equal} equal")
+        if self.status.differing:
+            parts.append(f"{self.status.differing} differing")
+        return ", ".join(parts)
 
     @property
     def headline(self) -> str:
         """The leader and the summary."""
-        return f"follows {'/'.join(self.leader)}: {self.summary}"
+        return f"follows {self.leader}: {self.summary}"
 
     @property
     def details(self) -> Iterator[str]:
         """Sentences on what differs, what the Zone waits for, and how to delegate to it."""
-        if self.is_behind and "since" in self.status:
-            yield f"{self.status['state']} since {self.status['since']}."
-        if "until" in self.status:
-            yield f"{self.status['state']} until {self.status['until']}."
-        if message := self.status.get("message"):
-            yield message
-        examples = self.status.get("examples") or ()
-        yield from (f"Differs: {example}" for example in examples)
-        if 0 < len(examples) < self.status.get("differing", 0):
-            yield f"This names only {len(examples)} of {self.status['differing']} differences."
-        if servers := self.status.get("nameServers"):
-            yield f"Name servers for the registrar: {', '.join(servers)}"
+        status = self.status
+        if status is None:
+            return
+        if self.is_behind:
+            yield f"{status.state} since {spell_time(status.since)}."
+        if status.until is not None:
+            yield f"{status.state} until {spell_time(status.until)}."
+        if status.message:
+            yield status.message
+        examples = status.examples or ()
+        for example in examples:
+            yield f"Differs: {example}"
+        if 0 < len(examples) < status.differing:
+            yield f"This names only {len(examples)} of {status.differing} differences."
+        if status.name_servers:
+            yield f"Name servers for the registrar: {', '.join(status.name_servers)}"
 
     def as_line(self, zone: Zone) -> str:
         """Return all of it in one line."""
@@ -60,57 +73,48 @@ class Progress:
 
     def as_json(self) -> dict[str, Any]:
         """Return the fields that scripts read."""
-        return {"leader": as_reference(self.leader), **self.status}
-
-
-def leader_of(zone: Zone | None) -> Key | None:
-    """Return the Zone that a Zone follows, or None."""
-    follows = zone and zone["spec"].get("follows")
-    return (zone["metadata"]["namespace"], follows["name"]) if zone and follows else None
+        return {"leader": as_reference(self.leader), **self.document}
 
 
 def progress(zone: Zone) -> Progress | None:
     """Return how far a follower is, or None for any other Zone."""
-    leader = leader_of(zone)
-    return leader and Progress(leader, (zone.get("status") or {}).get("following") or {})
+    if zone.leader_key is None:
+        return None
+    following = zone.status.following
+    document = zone.document["status"]["following"] if following else {}
+    return Progress(zone.leader_key, following, document)
 
 
 def partner_servers(zone: Zone, zones: Iterable[Zone]) -> list[str]:
     """Return the name servers of the Zone's leader and followers that have its domain."""
-
-    def family(one: Zone) -> tuple[Key, str]:
-        return leader_of(one) or (one["metadata"]["namespace"], one["metadata"]["name"]), one["spec"]["domainName"]
-
-    others = (one for one in zones if one is not zone and (leader_of(zone) or leader_of(one)))
-    partners = (one for one in others if family(one) == family(zone))
-    return [server for one in partners for server in zone_facts.name_servers(one)]
+    servers: list[str] = []
+    for other in zones:
+        if other is not zone and _are_partners(zone, other):
+            servers += zone_facts.name_servers(other)
+    return servers
 
 
-def has_copy_key(claim: Claim, zone: Zone | None) -> bool:
-    """Return True if a RecordSet of a follower is named like a copy. Ledgers and histories have no other sign."""
-    if zone is None or leader_of(zone) is None:
+def _are_partners(zone: Zone, other: Zone) -> bool:
+    if zone.leader_key is None and other.leader_key is None:
         return False
-    spec, metadata = claim["spec"], claim["metadata"]
-    name = copy_name(zone["metadata"]["name"], spec["name"], spec["type"], spec.get("setIdentifier"))
-    return (metadata.get("namespace"), metadata.get("name")) == (zone["metadata"]["namespace"], name)
+    has_same_leader = (zone.leader_key or zone.key) == (other.leader_key or other.key)
+    return has_same_leader and zone.spec.domain_name == other.spec.domain_name
 
 
-def original(claim: Claim | None) -> str:
-    """Return namespace/name of a copy's original, or "". The manifest may be invalid."""
-    try:
-        return original_of(claim or {}) or ""
-    except (AttributeError, KeyError, TypeError):
-        return ""
+def has_copy_key(claim: RecordSet, zone: Zone | None) -> bool:
+    """Return True if a RecordSet of a follower is named like a copy. Ledgers and histories have no other sign."""
+    return zone is not None and zone.leader_key is not None and claim.has_copy_key
 
 
-def is_copy(claim: Claim, zone: Zone | None) -> bool:
+def is_copy(claim: RecordSet, zone: Zone | None) -> bool:
     """Return True for a copy, and for the record of a deleted one."""
-    return has_copy_key(claim, zone) if UNCLAIMED in claim else bool(original(claim))
+    return has_copy_key(claim, zone) if claim.unclaimed else claim.original_key is not None
 
 
-def refuse_copy(claim: Claim | None, verb: str) -> None:
+def refuse_copy(claim: RecordSet | None, verb: str) -> None:
     """Raise CommandError for a copy, because core would take the change back."""
-    if claim and (key := original(claim)):
-        message = f"RecordSet {claim['metadata']['namespace']}/{claim['metadata']['name']} is a copy of {key}"
-        other = "For other content at the follower alone, create a RecordSet for that Zone."
-        raise CommandError(message, f"{verb} rset/{key} instead. {other}", code=ExitCode.NO)
+    if claim is None or claim.original_key is None:
+        return
+    message = f"RecordSet {claim.key} is a copy of {claim.original_key}"
+    other = "For other content at the follower alone, create a RecordSet for that Zone."
+    raise CommandError(message, f"{verb} rset/{claim.original_key} instead. {other}", code=ExitCode.NO)

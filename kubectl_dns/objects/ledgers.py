@@ -1,152 +1,222 @@
-"""Reads the ledgers of Zones, as plain JSON."""
+"""Reads the ledgers of Zones."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import UTC
+from typing import NamedTuple, TypeAlias
 
-from kubectl_dns.client.cluster import Cluster, collection, conditions
-from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.client.cluster import Cluster, Document, collection
+from kubectl_dns.objects import reading
+from kubectl_dns.objects.fitting import UNKNOWN_TIME
+from kubectl_dns.objects.models import RecordSet, ZoneUnit, ZoneUnitSlice
+from kubectl_dns.objects.times import spell_seconds, spell_time
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api._deletion_delay import object_name
-from libdnsapi.api._lifecycle import ItemState, delay_in, fields_of, state_of
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api._lifecycle import ItemState, delay_in, state_of
+from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, find_condition
+from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RESTORE_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
-RESOURCES = {"ZoneUnit": "zoneunits", "ZoneUnitSlice": "zoneunitslices"}
+LedgerObject: TypeAlias = ZoneUnit | ZoneUnitSlice
 REVIEW = "review"
-ACCEPTED = {"type": ConditionType.ACCEPTED, "status": ConditionStatus.TRUE, "reason": Reason.ACCEPTED}
-"""The condition of an item in the form of a RecordSet."""
+NO_ENTRY = RecordSetItemStatus.model_construct(record_set_namespace="", record_set_name="")
+"""The entry of an item about which the provider's controller has said nothing."""
+
+
+class Row(NamedTuple):
+    """A ledger item with its entry, and the JSON of both."""
+
+    item: RecordSetItem
+    entry: RecordSetItemStatus
+    item_document: Document
+    entry_document: Document
+    """Empty if the entry is NO_ENTRY."""
 
 
 @dataclass(frozen=True, slots=True)
 class Ledger:
     """A ZoneUnit with its slices."""
 
-    unit: Document
-    slices: Sequence[Document]
+    unit: ZoneUnit
+    slices: Sequence[ZoneUnitSlice]
 
     @property
-    def key(self) -> ZoneKey:
+    def key(self) -> ObjectKey:
         """The key of the ZoneUnit and of its Zone."""
-        return claims.key_of(self.unit)
+        return self.unit.key
 
     @property
-    def objects(self) -> tuple[Document, ...]:
+    def objects(self) -> tuple[LedgerObject, ...]:
         """The ZoneUnit, then the slices."""
         return self.unit, *self.slices
 
     @property
-    def domains(self) -> dict[ZoneKey, str]:
+    def domains(self) -> dict[ObjectKey, str]:
         """The domain, by the Zone's key."""
-        return {self.key: self.unit["spec"]["zone"]["domainName"]}
+        return {self.key: self.unit.spec.zone.domain_name}
 
     @property
     def is_unfinished(self) -> bool:
         """True if the ledger waits for the operator to finish a restore."""
-        return is_in_review(self.unit) or any(is_left_over(item) or is_unconfirmed(item) for item, _ in self.pairs())
+        if is_in_review(self.unit):
+            return True
+        return any(is_left_over(item) or item.is_unconfirmed for item in self.items())
 
     @property
     def holds_deletions(self) -> bool:
         """True if deletions wait for a confirmation."""
-        return bool(((self.unit.get("status") or {}).get("zone") or {}).get("heldDeletions"))
+        status = self.unit.status.zone
+        return status is not None and status.held_deletions is not None
 
-    def pairs(self) -> Iterator[tuple[Document, Document]]:
-        """Yield each item with its entry, which may be empty."""
-        for one in self.objects:
-            entries = {owner(entry): entry for entry in (one.get("status") or {}).get("recordSets") or ()}
-            yield from ((item, entries.get(owner(item), {})) for item in items(one))
+    def items(self) -> Iterator[RecordSetItem]:
+        """Yield the items of all objects."""
+        for stored in self.objects:
+            yield from stored.spec.record_sets
 
-    def select(self, test: Callable[[Document, Document], bool]) -> "Ledger":
+    def rows(self) -> Iterator[Row]:
+        """Yield each item with its entry."""
+        for stored in self.objects:
+            yield from list_rows(stored)
+
+    def select(self, is_wanted: Callable[[Row], bool]) -> "Ledger":
         """Return a copy for reading, with only the items and entries that pass a test."""
-        pairs = [pair for pair in self.pairs() if test(*pair)]
-        spec = self.unit["spec"] | {"recordSets": [item for item, _ in pairs]}
-        status = (self.unit.get("status") or {}) | {"recordSets": [entry for _, entry in pairs if entry]}
-        return Ledger(self.unit | {"spec": spec, "status": status}, ())
+        rows = [row for row in self.rows() if is_wanted(row)]
+        items = [row.item_document for row in rows]
+        entries = [row.entry_document for row in rows if row.entry_document]
+        return Ledger(ZoneUnit.read(_replace_record_sets(self.unit.document, items, entries)), ())
 
-    def as_claim(self, item: Document) -> Document:
+    def as_claim(self, row: Row) -> RecordSet:
         """Return an item in the form of a RecordSet, to be shown like one."""
-        namespace, key = owner(item)
-        name = fields_of(item).moved_from or object_name(key)
-        spec = {**item, "zoneRef": self.unit["spec"]["zone"]["ref"]}
-        return {"kind": "RecordSet", "metadata": {"namespace": namespace, "name": name}, "spec": spec}
+        return RecordSet.read(self.make_claim_document(row)).model_copy(update={"item": row.item})
+
+    def make_claim_document(self, row: Row) -> Document:
+        """Return the JSON for `as_claim`. Its spec has all fields of the item."""
+        item = row.item
+        name = item.moved_from or object_name(item.record_set_name)
+        references = {"zoneRef": self.unit.spec.zone.ref.to_json(), "provider": self.unit.spec.provider.to_json()}
+        metadata = {"namespace": item.record_set_namespace, "name": name}
+        return {"kind": "RecordSet", "metadata": metadata, "spec": row.item_document | references}
 
 
-def read(cluster: Cluster, namespace: str) -> list[Ledger]:
+def list_rows(stored: LedgerObject) -> list[Row]:
+    """Return each item of one ledger object with its entry."""
+    item_documents, entry_documents = _list_documents(stored.document)
+    entries = {}
+    for entry, document in zip(stored.status.record_sets, entry_documents, strict=True):
+        entries[entry.key] = entry, document
+
+    rows = []
+    for item, item_document in zip(stored.spec.record_sets, item_documents, strict=True):
+        entry, entry_document = entries.get(item.key, (NO_ENTRY, {}))
+        rows.append(Row(item, entry, item_document, entry_document))
+    return rows
+
+
+def read_ledgers(cluster: Cluster, namespace: str) -> list[Ledger]:
     """Return the ledgers of a namespace, or all if it is ""."""
-    return grouped([one for resource in RESOURCES.values() for one in claims.requested(cluster, resource, namespace)])
+    units = reading.list_requested(cluster, ZoneUnit, namespace)
+    slices = reading.list_requested(cluster, ZoneUnitSlice, namespace)
+    return group_objects([*units, *slices])
 
 
-def readable(cluster: Cluster, key: ZoneKey) -> Ledger | None:
-    """Return the ledger of a Zone, or None if it does not exist or may not be read."""
-    try:
-        return next((one for one in read(cluster, key[0]) if one.key == key), None)
-    except RequestError as error:
-        if error.status != FORBIDDEN:
-            raise
-    return None
+def read_without_claimed_items(cluster: Cluster, namespace: str) -> list[Ledger]:
+    """Return ledgers with only the items that may lack a RecordSet. Never write them back.
+
+    Those are few. To read the others as models would take as long as the rest of a large list.
+    """
+    objects: list[LedgerObject] = []
+    for document in cluster.list("zoneunits", namespace, exact=False):
+        objects.append(reading.read_stored(ZoneUnit, _drop_claimed_items(document)))
+    for document in cluster.list("zoneunitslices", namespace, exact=False):
+        objects.append(reading.read_stored(ZoneUnitSlice, _drop_claimed_items(document)))
+    return group_objects(objects)
 
 
-def grouped(objects: Iterable[Document]) -> list[Ledger]:
-    """Return the ledgers that these objects form. A slice without its ZoneUnit is left out."""
-    units, slices = [], defaultdict[ZoneKey, list[Document]](list)
-    for one in objects:
-        if one["kind"] == "ZoneUnit":
-            units.append(one)
-        else:
-            slices[one["metadata"]["namespace"], one["spec"]["zoneUnitRef"]["name"]].append(one)
-    return [Ledger(unit, slices[claims.key_of(unit)]) for unit in units]
+def _drop_claimed_items(document: Document) -> Document:
+    claimed = {ItemState.ACTIVE, ItemState.SUSPENDED, ItemState.RESTORED, ItemState.REVOKED}
+    items, entries = _list_documents(document)
+    items = [item for item in items if state_of(item) not in claimed]
+    keys = set(map(_read_key, items))
+    return _replace_record_sets(document, items, [entry for entry in entries if _read_key(entry) in keys])
 
 
-def path(one: Document) -> str:
-    """Return the address of a ledger object at the API server."""
-    namespace, name = claims.key_of(one)
-    return f"{collection(RESOURCES[one['kind']], namespace)}/{name}"
-
-
-def annotations(one: Document) -> dict[str, str]:
-    """Return the annotations of an object."""
-    return one["metadata"].get("annotations") or {}
-
-
-def is_in_review(one: Document) -> bool:
-    """Return True for a ZoneUnit that writes nothing until its restore is finished."""
-    return annotations(one).get(RESTORE_ANNOTATION) == REVIEW
-
-
-def items(one: Document) -> list[Document]:
-    """Return the items of a ledger object."""
-    return one["spec"].get("recordSets") or []
-
-
-def owner(item: Document) -> ZoneKey:
-    """Return the key of the RecordSet of an item or entry."""
+def _read_key(item: Document) -> tuple[str, str]:
     return item["recordSetNamespace"], item["recordSetName"]
 
 
-def programmed(entry: Document) -> Document:
-    """Return the provider's result in an entry, which may be empty."""
-    return conditions({"status": entry}).get(ConditionType.PROGRAMMED, {})
+def _list_documents(document: Document) -> tuple[list[Document], list[Document]]:
+    """Return the JSON of a ledger object's items, and that of its entries."""
+    status = document.get("status") or {}
+    return document["spec"].get("recordSets") or [], status.get("recordSets") or []
 
 
-def is_deleted(item: Document) -> bool:
+def _replace_record_sets(document: Document, items: list[Document], entries: list[Document]) -> Document:
+    spec = document["spec"] | {"recordSets": items}
+    status = (document.get("status") or {}) | {"recordSets": entries}
+    return document | {"spec": spec, "status": status}
+
+
+def find_readable(cluster: Cluster, key: ObjectKey) -> Ledger | None:
+    """Return the ledger of a Zone, or None if it does not exist or may not be read."""
+    try:
+        ledgers = read_ledgers(cluster, key.namespace)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+        return None
+    return next((ledger for ledger in ledgers if ledger.key == key), None)
+
+
+def group_objects(objects: Iterable[LedgerObject]) -> list[Ledger]:
+    """Return the ledgers that these objects form. A slice without its ZoneUnit is left out."""
+    units = []
+    slices = defaultdict[ObjectKey, list[ZoneUnitSlice]](list)
+    for stored in objects:
+        if isinstance(stored, ZoneUnit):
+            units.append(stored)
+        else:
+            slices[stored.unit_key].append(stored)
+    return [Ledger(unit, slices[unit.key]) for unit in units]
+
+
+def path_of(stored: LedgerObject) -> str:
+    """Return the address of a ledger object at the API server."""
+    return f"{collection(stored.resource.plural, stored.metadata.namespace)}/{stored.metadata.name}"
+
+
+def is_in_review(stored: LedgerObject) -> bool:
+    """Return True for a ZoneUnit that writes nothing until its restore is finished."""
+    return stored.metadata.annotations.get(RESTORE_ANNOTATION) == REVIEW
+
+
+def find_programmed(entry: RecordSetItemStatus) -> Condition | None:
+    """Return the provider's result in an entry."""
+    return find_condition(entry.conditions, ConditionType.PROGRAMMED)
+
+
+def make_condition(type_: ConditionType, status: ConditionStatus, reason: Reason, message: str = "") -> Document:
+    """Return a condition for a record in the form of a RecordSet. Nothing tells since when it holds."""
+    verdict = {"type": type_.value, "status": status.value, "reason": reason.value, "message": message}
+    return verdict | {"lastTransitionTime": spell_time(UNKNOWN_TIME)}
+
+
+ACCEPTED = make_condition(ConditionType.ACCEPTED, ConditionStatus.TRUE, Reason.ACCEPTED)
+"""The condition of an item in the form of a RecordSet."""
+
+
+def is_deleted(item: RecordSetItem) -> bool:
     """Return True if the record of an item is to be deleted, now or after a delay."""
     return state_of(item) in {ItemState.DELAYED, ItemState.DELETING}
 
 
-def due_at(item: Document) -> str:
+def spell_due_time(item: RecordSetItem) -> str:
     """Return when the delay of an item ends, in whole seconds, or ""."""
     delay = delay_in(item)
-    return f"{delay.due_at.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}" if delay else ""
+    return spell_seconds(delay.due_at) if delay else ""
 
 
-def is_unconfirmed(item: Document) -> bool:
-    """Return True if only a backup asks for this item."""
-    return fields_of(item).is_unconfirmed
-
-
-def is_left_over(item: Document) -> bool:
+def is_left_over(item: RecordSetItem) -> bool:
     """Return True for an item without a RecordSet, and for a deletion that only a backup asks for."""
-    return is_unconfirmed(item) if is_deleted(item) else fields_of(item).orphaned
+    return item.is_unconfirmed if is_deleted(item) else bool(item.orphaned)

@@ -16,15 +16,14 @@ HEALTH_CHECK = "healthCheckID"
 
 
 def identifier(spec: Spec) -> str:
-    """Return the set identifier of a spec, "" for a simple record set. The spec may be invalid."""
+    """Return the set identifier in the spec of a manifest, or "". The spec may be invalid."""
     found = spec.get("setIdentifier")
     return str(found) if isinstance(found, str | int | float) else ""
 
 
-def routing(spec: Spec) -> dict[str, Any]:
-    """Return a member's routing options."""
-    options = spec.get("options")
-    if not identifier(spec) or not isinstance(options, dict):
+def read_routing(set_identifier: str | None, options: object) -> dict[str, Any]:
+    """Return a member's routing options. A simple record set has none."""
+    if not set_identifier or not isinstance(options, dict):
         return {}
     return {name: options[name] for name in (*POLICIES, HEALTH_CHECK) if options.get(name) is not None}
 

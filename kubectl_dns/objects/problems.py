@@ -1,14 +1,15 @@
 """Finds RecordSets that need attention. The state is not enough: a misspelt `zoneRef` stays Pending forever."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import replace
-from typing import Any
 
 from kubectl_dns.objects import zone_facts
-from kubectl_dns.objects.claimed_record import ORPHANED, UNCLAIMED, UNGUARDED
+from kubectl_dns.objects.claimed_record import ORPHANED
+from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.conditions import find_condition
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason, WarningReason
@@ -16,7 +17,6 @@ from libdnsapi.api.states import State, Summary, summarise
 from libdnsapi.dns._mail_texts import read_version
 from libdnsapi.dns.policy_texts import SINGLE, has_repeated_policy
 
-Claim = Mapping[str, Any]
 MISLEADING = {
     WarningReason.ANSWERS_DIFFER,
     WarningReason.DANGLING_TARGET,
@@ -60,57 +60,76 @@ def awaits_takeover(summary: Summary) -> bool:
     return summary.reason == Reason.RECORD_SET_CONFLICT and summary.waits_for == WaitCause.DELETION_DELAY
 
 
-def has_shared_answer(claim: Claim) -> bool:
+def has_shared_answer(claim: RecordSet) -> bool:
     """Return True if core reports that the owner of a RecordSet's name publishes its present values."""
     return _has_current_warning(claim, WarningReason.SAME_VALUES)
 
 
-def _has_current_warning(claim: Claim, reason: WarningReason) -> bool:
-    if reason not in zone_facts.warnings(claim) or "deletionTimestamp" in claim["metadata"]:
+def _has_current_warning(claim: RecordSet, reason: WarningReason) -> bool:
+    if reason not in zone_facts.warnings(claim) or claim.metadata.deleting:
         return False
-    generation = claim["metadata"].get("generation", 0)
-    conditions = claim["status"].get("conditions") or ()
-    verdicts = [condition for condition in conditions if condition["type"] == ConditionType.ACCEPTED]
-    return any(verdict.get("observedGeneration", 0) >= generation for verdict in verdicts)
+    accepted = find_condition(claim.status.conditions, ConditionType.ACCEPTED)
+    return accepted is not None and (accepted.observed_generation or 0) >= claim.metadata.generation
 
 
-def meets_unmanaged_record(claim: Claim, summary: Summary) -> bool:
+def meets_unmanaged_record(claim: RecordSet, summary: Summary) -> bool:
     """Return True if a record at the provider keeps out a RecordSet that was made for a source object."""
-    is_generated = CONTRIBUTORS_ANNOTATION in (claim["metadata"].get("annotations") or ())
+    is_generated = CONTRIBUTORS_ANNOTATION in claim.metadata.annotations
     # The conflict of a member may be one within its own group.
-    return is_generated and summary.reason in _OTHERS_RECORD and not claim["spec"].get("setIdentifier")
+    return is_generated and summary.reason in _OTHERS_RECORD and not claim.spec.set_identifier
 
 
-def hides(reason: str, zone: zone_facts.Zone | None) -> bool:
+def hides(reason: str, zone: Zone | None) -> bool:
     """Return True if a warning means that resolvers do not see a record set. Only private Zones need no delegation."""
     is_covered = reason == WarningReason.BELONGS_TO_OTHER_ZONE and zone_facts.is_private(zone)
     return is_covered or reason in (WarningReason.HIDDEN_BY_DELEGATION, WarningReason.ANSWERS_DIFFER)
 
 
-def problem(
-    claim: Claim, summary: Summary, zone: zone_facts.Zone | None = None, zones: Iterable[zone_facts.Zone] = ()
-) -> str:
+def find_problem(claim: RecordSet, summary: Summary, zone: Zone | None = None, zones: Iterable[Zone] = ()) -> str:
     """Return the reason why a RecordSet needs a person, or ""."""
-    if claim.get(UNCLAIMED) == ORPHANED:
+    if claim.unclaimed == ORPHANED:
         return WarningReason.RECORD_SETS_MISSING.value
     if _has_current_warning(claim, WarningReason.SAME_VALUES_PENDING):
         return ""
-    needs_help = needs_somebody(summary.reason) and not is_queued(summary)
+
     is_answered = summary.state is State.LIVE or has_shared_answer(claim)
-    if not is_answered and (not summary.state.passes or needs_help):
-        return "" if summary.state is State.PASSIVE else summary.reason or summary.state.value
-    if zone is not None and is_answered:
-        if zone_facts.is_gone(zone):
-            return Reason.EXTERNAL_RESOURCE_NOT_FOUND.value
-        if zone_facts.is_undelegated(zone, zones):
-            return WarningReason.NOT_DELEGATED.value
-        if WarningReason.DS_MISMATCH in zone_facts.warnings(zone):
-            return WarningReason.DS_MISMATCH.value
-    reasons = (one["reason"] for one in (claim.get("status") or {}).get("warnings") or ())
-    texts = (claim["spec"].get("txt") or {}).get("values") or ()
+    if not is_answered and _is_stuck(summary):
+        if summary.state is State.PASSIVE:
+            return ""
+        return summary.reason or summary.state.value
+
+    # A record that the provider has is of no use while resolvers do not reach its zone.
+    if is_answered and zone is not None:
+        if reason := _find_zone_problem(zone, zones):
+            return reason
+    return _find_misleading_warning(claim, zone)
+
+
+def _is_stuck(summary: Summary) -> bool:
+    if not summary.state.passes:
+        return True
+    return needs_somebody(summary.reason) and not is_queued(summary)
+
+
+def _find_zone_problem(zone: Zone, zones: Iterable[Zone]) -> str:
+    if zone_facts.is_gone(zone):
+        return Reason.EXTERNAL_RESOURCE_NOT_FOUND.value
+    if zone_facts.is_undelegated(zone, zones):
+        return WarningReason.NOT_DELEGATED.value
+    if WarningReason.DS_MISMATCH in zone_facts.warnings(zone):
+        return WarningReason.DS_MISMATCH.value
+    return ""
+
+
+def _find_misleading_warning(claim: RecordSet, zone: Zone | None) -> str:
+    for warning in claim.status.warnings or ():
+        if hides(warning.reason, zone) or warning.reason in MISLEADING:
+            return warning.reason
+    if claim.spec.txt is None:
+        return ""
+    texts = claim.spec.txt.values
     is_ignored = has_repeated_policy(texts) or any(map(_is_quoted_policy, texts))
-    found = (reason for reason in reasons if hides(reason, zone) or reason in MISLEADING)
-    return next(found, WarningReason.LIKELY_MISTAKE.value if is_ignored else "")
+    return WarningReason.LIKELY_MISTAKE.value if is_ignored else ""
 
 
 def _is_quoted_policy(text: str) -> bool:
@@ -118,28 +137,28 @@ def _is_quoted_policy(text: str) -> bool:
     return text.lstrip().startswith('"') and read_version(text) in SINGLE
 
 
-def summary_of(claim: Claim, zone: zone_facts.Zone | None) -> Summary:
+def summary_of(claim: RecordSet, zone: Zone | None) -> Summary:
     """Return the state of a RecordSet. A Zone reports a hold before the status of each deleted RecordSet does."""
-    summary = summarise(claim)
+    summary = summarise(claim.document)
     if summary.state is State.CONFLICT and WarningReason.TAKEOVER_PENDING in zone_facts.warnings(claim):
         return replace(summary, waits_for=WaitCause.DELETION_DELAY)
     if summary.state is not State.LEAVING:
         return summary
-    programmed = summarise(claim, [ConditionType.PROGRAMMED])
+    programmed = summarise(claim.document, [ConditionType.PROGRAMMED])
     if needs_somebody(summary.reason) and not is_queued(summary):
         return replace(summary, waits_for=programmed.waits_for)
     if programmed.state is State.HELD:
         return programmed
-    if zone is None or RECORDSET_FINALIZER not in (claim["metadata"].get("finalizers") or ()):
+    if zone is None or RECORDSET_FINALIZER not in claim.metadata.finalizers:
         return summary
     return _held_by(zone, claim) or summary
 
 
-def _held_by(zone: zone_facts.Zone, claim: Claim) -> Summary | None:
+def _held_by(zone: Zone, claim: RecordSet) -> Summary | None:
     if zone_facts.is_paused(zone):
         message = "The deletion waits, because the Zone is paused."
         return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, message, waits_for=WaitCause.RESUME)
-    if zone_facts.held_deletions(zone) and not claim.get(UNGUARDED):
+    if zone_facts.held_deletions(zone) and not claim.is_unguarded:
         message = "The deletion waits until the Zone's owner confirms it."
         return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, message, waits_for=WaitCause.CONFIRMATION)
     return None

@@ -1,9 +1,9 @@
 """Zones that are shared or protected. There, taking over a record needs the permission of the Zone's owner."""
 
-from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.objects import reading
+from kubectl_dns.objects.models import Zone, ZoneClass
 from kubectl_dns.objects.zone_facts import allows, is_protected
-from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, SHARED_TAG
 from libdnsapi.dns._adoption_rule import may_adopt_in_protected_zone
@@ -11,18 +11,10 @@ from libdnsapi.dns._adoption_rule import may_adopt_in_protected_zone
 PERMISSION = f"the annotation {ALLOW_ADOPTION_ANNOTATION}=true on the Zone, in one cluster at a time"
 
 
-def is_shared(cluster: Cluster, zone: Document) -> bool:
+def is_shared(cluster: Cluster, zone: Zone) -> bool:
     """Return True if the Zone's class marks it as shared. A tag that another tool has set cannot be seen from here."""
-    reference = zone["spec"]["zoneClassRef"]
-    try:
-        found = cluster.find(
-            "zoneclasses", (reference.get("namespace") or zone["metadata"]["namespace"], reference["name"])
-        )
-    except RequestError as error:
-        if error.status != FORBIDDEN:
-            raise
-        return False
-    return found is not None and has_shared_tag(found["spec"].get("parameters") or {})
+    zone_class = reading.find_readable(cluster, ZoneClass, zone.class_key)
+    return zone_class is not None and has_shared_tag(zone_class.spec.parameters)
 
 
 def has_shared_tag(parameters: Document) -> bool:
@@ -31,9 +23,9 @@ def has_shared_tag(parameters: Document) -> bool:
     return isinstance(tags, dict) and is_true(str(tags.get(SHARED_TAG)))
 
 
-def needs_permission(zone: Document, namespace: str) -> bool:
+def needs_permission(zone: Zone, namespace: str) -> bool:
     """Return True if the Zone's protection keeps a RecordSet of this namespace from adopting a record."""
     if not is_protected(zone):
         return False
     allows_adoption = allows(zone, ALLOW_ADOPTION_ANNOTATION)
-    return not may_adopt_in_protected_zone(namespace, zone["metadata"]["namespace"], allows_adoption=allows_adoption)
+    return not may_adopt_in_protected_zone(namespace, zone.metadata.namespace, allows_adoption=allows_adoption)

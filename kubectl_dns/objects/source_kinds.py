@@ -2,9 +2,10 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from itertools import chain
 from typing import TYPE_CHECKING, Any
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.names import canonical
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
@@ -13,14 +14,16 @@ if TYPE_CHECKING:
     from libdnsapi._sources.forecast.outcomes import Outcome
     from libdnsapi._sources.objects.annotations import SourceFinding
 
-GATEWAY_API, ISTIO, TRAEFIK = "gateway.networking.k8s.io", "networking.istio.io", "traefik.io"
+GATEWAY_API = "gateway.networking.k8s.io"
+ISTIO = "networking.istio.io"
+TRAEFIK = "traefik.io"
 ADDRESS_TYPES = ("A", "AAAA", "CNAME")
 
 
 def items(parent: object, *path: str) -> list[Any]:
     """Return the values at a path, through all lists on the way. A CRD may let anything be stored."""
     if isinstance(parent, list):
-        return [found for one in parent for found in items(one, *path)]
+        return list(chain.from_iterable(items(entry, *path) for entry in parent))
     if not path:
         return [] if parent in (None, "") else [parent]
     return items(parent.get(path[0]), *path[1:]) if isinstance(parent, dict) else []

@@ -3,14 +3,18 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
-from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import claims, grants, ledgers, waiting
-from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, UNCLAIMED, WAITING, ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, WAITING, ClaimedRecord
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.times import spell_time
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
-from libdnsapi.api._lifecycle import delay_in, fields_of
+from libdnsapi.api._lifecycle import delay_in
 from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.conditions import ConditionStatus, ConditionType
+from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 
 UNSEEN = "You may not read all ledgers (ZoneUnits), so records that outlived their RecordSet can be missing here."
@@ -20,19 +24,17 @@ ASK_AGAIN = "have an Ingress, route, Service or DNSEndpoint ask for it again"
 """The way back for a source's record. Its object may still exist, without the name."""
 _GOES = "The record goes with the deleted Zone, once its owner confirms that."
 _UNWRITTEN = "The provider may have other values, or none. Nothing is written without a RecordSet."
-_DEFERRED = {"type": "Programmed", "status": "False", "reason": Reason.PROVIDER_CHANGE_DEFERRED}
-_HELD = {"conditions": [_DEFERRED], "waitsFor": {"cause": WaitCause.CONFIRMATION, "needsPerson": True}}
 
 
 @dataclass(frozen=True, slots=True)
 class Visible:
     """The records without a RecordSet that the user can see."""
 
-    records: list[Document] = field(default_factory=list)
+    records: list[RecordSet] = field(default_factory=list)
     has_ledgers: bool = True
     has_grants: bool = False
     """True if ZoneGrants stand in for the ledgers. They have the waiting records, but no kept or orphaned ones."""
-    omitted: dict[ZoneKey, int] = field(default_factory=dict)
+    omitted: dict[ObjectKey, int] = field(default_factory=dict)
     """How many older deletions the ZoneGrants of each Zone leave out."""
     hidden_kept: int = 0
     """How many kept records the ZoneGrants count among the namespace's names."""
@@ -43,116 +45,143 @@ class Visible:
         if not (self.has_ledgers or self.has_grants):
             return UNSEEN
         return " ".join(
-            f"The list of your deletions in Zone {'/'.join(zone)} leaves out the oldest {number}. "
+            f"The list of your deletions in Zone {zone} leaves out the oldest {number}. "
             "The Zone's owner sees all with `kubectl dns records`."
             for zone, number in self.omitted.items()
         )
 
 
-def visible(cluster: Cluster, namespace: str, home: str = "") -> Visible:
+def read_visible(cluster: Cluster, namespace: str, home: str = "") -> Visible:
     """Read all ledgers. If that is forbidden, read those in `home`, and a namespace's ZoneGrants ("" for all)."""
-    found, whole = widest(cluster, home or namespace)
-    if whole:
+    found, is_whole = read_all_or_own_namespace(cluster, home or namespace)
+    if is_whole:
         return Visible(found)
-    known = set(map(claims.zone_of, found))
-    listed = of_grants(cluster, namespace)
-    found += [one for one in listed.records if claims.zone_of(one) not in known]
+    known = {claim.zone_key for claim in found}
+    listed = read_from_grants(cluster, namespace)
+    found += [claim for claim in listed.records if claim.zone_key not in known]
     omitted = {zone: number for zone, number in listed.omitted.items() if zone not in known}
     return Visible(
         found, has_ledgers=False, has_grants=listed.has_grants, omitted=omitted, hidden_kept=listed.hidden_kept
     )
 
 
-def of_grants(cluster: Cluster, namespace: str) -> Visible:
+def read_from_grants(cluster: Cluster, namespace: str) -> Visible:
     """Return the waiting records that a namespace's ZoneGrants list."""
-    found, omitted = grants.read(cluster, namespace), dict[ZoneKey, int]()
-    for spec in (one["spec"] for one in found or ()):
-        if number := (spec.get("deletions") or {}).get("omitted"):
-            omitted[grants.zone_of(spec)] = omitted.get(grants.zone_of(spec), 0) + number
-    records = [claim for one in found or () for claim in waiting.of_grant(one)]
-    kept = sum(grant["spec"].get("keptRecordSets", 0) for grant in found or ())
+    found = grants.read_grants(cluster, namespace)
+    records: list[RecordSet] = []
+    omitted: dict[ObjectKey, int] = {}
+    kept = 0
+    for grant in found or ():
+        records += waiting.list_of_grant(grant)
+        kept += grant.spec.kept_record_sets or 0
+        deletions = grant.spec.deletions
+        if deletions and deletions.omitted:
+            zone = grant.spec.zone_ref.key
+            omitted[zone] = omitted.get(zone, 0) + deletions.omitted
     return Visible(records, has_ledgers=False, has_grants=found is not None, omitted=omitted, hidden_kept=kept)
 
 
 def ways_back(records: Iterable[ClaimedRecord]) -> list[str]:
     """Return the advice for those of these records whose deletion has not reached the provider."""
-    deleted = [one for one in records if one.deleted and one.has_full_name and one.unclaimed in {"", WAITING}]
-    restore = {f"To undo the deletion of {one.name}, {ASK_AGAIN}." for one in deleted if one.of_source}
-    deleted = [one for one in deleted if not one.of_source]
-    commands = {spell_dns("undo", one.name, namespace=one.owner[0]) for one in deleted}
-    return [f"To print the manifests that undo the deletion: {command}" for command in sorted(commands)] + sorted(
-        restore
-    )
+    undo = set()
+    ask_again = set()
+    for record in records:
+        if not (record.deleted and record.has_full_name and record.unclaimed in {"", WAITING}):
+            continue
+        if record.of_source:
+            ask_again.add(f"To undo the deletion of {record.name}, {ASK_AGAIN}.")
+        else:
+            command = spell_dns("undo", record.name, namespace=record.owner.namespace)
+            undo.add(f"To print the manifests that undo the deletion: {command}")
+    return [*sorted(undo), *sorted(ask_again)]
 
 
-def widest(cluster: Cluster, namespace: str) -> tuple[list[Document], bool]:
+def read_all_or_own_namespace(cluster: Cluster, namespace: str) -> tuple[list[RecordSet], bool]:
     """Read the ledgers of all namespaces, or of one if that is forbidden. Also return whether all were read."""
-    found, whole = read(cluster, "")
-    return found if whole or not namespace else read(cluster, namespace)[0], whole
+    found, is_whole = read_records(cluster, "")
+    if namespace and not is_whole:
+        found, _ = read_records(cluster, namespace)
+    return found, is_whole
 
 
-def read(cluster: Cluster, namespace: str) -> tuple[list[Document], bool]:
+def read_records(cluster: Cluster, namespace: str) -> tuple[list[RecordSet], bool]:
     """Return the records that only a ledger has, as RecordSets, and whether the ledgers could be read."""
     try:
-        objects = [one for kind in ledgers.RESOURCES.values() for one in cluster.list(kind, namespace, exact=False)]
+        found = ledgers.read_without_claimed_items(cluster, namespace)
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise
         return [], False
-    return [one for ledger in ledgers.grouped(objects) for one in _of(ledger) if not claims.is_preview(one)], True
+    records: list[RecordSet] = []
+    for ledger in found:
+        records += waiting.list_waiting_records(ledger)
+        records += _list_left_over(ledger)
+    return [record for record in records if not claims.is_preview(record)], True
 
 
-def going_with_zone(ledger: ledgers.Ledger | None) -> list[Document]:
+def going_with_zone(ledger: ledgers.Ledger | None) -> list[RecordSet]:
     """Return the kept and orphaned records that a confirmation deletes, because the class deletes their zone."""
-    return [one for one in _left_over(ledger) if "deletionTimestamp" in one["metadata"]] if ledger else []
+    if ledger is None:
+        return []
+    return [claim for claim in _list_left_over(ledger) if claim.metadata.deleting]
 
 
-def reserved(ledger: ledgers.Ledger | None) -> list[Document]:
+def reserved(ledger: ledgers.Ledger | None) -> list[RecordSet]:
     """Return the records that `keep` has reserved for their namespace."""
-    return [one for one in _left_over(ledger) if fields_of(one["spec"]).reserved] if ledger else []
+    if ledger is None:
+        return []
+    return [claim for claim in _list_left_over(ledger) if claim.item and claim.item.reserved]
 
 
-def _of(ledger: ledgers.Ledger) -> Iterator[Document]:
-    yield from waiting.of(ledger)
-    yield from _left_over(ledger)
+def _list_left_over(ledger: ledgers.Ledger) -> Iterator[RecordSet]:
+    held = find_held(ledger) if ledger.unit.metadata.deleting else set()
+    for row in ledger.rows():
+        item = row.item
+        if (item.kept or item.orphaned) and not delay_in(item) and not row.entry.deletion_completed:
+            yield _describe_left_over(ledger, row, is_held=item.key in held)
 
 
-def _left_over(ledger: ledgers.Ledger) -> Iterator[Document]:
-    deleted_at = ledger.unit["metadata"].get("deletionTimestamp")
-    held = find_held(ledger) if deleted_at else set()
-    for item, stored in ledger.pairs():
-        entry = stored | _HELD if ledgers.owner(item) in held else stored
-        fields = fields_of(item)
-        if (fields.kept or fields.orphaned) and not delay_in(item) and not entry.get("deletionCompleted"):
-            claim = ledger.as_claim(item)
-            is_held = (entry.get("waitsFor") or {}).get("cause") == WaitCause.CONFIRMATION
-            if goes := deleted_at and is_held and not ledgers.is_deleted(item):
-                claim["metadata"]["deletionTimestamp"] = deleted_at
-            name = claims.record(claim, ledger.domains).name
-            status = {
-                "fqdn": name,
-                "conditions": [ledgers.ACCEPTED, *_programmed(entry, _GOES if goes else _UNWRITTEN)],
-                "warnings": entry.get("warnings"),
-            }
-            status["waitsFor"] = entry.get("waitsFor")
-            yield claim | {"status": status, UNCLAIMED: KEPT if fields.kept else ORPHANED}
+def _describe_left_over(ledger: ledgers.Ledger, row: ledgers.Row, *, is_held: bool) -> RecordSet:
+    """Return a kept or orphaned item as a RecordSet. It is a deleted one if it goes with its Zone."""
+    item = row.item
+    document = ledger.make_claim_document(row)
+    waits_for = WaitsFor.of(WaitCause.CONFIRMATION) if is_held else row.entry.waits_for
+    needs_confirmation = waits_for is not None and waits_for.cause == WaitCause.CONFIRMATION
+
+    message = _UNWRITTEN
+    deleted_at = ledger.unit.metadata.deletion_timestamp
+    if deleted_at and needs_confirmation and not ledgers.is_deleted(item):
+        document["metadata"]["deletionTimestamp"] = spell_time(deleted_at)
+        message = _GOES
+
+    # A deferred change gets our message, which has the whole cause.
+    conditions = [ledgers.ACCEPTED]
+    deferred = Reason.PROVIDER_CHANGE_DEFERRED
+    if is_held:
+        conditions.append(ledgers.make_condition(ConditionType.PROGRAMMED, ConditionStatus.FALSE, deferred, message))
+    elif programmed := ledgers.find_programmed(row.entry):
+        shown = message if programmed.reason == deferred else programmed.message
+        conditions.append(programmed.to_json() | {"message": shown})
+
+    domain = ledger.unit.spec.zone.domain_name
+    document["status"] = {
+        "fqdn": domain if item.name == "@" else f"{item.name}.{domain}",
+        "conditions": conditions,
+        "warnings": [warning.to_json() for warning in row.entry.warnings or ()],
+        "waitsFor": waits_for.to_json() if waits_for else None,
+    }
+    return RecordSet.read(document).model_copy(update={"item": item, "unclaimed": KEPT if item.kept else ORPHANED})
 
 
-def find_held(ledger: ledgers.Ledger) -> set[tuple[str, str]]:
+def find_held(ledger: ledgers.Ledger) -> set[ObjectKey]:
     """Return the keys of the items whose deletion is held, from the state of the deletion guard.
 
     The status entries of kept items do not show the hold while the Zone still has a RecordSet.
     """
-    from libdnsapi.api.meta import ObjectKey  # noqa: PLC0415 — slow imports that few commands need
-    from libdnsapi.ledger._zone_size import short_hash  # noqa: PLC0415
+    from libdnsapi.ledger._zone_size import short_hash  # noqa: PLC0415 — a slow import that few commands need
 
-    state = ledger.unit.get("status", {}).get("provider", {}).get("state") or {}
+    # The state is the provider controller's own. Its model would load the engine.
+    provider = ledger.unit.status.provider
+    state: Document = (provider.state if provider else None) or {}
     hashes = set(state.get("deletionGuard", {}).get("held", ()))
-    keys = (ledgers.owner(item) for item, _ in ledger.pairs())
-    return {key for key in keys if short_hash(ObjectKey(*key)) in hashes}
-
-
-def _programmed(entry: Document, message: str) -> Iterator[Document]:
-    """Yield an entry's Programmed condition. A deferred change gets `message`, which has the whole cause."""
-    if said := ledgers.programmed(entry):
-        yield said | {"message": message} if said["reason"] == Reason.PROVIDER_CHANGE_DEFERRED else said
+    return {item.key for item in ledger.items() if short_hash(item.key) in hashes}

@@ -3,14 +3,18 @@
 from collections.abc import Iterable
 from datetime import datetime
 
-from kubectl_dns.objects import claims, ledgers, members
-from kubectl_dns.objects.claimed_record import DUE_AT, UNCLAIMED, UNGUARDED, WAITING
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import claims, ledgers
+from kubectl_dns.objects.claimed_record import WAITING
+from kubectl_dns.objects.fitting import UNKNOWN_TIME
+from kubectl_dns.objects.ledgers import Ledger, Row
+from kubectl_dns.objects.models import RecordSet, ZoneGrant
+from kubectl_dns.objects.times import spell_seconds, spell_time
 from libdnsapi.api._chosen_deletions import is_chosen, read_choices
-from libdnsapi.api._lifecycle import delay_in, fields_of
-from libdnsapi.api._waits import WAITS, WaitCause, delayed_for
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api._lifecycle import delay_in
+from libdnsapi.api._waits import WaitCause, delayed_for
+from libdnsapi.api.conditions import ConditionStatus, ConditionType
+from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns._rdata import body_field
@@ -24,85 +28,111 @@ _MESSAGES: dict[str, str] = {
 }
 
 
-def of(ledger: Ledger) -> list[Document]:
+def list_waiting_records(ledger: Ledger) -> list[RecordSet]:
     """Return a ledger's waiting records as deleted RecordSets. An item that moves to another key counts once."""
-    found = {
-        (item["name"], item["type"], members.identifier(item)): of_item(ledger, item, entry)
-        for item, entry in ledger.pairs()
-        if delay_in(item) and not entry.get("deletionCompleted")
-    }
+    found = {}
+    for row in ledger.rows():
+        item = row.item
+        if delay_in(item) and not row.entry.deletion_completed:
+            found[item.name, item.type, item.set_identifier] = describe_item(ledger, row)
     return list(found.values())
 
 
-def of_grant(grant: Document) -> list[Document]:
+def list_of_grant(grant: ZoneGrant) -> list[RecordSet]:
     """Return the waiting records that a ZoneGrant lists, as deleted RecordSets."""
-    return [_of_listed(grant, one) for one in (grant["spec"].get("deletions") or {}).get("records") or ()]
+    deletions = grant.spec.deletions
+    if deletions is None or not deletions.records:
+        return []
+    references = {"zoneRef": grant.spec.zone_ref.to_json(), "provider": deletions.provider.to_json()}
+    documents = grant.document["spec"]["deletions"]["records"]
+
+    found = []
+    for record, document in zip(deletions.records, documents, strict=True):
+        due = spell_seconds(record.due_at)
+        cause = record.waits_for.cause
+        programmed = _make_programmed(cause, due, "its successor") if cause else None
+        metadata = {
+            "namespace": grant.metadata.namespace,
+            "name": record.record_set_name,
+            "deletionTimestamp": spell_time(record.deleted_at),
+        }
+        status = _make_status(record.name, grant.spec.domain_name, programmed, record.waits_for if cause else None)
+        claim = _make_claim(metadata, document | references, status)
+        found.append(claim.model_copy(update={"unclaimed": WAITING, "due_at": due}))
+    return found
 
 
-def beside(record_sets: Iterable[Document], records: Iterable[Document]) -> list[Document]:
+def drop_shown(record_sets: Iterable[RecordSet], records: Iterable[RecordSet]) -> list[RecordSet]:
     """Return the records that none of these RecordSets shows. Without protection, one stays during its hand-over."""
-    staying = (one for one in record_sets if "deletionTimestamp" in one["metadata"] and claims.has_finalizer(one))
-    shown = set(map(_identity, staying))
-    return [one for one in records if _identity(one) not in shown]
+    shown = {_identify(claim) for claim in record_sets if claim.metadata.deleting and claims.has_finalizer(claim)}
+    return [record for record in records if _identify(record) not in shown]
 
 
-def _identity(claim: Document) -> tuple[object, ...]:
-    return claims.key_of(claim), claim["spec"]["name"], claim["spec"]["type"], members.identifier(claim["spec"])
+def _identify(claim: RecordSet) -> tuple[object, ...]:
+    return claim.key, claim.spec.name, claim.spec.type, claim.spec.set_identifier
 
 
-def since(claim: Document) -> datetime:
+def since(claim: RecordSet) -> datetime:
     """Return when a record began to wait."""
-    return datetime.fromisoformat(claim["metadata"]["deletionTimestamp"])
+    return claim.metadata.deletion_timestamp or UNKNOWN_TIME
 
 
-def of_item(ledger: Ledger, item: Document, entry: Document) -> Document:
+def describe_item(ledger: Ledger, row: Row) -> RecordSet:
     """Return an item with a delay as a deleted RecordSet."""
-    claim, due = ledger.as_claim(item), ledgers.due_at(item)
-    said, waits_for = ledgers.programmed(entry), entry.get("waitsFor")
-    fields, choices = fields_of(item), read_choices(ledgers.annotations(ledger.unit))
-    chosen = is_chosen(fields.waiting_since, choices, unconfirmed=fields.is_unconfirmed)
-    if chosen and fields.skips_delay:  # a confirmation leaves the stored deadline as it is
-        due = min(due, ledgers.due_at({DUE_AT: item["waitingSince"]}))
-    is_guarded = fields.is_unconfirmed or "deletionTimestamp" in ledger.unit["metadata"]
-    claim[UNGUARDED] = chosen or (bool(item.get("disposable")) and not is_guarded)
-    held, replaced = ledger.holds_deletions and not claim[UNGUARDED], bool(fields.replaced_by)
-    requested = fields.deletion_requested
-    if cause := delayed_for(unconfirmed=fields.is_unconfirmed, requested=requested, replaced=replaced, held=held):
-        said = _programmed(cause, due, f"RecordSet {fields.replaced_by}")
-        waits_for = {"cause": cause.value, "needsPerson": WAITS[cause].needs_person}
-    claim["metadata"]["deletionTimestamp"] = item.get("waitingSince", due)
-    claim["spec"]["provider"] = ledger.unit["spec"]["provider"]
-    return _waiting(claim, ledger.unit["spec"]["zone"]["domainName"], due, said, waits_for)
+    item = row.item
+    choices = read_choices(ledger.unit.metadata.annotations)
+    chosen = is_chosen(item.waiting_since, choices, unconfirmed=item.is_unconfirmed)
+    due = ledgers.spell_due_time(item)
+    if chosen and item.skips_delay and item.waiting_since:
+        # A confirmation leaves the stored deadline as it is.
+        due = min(due, spell_seconds(item.waiting_since))
+
+    is_always_guarded = item.is_unconfirmed or ledger.unit.metadata.deleting
+    is_unguarded = chosen or (bool(item.disposable) and not is_always_guarded)
+    cause = delayed_for(
+        unconfirmed=item.is_unconfirmed,
+        requested=item.is_leaving,
+        replaced=bool(item.replaced_by),
+        held=ledger.holds_deletions and not is_unguarded,
+    )
+    programmed: Document | None = None
+    waits_for = row.entry.waits_for
+    if cause:
+        programmed = _make_programmed(cause, due, f"RecordSet {item.replaced_by}")
+        waits_for = WaitsFor.of(cause)
+    elif reported := ledgers.find_programmed(row.entry):
+        programmed = reported.to_json()
+
+    document = ledger.make_claim_document(row)
+    deleted_at = spell_time(item.waiting_since) if item.waiting_since else due
+    status = _make_status(item.name, ledger.unit.spec.zone.domain_name, programmed, waits_for)
+    claim = _make_claim(document["metadata"] | {"deletionTimestamp": deleted_at}, document["spec"], status)
+    return claim.model_copy(update={"item": item, "unclaimed": WAITING, "due_at": due, "is_unguarded": is_unguarded})
 
 
-def _of_listed(grant: Document, listed: Document) -> Document:
-    spec, due, waits_for = grant["spec"], ledgers.due_at({DUE_AT: listed["dueAt"]}), listed.get("waitsFor")
-    metadata = {"namespace": grant["metadata"]["namespace"], "name": listed["recordSetName"]}
-    claim = {
-        "kind": "RecordSet",
-        "metadata": metadata | {"deletionTimestamp": listed["deletedAt"]},
-        "spec": listed | {"zoneRef": spec["zoneRef"], "provider": spec["deletions"]["provider"]},
-    }
-    said = _programmed(waits_for["cause"], due, "its successor") if waits_for else {}
-    return _waiting(claim, spec["domainName"], due, said, waits_for)
-
-
-def _waiting(claim: Document, domain: str, due: str, programmed: Document, waits_for: Document | None) -> Document:
-    spec = claim["spec"]
+def _make_claim(metadata: Document, spec: Document, status: Document) -> RecordSet:
+    """Return a deleted RecordSet. Of `spec` it gets the fields that would publish the record again."""
     fields = ("zoneRef", "provider", "type", "name", "setIdentifier", "ttl", body_field(spec["type"]), "options")
-    name = claims.record(claim, {claims.zone_of(claim): domain}).name
-    return claim | {
-        "metadata": claim["metadata"] | {"finalizers": [RECORDSET_FINALIZER]},
+    document = {
+        "kind": "RecordSet",
+        "metadata": metadata | {"finalizers": [RECORDSET_FINALIZER]},
         "spec": {field: spec[field] for field in fields if field in spec},
-        "status": {"fqdn": name, "conditions": [ledgers.ACCEPTED, *filter(None, [programmed])], "waitsFor": waits_for},
-        UNCLAIMED: WAITING,
-        DUE_AT: due,
+        "status": status,
+    }
+    return RecordSet.read(document)
+
+
+def _make_status(name: str, domain: str, programmed: Document | None, waits_for: WaitsFor | None) -> Document:
+    return {
+        "fqdn": domain if name == "@" else f"{name}.{domain}",
+        "conditions": [ledgers.ACCEPTED, programmed] if programmed else [ledgers.ACCEPTED],
+        "waitsFor": waits_for.to_json() if waits_for else None,
     }
 
 
-def _programmed(cause: str, due: str, successor: str) -> Document:
+def _make_programmed(cause: str, due: str, successor: str) -> Document:
     """Return the condition for a cause. A ZoneGrant has no message, and can name a cause of a later release."""
     text = _MESSAGES.get(cause, "The deletion is due, and waits for: {cause}.")
     message = text.format(cause=cause, due=due, successor=successor)
-    said = {"type": ConditionType.PROGRAMMED, "status": ConditionStatus.FALSE}
-    return said | {"reason": Reason.PROVIDER_CHANGE_DEFERRED.value, "message": message}
+    reason = Reason.PROVIDER_CHANGE_DEFERRED
+    return ledgers.make_condition(ConditionType.PROGRAMMED, ConditionStatus.FALSE, reason, message)

@@ -3,18 +3,19 @@
 from collections.abc import Mapping
 
 from kubectl_dns.client.cluster import Cluster, collection
-from kubectl_dns.objects.claims import ZoneKey
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import PAUSED_ANNOTATION
 
 MERGE = "application/merge-patch+json"
-PAUSE, RESUME = {PAUSED_ANNOTATION: "true"}, {PAUSED_ANNOTATION: None}
+PAUSE = {PAUSED_ANNOTATION: "true"}
+RESUME = {PAUSED_ANNOTATION: None}
 
 
-def annotate(cluster: Cluster, resource: str, key: ZoneKey, annotations: Mapping[str, str | None]) -> None:
+def annotate(cluster: Cluster, resource: str, key: ObjectKey, annotations: Mapping[str, str | None]) -> None:
     """Set annotations; None removes one."""
     patch(cluster, resource, key, {"metadata": {"annotations": annotations}})
 
 
-def patch(cluster: Cluster, resource: str, key: ZoneKey, content: Mapping[str, object]) -> None:
+def patch(cluster: Cluster, resource: str, key: ObjectKey, content: Mapping[str, object]) -> None:
     """Change parts of an object; None removes a field."""
-    cluster.request("PATCH", f"{collection(resource, key[0])}/{key[1]}", content, MERGE)
+    cluster.request("PATCH", f"{collection(resource, key.namespace)}/{key.name}", content, MERGE)

@@ -4,45 +4,53 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, grants
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects import claims, grants, reading
+from kubectl_dns.objects.claimed_record import as_reference
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
+from libdnsapi.api.meta import ObjectKey
 
 
 @dataclass(frozen=True, slots=True)
 class ZoneContents:
     """A Zone and its RecordSets. With `team`, they are only what that namespace can see of them."""
 
-    zone: Document
-    record_sets: list[Document]
+    zone: Zone
+    record_sets: list[RecordSet]
     team: str = ""
     is_whole: bool = False
 
 
-def read_contents(cluster: Cluster, key: ZoneKey, find_team: Callable[[], str]) -> ZoneContents:
+def read_contents(cluster: Cluster, key: ObjectKey, find_team: Callable[[], str]) -> ZoneContents:
     """Read as the Zone's owner, or else as a team. `find_team` is called only then, because it may start kubectl."""
-    zone = None
     try:
-        zone = cluster.get("zones", key[1], key[0])
+        zone = reading.get_object(cluster, Zone, key)
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
-    listed, is_whole = claims.widest(cluster, "recordsets", key[0]) if zone else ([], False)
-    team = "" if is_whole or listed else find_team()
-    if team:
-        listed = claims.readable(cluster, "recordsets", [team]) if zone else cluster.list("recordsets", team)
-    own = [claim for claim in listed if claims.zone_of(claim) == key]
-    if zone:
-        return ZoneContents(zone, own, team if own else "", is_whole)
+    else:
+        return _read_as_owner(cluster, zone, find_team)
+    team = find_team()
+    listed = reading.list_objects(cluster, RecordSet, team) if team else []
+    own = [claim for claim in listed if claim.zone_key == key]
     return ZoneContents(_infer_zone(cluster, key, team, own), own, team)
 
 
-def _infer_zone(cluster: Cluster, key: ZoneKey, team: str, own: list[Document]) -> Document:
-    for grant in grants.granted(cluster, team):
-        if grants.zone_of(grant) == key:
+def _read_as_owner(cluster: Cluster, zone: Zone, find_team: Callable[[], str]) -> ZoneContents:
+    listed, is_whole = reading.list_all_or_own_namespace(cluster, RecordSet, zone.metadata.namespace)
+    team = "" if is_whole or listed else find_team()
+    if team:
+        listed = reading.list_readable(cluster, RecordSet, [team])
+    own = [claim for claim in listed if claim.zone_key == zone.key]
+    return ZoneContents(zone, own, team if own else "", is_whole)
+
+
+def _infer_zone(cluster: Cluster, key: ObjectKey, team: str, own: list[RecordSet]) -> Zone:
+    for grant in grants.read_granted(cluster, team):
+        if grant.zone_ref.key == key:
             return grants.as_zone(grant)
-    if domain := claims.domains((), own).get(key):
-        reference = {"namespace": key[0], "name": key[1]}
-        return grants.as_zone({"zoneRef": reference, "domainName": domain, "provider": own[0]["spec"]["provider"]})
-    message = f"you may not read Zone {'/'.join(key)}, and namespace {team} has no grant or record of it"
+    if domain := claims.index_domains((), own).get(key):
+        spec = {"domainName": domain, "provider": own[0].spec.provider.to_json()}
+        return Zone.read({"metadata": as_reference(key), "spec": spec, "status": {}})
+    message = f"you may not read Zone {key}, and namespace {team} has no grant or record of it"
     raise CommandError(message, "Check the Zone's name and --namespace.")

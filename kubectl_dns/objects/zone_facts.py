@@ -1,19 +1,21 @@
 """Reads a Zone's permissions, and its visibility, name servers, signing, warnings, pause and held deletions."""
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api._waits import UNREAD_CAUSES, WaitCause
-from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
-PUBLIC, PRIVATE = "Public", "Private"
-Zone = Mapping[str, Any]
+PUBLIC = "Public"
+PRIVATE = "Private"
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,31 +36,32 @@ class ZoneSigning:
 
 def signing(zone: Zone | None) -> ZoneSigning | None:
     """Return the signing of a Zone, or None if it is not watched."""
-    if not (found := ((zone or {}).get("status") or {}).get("dnssec")):
+    if zone is None or zone.status.dnssec is None:
         return None
-    needs_person = bool((found.get("waitsFor") or {}).get("needsPerson"))
-    keys = tuple(found["keys"]) if "keys" in found else None
-    return ZoneSigning(found["state"], tuple(found.get("ds") or ()), found.get("message", ""), needs_person, keys)
+    dnssec = zone.status.dnssec
+    needs_person = dnssec.waits_for is not None and dnssec.waits_for.needs_person
+    return ZoneSigning(dnssec.state, dnssec.ds or (), dnssec.message, needs_person, dnssec.keys)
 
 
 def is_signed(zone: Zone | None) -> bool:
     """Return True if a Zone is known to have keys."""
-    return bool((found := signing(zone)) and found.keys)
+    found = signing(zone)
+    return found is not None and bool(found.keys)
 
 
 def is_private(zone: Zone | None) -> bool:
     """Return True if a Zone answers only inside its networks. None is a Zone that may not be read."""
-    return bool(zone and (zone.get("status") or {}).get("visibility") == PRIVATE)
+    return zone is not None and zone.status.visibility == PRIVATE
 
 
 def is_protected(zone: Zone) -> bool:
     """Return True if a Zone has `spec.protection`, even an empty one."""
-    return zone["spec"].get("protection") is not None
+    return zone.spec.protection is not None
 
 
 def allows(zone: Zone, annotation: str) -> bool:
     """Return True if a Zone's owner has given a permission."""
-    return is_true((zone["metadata"].get("annotations") or {}).get(annotation))
+    return is_true(zone.metadata.annotations.get(annotation))
 
 
 def visibility(zone: Zone) -> str:
@@ -68,12 +71,16 @@ def visibility(zone: Zone) -> str:
     """
     if is_private(zone):
         return PRIVATE
-    return PUBLIC if name_servers(zone) or summarise(zone, CONDITIONS["Zone"]).state is State.LIVE else ""
+    if name_servers(zone) or summarise(zone.document, CONDITIONS["Zone"]).state is State.LIVE:
+        return PUBLIC
+    return ""
 
 
 def name_servers(zone: Zone | None) -> tuple[str, ...]:
     """Return the name servers that anybody can ask about a Zone. A private Zone has none."""
-    return () if zone is None or is_private(zone) else tuple((zone.get("status") or {}).get("nameServers") or ())
+    if zone is None or is_private(zone):
+        return ()
+    return zone.status.name_servers or ()
 
 
 def hides_name_servers(zone: Zone | None) -> bool:
@@ -81,15 +88,14 @@ def hides_name_servers(zone: Zone | None) -> bool:
     return zone is not None and visibility(zone) == PUBLIC and not name_servers(zone)
 
 
-def warnings(zone: Zone) -> dict[str, str]:
-    """Return the messages of a Zone's warnings, by reason."""
-    return {one["reason"]: one.get("message", "") for one in (zone.get("status") or {}).get("warnings") or ()}
+def warnings(stored: Zone | RecordSet) -> dict[str, str]:
+    """Return the messages of the warnings of a Zone or RecordSet, by reason."""
+    return {warning.reason: warning.message for warning in stored.status.warnings or ()}
 
 
 def is_gone(zone: Zone) -> bool:
     """Return True if the provider does not find a Zone's hosted zone."""
-    said = (zone.get("status") or {}).get("conditions") or ()
-    return any(one.get("reason") == Reason.EXTERNAL_RESOURCE_NOT_FOUND for one in said)
+    return any(condition.reason == Reason.EXTERNAL_RESOURCE_NOT_FOUND for condition in zone.status.conditions)
 
 
 def why_unread(zone: Zone) -> str:
@@ -103,42 +109,52 @@ def why_full(zone: Zone) -> str:
 
 
 def _describe_wait(zone: Zone, causes: Container[str]) -> str:
-    if summarise(zone, [ConditionType.PROGRAMMED]).waits_for not in causes:
+    programmed = find_condition(zone.status.conditions, ConditionType.PROGRAMMED)
+    if programmed is None or summarise(zone.document, [ConditionType.PROGRAMMED]).waits_for not in causes:
         return ""
-    return next(str(one["message"]) for one in zone["status"]["conditions"] if one["type"] == ConditionType.PROGRAMMED)
+    return programmed.message
 
 
 def is_undelegated(zone: Zone, others: Iterable[Zone]) -> bool:
     """Return True if the Zone above sends no resolver to a Zone. The warning is also given if it sends only some."""
     if WarningReason.NOT_DELEGATED not in warnings(zone):
         return False
-    own, domain = {server.lower().removesuffix(".") for server in name_servers(zone)}, zone["spec"]["domainName"]
-    reports = (report for one in others for report in (one.get("status") or {}).get("childZones") or ())
-    return all(own.isdisjoint(one.get("nameServers") or ()) for one in reports if one.get("delegatedAt") == domain)
+    own = server_names(name_servers(zone))
+    for other in others:
+        for report in other.status.child_zones or ():
+            if report.delegated_at == zone.spec.domain_name and not own.isdisjoint(report.name_servers or ()):
+                return False
+    return True
 
 
 def is_paused(zone: Zone) -> bool:
     """Return True if a Zone is paused, or is about to be."""
-    return bool((zone.get("status") or {}).get("paused")) or _annotation(zone, PAUSED_ANNOTATION) == "true"
+    return zone.status.paused is not None or zone.metadata.annotations.get(PAUSED_ANNOTATION) == "true"
 
 
 def sum_up_hold(zone: Zone) -> str:
     """Return the namespaces of a hold as the status has them, such as `ci (30), shop (1)`, or ""."""
-    held = (zone.get("status") or {}).get("heldDeletions") or {}
-    named = [f"{one['name']} ({one['count']})" for one in held.get("namespaces", ())]
-    more = held.get("namespaceCount", 0) - len(named)
+    held = zone.status.held_deletions
+    if held is None:
+        return ""
+    named = [f"{namespace.name} ({namespace.count})" for namespace in held.namespaces or ()]
+    more = (held.namespace_count or 0) - len(named)
     return ", ".join(named) + (f" and {more} more" if more > 0 else "")
 
 
 def held_deletions(zone: Zone) -> int:
     """Return how many deletions wait for a confirmation."""
-    held = (zone.get("status") or {}).get("heldDeletions")
-    return int(held["count"]) if held and held.get("token") != _annotation(zone, CONFIRM_DELETIONS_ANNOTATION) else 0
+    held = zone.status.held_deletions
+    if held is None:
+        return 0
+    is_confirmed = held.token == zone.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION)
+    return 0 if is_confirmed else held.count
 
 
 def waiting_deletions(zone: Zone) -> int:
     """Return how many records of deleted RecordSets are still published because of the Zone's protection."""
-    return int(((zone.get("status") or {}).get("waitingDeletions") or {}).get("count", 0))
+    waiting = zone.status.waiting_deletions
+    return waiting.count if waiting else 0
 
 
 def delays_deletions(zone: Zone) -> bool:
@@ -148,13 +164,9 @@ def delays_deletions(zone: Zone) -> bool:
 
 def is_managed(zone: Zone) -> bool:
     """Return True if a pipeline has made a Zone."""
-    return (zone["metadata"].get("labels") or {}).get(MANAGED_BY_LABEL) == MANAGED_BY
-
-
-def _annotation(zone: Zone, name: str) -> str:
-    return str((zone["metadata"].get("annotations") or {}).get(name, ""))
+    return zone.metadata.labels.get(MANAGED_BY_LABEL) == MANAGED_BY
 
 
 def title(zone: Zone) -> str:
     """Return `Zone NAMESPACE/NAME` or `private Zone NAMESPACE/NAME`."""
-    return f"{'private ' * is_private(zone)}Zone {zone['metadata']['namespace']}/{zone['metadata']['name']}"
+    return f"private Zone {zone.key}" if is_private(zone) else f"Zone {zone.key}"

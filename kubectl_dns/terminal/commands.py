@@ -10,7 +10,7 @@ import shlex
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 HIDDEN = "<AS_BEFORE>"
 """Stands for a secret. If --token were left out, the command would run as the user of the kubeconfig."""
@@ -34,6 +34,8 @@ class Caller:
     flags: Sequence[str]
     namespace: str
     reminder: tuple[str, ...] = ()
+    warnings: dict[str, str] = field(default_factory=dict)
+    """The first warning about each subject."""
 
 
 _caller = ContextVar("caller", default=Caller((), ""))  # noqa: B039 — it has no flags, so it never changes
@@ -64,6 +66,12 @@ def omit_identity(*, when: bool) -> Iterator[None]:
 def list_flags() -> Sequence[str]:
     """Return the caller's connection flags, without secrets."""
     return _caller.get().flags
+
+
+def warn_once(subject: str, sentence: str) -> None:
+    """Ask for a warning after the command's output, unless there is one about this subject."""
+    if caller := _caller.get(None):
+        caller.warnings.setdefault(subject, sentence)
 
 
 def notice_commands(text: str) -> None:

@@ -1,0 +1,21 @@
+"""The models of pipelines. They take long to import, so they are not in `models.py`."""
+
+from typing import TypeAlias
+
+from kubectl_dns.objects.models import Stored
+from libdnsapi.api.externaldns import dnsprovider
+
+
+class DNSProvider(dnsprovider.DNSProvider, Stored):
+    """A pipeline of one namespace."""
+
+    resource = dnsprovider.DNS_PROVIDERS
+
+
+class ClusterDNSProvider(dnsprovider.ClusterDNSProvider, Stored):
+    """A pipeline of the whole cluster."""
+
+    resource = dnsprovider.CLUSTER_DNS_PROVIDERS
+
+
+Pipeline: TypeAlias = DNSProvider | ClusterDNSProvider

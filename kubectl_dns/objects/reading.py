@@ -1,0 +1,102 @@
+"""Reads objects from the cluster as models, as far as the user may."""
+
+from collections.abc import Iterable, Sequence
+from typing import TypeVar
+
+from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.objects.models import Stored
+from kubectl_dns.terminal.commands import warn_once
+from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
+from libdnsapi.api.meta import ObjectKey
+
+S = TypeVar("S", bound=Stored)
+
+
+def read_stored(model: type[S], document: Document) -> S:
+    """Return the model of an object from the API server. The user is told if a part of it is not understood."""
+    stored = model.read(document)
+    if stored.unfit:
+        kind = model.resource.kind
+        fields = ", ".join(stored.unfit)
+        problem = f"This version of kubectl dns does not understand {fields} of {kind} {stored.key}."
+        warn_once(f"{kind} {fields}", f"{problem} Install the version that the cluster runs.")
+    return stored
+
+
+def get_object(cluster: Cluster, model: type[S], key: ObjectKey) -> S:
+    """Return one object. Raises RequestError, with status 404 if it does not exist."""
+    resource = model.resource
+    return read_stored(model, cluster.get(resource.plural, key.name, key.namespace, resource.api_version))
+
+
+def find_object(cluster: Cluster, model: type[S], key: ObjectKey) -> S | None:
+    """Return one object, or None if it does not exist."""
+    resource = model.resource
+    document = cluster.find(resource.plural, key, resource.api_version)
+    return None if document is None else read_stored(model, document)
+
+
+def find_readable(cluster: Cluster, model: type[S], key: ObjectKey) -> S | None:
+    """Return one object, or None if it does not exist or may not be read."""
+    try:
+        return find_object(cluster, model, key)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+    return None
+
+
+def list_objects(
+    cluster: Cluster, model: type[S], namespace: str = "", selector: str = "", *, exact: bool = True
+) -> list[S]:
+    """Return the objects of a namespace, or of all if it is "". `Cluster.list` explains `exact`."""
+    resource = model.resource
+    documents = cluster.list(resource.plural, namespace, resource.api_version, selector, exact=exact)
+    return [read_stored(model, document) for document in documents]
+
+
+def list_requested(
+    cluster: Cluster, model: type[S], namespace: str, selector: str = "", *, exact: bool = True
+) -> list[S]:
+    """List objects in the namespace that the user asked for ("" for all). A refusal of all namespaces gets a hint."""
+    try:
+        return list_objects(cluster, model, namespace, selector, exact=exact)
+    except RequestError as error:
+        if namespace or error.status != FORBIDDEN:
+            raise
+        raise CommandError(error.message, "You may not list all namespaces. Name yours with --namespace.") from error
+
+
+def list_all_or_own_namespace(
+    cluster: Cluster, model: type[S], namespace: str, *, exact: bool = True
+) -> tuple[list[S], bool]:
+    """List objects in all namespaces, or in one if that is forbidden. Also return whether the list is complete."""
+    try:
+        return list_objects(cluster, model, exact=exact), True
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+    return list_readable(cluster, model, [namespace]), False
+
+
+def list_visible(cluster: Cluster, model: type[S], namespace: str) -> list[S]:
+    """Return the objects of `list_all_or_own_namespace`, for a caller to whom it does not matter if some are hidden."""
+    listed, _ = list_all_or_own_namespace(cluster, model, namespace)
+    return listed
+
+
+def list_readable(cluster: Cluster, model: type[S], namespaces: Sequence[str]) -> list[S]:
+    """List objects in these namespaces ("" for all). Skip namespaces where that is forbidden."""
+    found: list[S] = []
+    for namespace in namespaces:
+        try:
+            found += list_objects(cluster, model, namespace)
+        except RequestError as error:
+            if error.status != FORBIDDEN:
+                raise
+    return found
+
+
+def index_by_key(objects: Iterable[S]) -> dict[ObjectKey, S]:
+    """Return objects by their namespace and name."""
+    return {stored.key: stored for stored in objects}
