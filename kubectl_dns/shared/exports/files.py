@@ -3,11 +3,12 @@
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Self
 
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import claims, reading, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.exports.manifests import zone_id
 from kubectl_dns.shared.exports.selection import spell_version
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
@@ -39,15 +40,23 @@ class ExportedZone:
     """The namespace, if the file has only its records."""
 
     @classmethod
-    def of(cls, zone: Document) -> "ExportedZone":
+    def from_zone(cls, zone: Zone) -> Self:
         """Read a stored Zone."""
-        spec, servers = zone["spec"], zone_facts.name_servers(zone)
-        return cls(spec["domainName"], spec["provider"], servers, zone_id(zone), zone_facts.is_private(zone))
+        return cls(
+            domain=zone.spec.domain_name,
+            provider=zone.document["spec"]["provider"],
+            name_servers=zone_facts.name_servers(zone),
+            id=zone_id(zone),
+            private=zone_facts.is_private(zone),
+        )
 
     @property
     def facts(self) -> Document:
         """The zone's provider and visibility, in the form that `kubectl dns import` reads."""
-        return {"provider": dict(self.provider), **({"visibility": zone_facts.PRIVATE} if self.private else {})}
+        facts: Document = {"provider": dict(self.provider)}
+        if self.private:
+            facts["visibility"] = zone_facts.PRIVATE
+        return facts
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +81,9 @@ class Entry:
             return "it has a routing policy"
         if self.record.has_no_ds:
             return "its child Zone offers no DS now"
-        return f"the {self.record.followed} of its child Zone are not known" if self.record.is_unresolved else ""
+        if self.record.is_unresolved:
+            return f"the {self.record.followed} of its child Zone are not known"
+        return ""
 
     @property
     def cloudflare(self) -> Mapping[str, Any]:
@@ -109,33 +120,34 @@ class Written:
             self.comment(PARTIAL.format(team=zone.team))
         if zone.private:
             self.comment(PRIVATE)
-        self._marked(ZONE_MARK, {**zone.facts, **({"id": zone.id} if with_id else {})})
+        self._marked(ZONE_MARK, zone.facts | {"id": zone.id} if with_id else zone.facts)
 
     def comment(self, text: str) -> None:
         """Add a comment. It must begin with our own words, so that a user's text cannot be mistaken for a mark."""
         self.lines.append(f"{self.comment_sign} {printable(text)}")
 
-    def as_comment(self, one: Entry, why: str) -> None:
+    def as_comment(self, entry: Entry, why: str) -> None:
         """Add a record set that the format cannot have, in a form that `kubectl dns import` reads."""
         self.comment(f"Only `kubectl dns import` reads the next line: {why}.")
-        self._marked(RECORD_MARK, {"name": one.record.name, "type": one.record.type, "content": one.content})
-        self.commented.append((one, why))
+        self._marked(RECORD_MARK, {"name": entry.record.name, "type": entry.record.type, "content": entry.content})
+        self.commented.append((entry, why))
 
-    def leave_out(self, one: Entry) -> None:
+    def leave_out(self, entry: Entry) -> None:
         """Skip a record set that is not valid in DNS, and say so in a comment in the exported file."""
-        self.comment(f"Left out: {one.record.name} {one.record.title}, because {INVALID}.")
-        self.left.append((one, INVALID))
+        self.comment(f"Left out: {entry.record.name} {entry.record.title}, because {INVALID}.")
+        self.left.append((entry, INVALID))
 
     def _marked(self, mark: str, value: Document) -> None:
         text = json.dumps(value).replace("\x7f", "\\u007f")  # the only control character that JSON leaves as it is
         self.lines.append(f"{self.comment_sign} {mark}{text}")
 
 
-def entries(found: Sequence[Document], domain: str) -> list[Entry]:
+def entries(record_sets: Sequence[RecordSet], domain: str) -> list[Entry]:
     """Return RecordSets sorted by name from the right, as zones are read."""
-    specs = {claims.key_of(one): claims.movable(one) for one in found}
-    versions = {claims.key_of(claim): spell_version(claim) for claim in found}
-    return [
-        Entry(one, specs[one.owner], versions[one.owner])
-        for one in claims.records(found, {claims.zone_of(one): domain for one in found})
-    ]
+    by_key = reading.index_by_key(record_sets)
+    domains = {claim.zone_key: domain for claim in record_sets}
+    listed = []
+    for record in claims.describe_records(record_sets, domains):
+        claim = by_key[record.owner]
+        listed.append(Entry(record, claims.make_movable_spec(claim), spell_version(claim)))
+    return listed

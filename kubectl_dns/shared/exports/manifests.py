@@ -1,8 +1,9 @@
 """Manifests that restore a Zone in another cluster: they take over what the provider still has, and create the rest."""
 
-from typing import Any
+from typing import NamedTuple
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.shared.exports.selection import unpublished
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
@@ -41,77 +42,104 @@ PASSING = {
 }
 """Annotations for one-time requests, which a manifest must not keep."""
 PRIVATE = "This Zone is private. Before a restore, make sure that its ZoneClass has zoneType: Private."
+
+
+class _IdFields(NamedTuple):
+    """Where a provider has the id of a zone."""
+
+    path: tuple[str, ...]
+    """In `status.provider.data`."""
+    adoption: str
+    """In `spec.adoption`."""
+
+
 _ZONE_IDS = {
-    ROUTE53_PROVIDER: (("hostedZoneID",), "hostedZoneId"),
-    CLOUDFLARE_PROVIDER: (("zone", "id"), "zoneID"),
-    f"google.{GROUP}": (("managedZoneID",), "managedZoneID"),
-    f"azure.{GROUP}": (("zoneID",), "zoneID"),
+    ROUTE53_PROVIDER: _IdFields(("hostedZoneID",), "hostedZoneId"),
+    CLOUDFLARE_PROVIDER: _IdFields(("zone", "id"), "zoneID"),
+    f"google.{GROUP}": _IdFields(("managedZoneID",), "managedZoneID"),
+    f"azure.{GROUP}": _IdFields(("zoneID",), "zoneID"),
 }
-"""The path of a zone's id in `status.provider.data`, and its field in `spec.adoption`."""
 _BUILT_IN = frozenset(row.group for row in BUILT_IN)
 
 
-def zone_id(zone: Document) -> str:
+def zone_id(zone: Zone) -> str:
     """Return the provider's id of a Zone, or "" if it has none."""
-    path, _ = _ZONE_IDS.get(zone["spec"]["provider"]["name"], ((), ""))
-    found: Any = zone
-    for field in ("status", "provider", "data", *path):
-        found = found.get(field) or {}
+    fields = _ZONE_IDS.get(zone.spec.provider.name)
+    if fields is None or zone.status.provider is None:
+        return ""
+    found: object = zone.status.provider.data
+    for field in fields.path:
+        found = found.get(field) if isinstance(found, dict) else None
     return found if isinstance(found, str) else ""
 
 
-def of_zone(zone: Document) -> Document:
+def of_zone(zone: Zone) -> Document:
     """Return a Zone that adopts its zone at the provider. Without the id, a restore would create a second one."""
-    found = zone_id(zone)
-    return _manifest(zone, {_ZONE_IDS[zone["spec"]["provider"]["name"]][1]: found} if found else None)
+    external_id = zone_id(zone)
+    if not external_id:
+        return _make_manifest(zone, None)
+    return _make_manifest(zone, {_ZONE_IDS[zone.spec.provider.name].adoption: external_id})
 
 
-def of_record_set(claim: Document) -> Document:
+def of_record_set(claim: RecordSet) -> Document:
     """Return a RecordSet that adopts its record. One without a record of its own gets no right to adopt another."""
-    adopts = claim["spec"]["provider"]["name"] in _BUILT_IN and not unpublished(claim)
-    return adopting(claim) if adopts else _manifest(claim, None)
+    adopts = claim.spec.provider.name in _BUILT_IN and not unpublished(claim)
+    return adopting(claim) if adopts else as_written(claim)
 
 
-def as_written(claim: Document) -> Document:
+def as_written(claim: RecordSet) -> Document:
     """Return the manifest that leaves a RecordSet as it is."""
-    return _manifest(claim, None)
+    return _make_manifest(claim, None)
 
 
-def adopting(claim: Document) -> Document:
+def adopting(claim: RecordSet) -> Document:
     """Return a RecordSet that adopts its record. The schema of a provider that is not built in may lack whenMissing."""
-    is_built_in = claim["spec"]["provider"]["name"] in _BUILT_IN
-    return _manifest(claim, {"enabled": True} | ({"whenMissing": "Create"} if is_built_in else {}))
+    adoption: Document = {"enabled": True}
+    if claim.spec.provider.name in _BUILT_IN:
+        adoption["whenMissing"] = "Create"
+    return _make_manifest(claim, adoption)
 
 
-def lacks_zone_id(zone: Document) -> bool:
+def lacks_zone_id(zone: Zone) -> bool:
     """Return True if the manifest of a Zone adopts nothing, although its provider may have ids for zones."""
-    provider = zone["spec"]["provider"]["name"]
-    return (provider in _ZONE_IDS or provider not in _BUILT_IN) and "adoption" not in of_zone(zone)["spec"]
+    provider = zone.spec.provider.name
+    may_have_ids = provider in _ZONE_IDS or provider not in _BUILT_IN
+    return may_have_ids and not zone_id(zone) and zone.spec.adoption is None
 
 
-def written_metadata(stored: Document) -> Document:
+def written_metadata(stored: Stored) -> Document:
     """Return the metadata that an author writes: namespace, name, labels and lasting annotations."""
-    metadata = {name: stored["metadata"][name] for name in ("namespace", "name")}
-    for name in KEPT:
-        kept = {key: value for key, value in (stored["metadata"].get(name) or {}).items() if key not in PASSING}
-        metadata |= {name: kept} if kept else {}
+    complete = stored.document["metadata"]
+    metadata = {"namespace": complete["namespace"], "name": complete["name"]}
+    for field in KEPT:
+        lasting = {key: value for key, value in (complete.get(field) or {}).items() if key not in PASSING}
+        if lasting:
+            metadata[field] = lasting
     return metadata
 
 
-def _manifest(stored: Document, adoption: Document | None) -> Document:
-    """Return an object as a manifest, without status and server-set metadata."""
-    metadata = written_metadata(stored)
-    spec = dict(sorted((stored["spec"] | ({"adoption": adoption} if adoption else {})).items()))
-    return {"apiVersion": stored["apiVersion"], "kind": stored["kind"], "metadata": metadata, "spec": spec}
+def _make_manifest(stored: Stored, adoption: Document | None) -> Document:
+    """Return an object as a manifest, without status and server-set metadata. It keeps the fields of later releases."""
+    document = stored.document
+    spec = dict(document["spec"])
+    if adoption:
+        spec["adoption"] = adoption
+    return {
+        "apiVersion": document["apiVersion"],
+        "kind": document["kind"],
+        "metadata": written_metadata(stored),
+        "spec": dict(sorted(spec.items())),
+    }
 
 
 def without_source(metadata: Document) -> Document:
     """Remove a pipeline's labels and annotations, so that no pipeline treats the copy as its own."""
+    cleaned = dict(metadata)
+    for field in KEPT:
+        if field in metadata:
+            cleaned[field] = {key: value for key, value in metadata[field].items() if not _is_of_pipeline(key, value)}
+    return cleaned
 
-    def is_kept(key: str, value: str) -> bool:
-        return not key.startswith(f"{SOURCES_GROUP}/") and (key, value) != (MANAGED_BY_LABEL, MANAGED_BY)
 
-    maps = (name for name in ("labels", "annotations") if name in metadata)
-    return metadata | {
-        name: {key: value for key, value in metadata[name].items() if is_kept(key, value)} for name in maps
-    }
+def _is_of_pipeline(key: str, value: str) -> bool:
+    return key.startswith(f"{SOURCES_GROUP}/") or (key == MANAGED_BY_LABEL and value == MANAGED_BY)

@@ -1,10 +1,9 @@
 """Which RecordSets belong in a backup."""
 
-from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import claims, followers, origins
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import claims, origins
+from kubectl_dns.objects.models import RecordSet
 from libdnsapi.api._acme import is_wildcard_copy
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise
 
@@ -14,22 +13,23 @@ _NEVER_MADE = {Reason.PROVIDER_INVALID_REQUEST, Reason.INVALID_ADOPTION}
 """After an edit, these reasons leave the earlier record in place. In the first generation, there is none."""
 
 
-def unwanted(claim: Document) -> str:
+def unwanted(claim: RecordSet) -> str:
     """Return why a restore must not create a RecordSet, or "". A refused one could take a name before its owner."""
-    if "deletionTimestamp" in claim["metadata"]:
+    if claim.metadata.deleting:
         return "it is being deleted"
     if claims.is_preview(claim):
         return "it is a preview"
-    if is_wildcard_copy(claim["metadata"].get("labels") or {}):
+    if is_wildcard_copy(claim.metadata.labels):
         return "it is the copy of a wildcard for a Challenge"
     if claims.has_tokens(claim):
         return "it has the tokens of a Challenge"
-    accepted = conditions(claim).get(ConditionType.ACCEPTED, {})
-    is_refused = accepted.get("status") == ConditionStatus.FALSE and not claims.has_name(claim)
-    return f"the Zone refuses it ({accepted['reason']})" if is_refused else ""
+    accepted = find_condition(claim.status.conditions, ConditionType.ACCEPTED)
+    if accepted is not None and accepted.is_false and not claims.has_name(claim):
+        return f"the Zone refuses it ({accepted.reason})"
+    return ""
 
 
-def unpublished(claim: Document) -> str:
+def unpublished(claim: RecordSet) -> str:
     """Return why DNS does not have a RecordSet's record, or "".
 
     One whose change is pending, or whose provider does not answer, counts as published: an outage must not empty a
@@ -39,25 +39,29 @@ def unpublished(claim: Document) -> str:
         return reason
     if not claims.has_name(claim):
         return "the Zone has not accepted it"
-    reason = summarise(claim).reason
-    is_new = claim["metadata"].get("generation", 1) == 1
-    return f"it is not published ({reason})" if reason in _NOT_OURS or (is_new and reason in _NEVER_MADE) else ""
+    reason = summarise(claim.document).reason
+    was_never_made = claim.metadata.generation <= 1 and reason in _NEVER_MADE
+    if reason in _NOT_OURS or was_never_made:
+        return f"it is not published ({reason})"
+    return ""
 
 
-def explain_uneditable(claim: Document) -> str:
+def explain_uneditable(claim: RecordSet) -> str:
     """Return why a table cannot change a RecordSet, or ""."""
     if origins.is_of_source(claim):
         return "a pipeline writes it; edit its source object"
-    if followers.original(claim):
+    if claim.original_key is not None:
         return "it is a copy; edit its original"
-    return "it follows a child Zone; manifests keep fromZone" if claims.child_of(claim["spec"], "") else ""
+    if claim.child_key is not None:
+        return "it follows a child Zone; manifests keep fromZone"
+    return ""
 
 
-def explain_missing_row(claim: Document) -> str:
+def explain_missing_row(claim: RecordSet) -> str:
     """Return why an exported table lacks a RecordSet, or ""."""
     return unpublished(claim) or explain_uneditable(claim)
 
 
-def spell_version(claim: Document) -> str:
+def spell_version(claim: RecordSet) -> str:
     """Return the cell by which an import knows whether a RecordSet has changed since the export."""
-    return f"{claim['metadata']['name']} ({claim['metadata'].get('generation', 1)})"
+    return f"{claim.metadata.name} ({claim.metadata.generation or 1})"
