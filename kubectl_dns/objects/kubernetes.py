@@ -24,6 +24,7 @@ class Event(Stored):
     type: str = ""
     reason: str = ""
     message: str = ""
+    reporting_component: str = ""
     series: EventSeries | None = None
     event_time: datetime | None = None
     first_timestamp: datetime | None = None

@@ -100,6 +100,11 @@ class Source:
         """The kind, namespace and name."""
         return SourceName(self.kind.name, self.document["metadata"]["namespace"], self.document["metadata"]["name"])
 
+    @property
+    def uid(self) -> str:
+        """The uid by which Events name the object."""
+        return str(self.document["metadata"].get("uid", ""))
+
     def at(self, *path: str) -> list[Any]:
         """Return the values at a path."""
         return items(self.document, *path)

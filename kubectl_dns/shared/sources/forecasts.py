@@ -1,15 +1,12 @@
-"""Runs the sources' own planner with what the user may read. It imports the models, so import it only when needed."""
+"""Runs the sources' own planner with what the user may read. Its imports are slow, so import it only when needed."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from difflib import get_close_matches
 from functools import cache, cached_property
 
-from pydantic import ValidationError
-
 from kubectl_dns.objects.availability import SHOWN, Place, places_of
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import Request, Source
 from libdnsapi._sources.forecast.hosts import Forecast, forecast
 from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
@@ -19,10 +16,8 @@ from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.pipelines.model import TargetZone
 from libdnsapi._sources.pipelines.routing import UNROUTED
 from libdnsapi._sources.pipelines.visibility import Visibility
-from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.references import ProviderRef
+from libdnsapi.api.dns import recordset
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
-from libdnsapi.api.meta import ObjectKey
 
 NO_ZONE = "you can see no Zone for this name. Ask the Zone's owner whether this namespace may use it"
 _NEARLY_EQUAL = 0.85
@@ -34,7 +29,7 @@ class Forecaster:
     def __init__(
         self,
         reader: ClusterReader,
-        record_sets: Sequence[Document],
+        record_sets: Sequence[RecordSet],
         places: Callable[[str], Sequence[Place]],
         edits: Edits | None = None,
         *,
@@ -44,11 +39,10 @@ class Forecaster:
         self.objects = SourceObjects(reader, edits)
         self.pipelines = Pipelines(self.objects, self._assume_zones, allows_routing=allows_routing)
         self._places = cache(places)
-        self._made: dict[str, list[Document]] = {}
-        for document in record_sets:
-            if HOSTNAME_ANNOTATION in (document["metadata"].get("annotations") or ()):
-                self._made.setdefault(document["metadata"]["namespace"], []).append(document)
-        self._parsed = cache(self._parse_record_sets)
+        self._made: dict[str, list[RecordSet]] = {}
+        for claim in record_sets:
+            if HOSTNAME_ANNOTATION in claim.metadata.annotations:
+                self._made.setdefault(claim.metadata.namespace, []).append(claim)
 
     @property
     def is_assumed(self) -> bool:
@@ -66,20 +60,24 @@ class Forecaster:
     @cached_property
     def _published_kinds(self) -> set[str]:
         kinds: set[str] = set()
-        for documents in self._made.values():
-            for document in documents:
-                contributors = document["metadata"]["annotations"].get(CONTRIBUTORS_ANNOTATION, "")
+        for made in self._made.values():
+            for claim in made:
+                contributors = claim.metadata.annotations.get(CONTRIBUTORS_ANNOTATION, "")
                 kinds.update(contributor.partition("/")[0] for contributor in contributors.split(","))
         return kinds
 
     def predict(
-        self, sources: Collection[SourceKey], assumed: Iterable[RecordSet] = (), *, assume_addresses: bool = False
+        self,
+        sources: Collection[SourceKey],
+        assumed: Iterable[recordset.RecordSet] = (),
+        *,
+        assume_addresses: bool = False,
     ) -> Forecast:
         """Return the forecast for these objects, as if `assumed` were stored too. A missing one counts as deleted."""
-        namespaces = dict.fromkeys(source.namespace for source in sources)
-        for namespace in namespaces:
+        record_sets: list[RecordSet] = []
+        for namespace in dict.fromkeys(source.namespace for source in sources):
             self.objects.evaluate(namespace)
-        record_sets = [record_set for namespace in namespaces for record_set in self._parsed(namespace)]
+            record_sets += filter(_is_understood, self._made.get(namespace, ()))
         found = forecast(
             self.objects, self.pipelines, [*record_sets, *assumed], sources, assume_addresses=assume_addresses
         )
@@ -88,7 +86,7 @@ class Forecaster:
 
     def requests(self, sources: Sequence[Source], name: str = "") -> Iterator[Request]:
         """Yield what these stored objects ask for. With `name`, only the objects that ask for it are planned."""
-        by_key = {SourceKey(one.key.kind, one.key.namespace, one.key.name): one for one in sources}
+        by_key = {SourceKey(source.key.kind, source.key.namespace, source.key.name): source for source in sources}
         namespaces = {key.namespace for key in by_key}
         if len(namespaces) > 1:
             self.objects.evaluate("")
@@ -104,16 +102,8 @@ class Forecaster:
         evaluation = self.objects.dismissed.get(source) or self.objects.evaluations.get(source)
         if evaluation is None:
             return set()
-        return evaluation.names | {one.subject.name for one in evaluation.findings if one.reason == "NoTarget"}
-
-    def _parse_record_sets(self, namespace: str) -> list[RecordSet]:
-        parsed = []
-        for document in self._made.get(namespace, ()):
-            for version in (document, document | {"status": {}}):
-                with suppress(ValidationError):  # a later release has stored what these models cannot read
-                    parsed.append(RecordSet.model_validate(version))
-                    break
-        return parsed
+        without_target = {finding.subject.name for finding in evaluation.findings if finding.reason == "NoTarget"}
+        return evaluation.names | without_target
 
     def _assume_zones(self, namespace: str) -> list[TargetZone]:
         places = self._places(namespace)
@@ -130,32 +120,42 @@ class Forecaster:
         """Say more of a name that no pipeline covers. A team's grants tell whether any pipeline could."""
         if outcome.cause is None or outcome.cause.reason != UNROUTED:
             return outcome
-        places = self._places(outcome.source.namespace)
+        namespace = outcome.source.namespace
+        places = self._places(namespace)
         domains = sorted({place.domain for place in places})
         meant = find_meant_name(outcome.name, domains)
         advice = f"Do you mean {meant}?" if meant else f"Write a full name in {', '.join(domains[:SHOWN])}."
-        fate, note = outcome.fate, outcome.cause.note
+
         if self.is_assumed and any(place.grant for place in places):
             note = f"{outcome.name} is in no Zone that this namespace may use. {advice}"
-            # Without a sign that the sources run here, the object may be for another DNS controller.
-            is_ours = (
-                meant
-                or outcome.entries
-                or (fate is not RequestOutcome.NOT_OURS and self.serves(outcome.source.namespace))
-            )
+            is_ours = bool(meant) or self._seems_meant_for_us(outcome)
             fate = RequestOutcome.REFUSED if is_ours else RequestOutcome.NOT_OURS
         elif self.is_assumed:
-            fate, note = RequestOutcome.UNKNOWN if outcome.entries else RequestOutcome.NOT_OURS, NO_ZONE
-        elif meant and self.pipelines.table(outcome.source.namespace).candidates(outcome.source.namespace):
-            fate, note = RequestOutcome.REFUSED, f"{note}. {advice}"
+            note = NO_ZONE
+            fate = RequestOutcome.UNKNOWN if outcome.entries else RequestOutcome.NOT_OURS
+        elif meant and self.pipelines.table(namespace).candidates(namespace):
+            note = f"{outcome.cause.note}. {advice}"
+            fate = RequestOutcome.REFUSED
+        else:
+            return outcome
         return replace(outcome, fate=fate, cause=replace(outcome.cause, note=note))
+
+    def _seems_meant_for_us(self, outcome: Outcome) -> bool:
+        if outcome.entries:
+            return True
+        # Without a sign that the sources run here, the object may be for another DNS controller.
+        return outcome.fate is not RequestOutcome.NOT_OURS and self.serves(outcome.source.namespace)
+
+
+def _is_understood(claim: RecordSet) -> bool:
+    """Return False if a later release has stored a spec that the planner cannot read. The status may be unfit."""
+    return all(path.startswith("status") for path in claim.unfit)
 
 
 def _as_target(place: Place) -> TargetZone:
-    provider = ProviderRef(name=place.provider["name"], version=place.provider["version"])
     visibility = Visibility.PRIVATE if place.private else Visibility.PUBLIC
     # A team cannot see the hosted zone's id. An alias to a name of the Zone needs one in the right form.
-    return TargetZone(ObjectKey(*place.zone), place.domain, provider, "ZUNKNOWN", visibility)
+    return TargetZone(place.zone, place.domain, place.provider, "ZUNKNOWN", visibility)
 
 
 def find_meant_name(name: str, domains: Iterable[str]) -> str:

@@ -1,15 +1,18 @@
 """Reads source objects and what explains them, with the user's rights. Nothing is read twice."""
 
 from datetime import datetime
-from http import HTTPStatus
 from urllib.parse import quote, urlencode
 
 from kubectl_dns.client.cluster import Cluster, Document, collection
 from kubectl_dns.objects import claims, grants
+from kubectl_dns.objects.kubernetes import Event
+from kubectl_dns.objects.reading import read_stored
 from kubectl_dns.objects.source_kinds import Kind, Source, SourceName
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
+from libdnsapi.api.meta import ObjectKey, WireModel
 from libdnsapi.api.names import GROUP, VERSION
 
 MAX_LOOKUPS = 20
@@ -23,6 +26,41 @@ _FIXED_VERSIONS = {
 """The groups that need no discovery."""
 
 
+class _GroupVersion(WireModel):
+    group_version: str
+
+
+class _Group(WireModel):
+    name: str
+    versions: tuple[_GroupVersion, ...] = ()
+
+
+class _GroupList(WireModel):
+    """The answer to `/apis`."""
+
+    groups: tuple[_Group, ...] = ()
+
+    def list_versions(self, name: str) -> list[str]:
+        versions: list[str] = []
+        for group in self.groups:
+            if group.name == name:
+                versions += [version.group_version for version in group.versions]
+        return versions
+
+
+class _Resource(WireModel):
+    name: str
+
+
+class _ResourceList(WireModel):
+    """The answer to `/apis/GROUP/VERSION`."""
+
+    resources: tuple[_Resource, ...] = ()
+
+    def has_resource(self, name: str) -> bool:
+        return any(resource.name == name for resource in self.resources)
+
+
 class SourceReader:
     """Reads for one command."""
 
@@ -30,9 +68,10 @@ class SourceReader:
         """Read nothing yet."""
         self._cluster = cluster
         self._answers: dict[str, Document | int] = {}
+        self._versions: dict[tuple[str, str], str] = {}
         self._lists: dict[tuple[str, str, str], list[Document] | None] = {}
-        self._grants: dict[str, list[Document]] = {}
-        self._lookups: set[str] = set()
+        self._grants: dict[str, list[ZoneGrantSpec]] = {}
+        self._events: dict[str, list[Event]] = {}
         self._searched: set[tuple[str, str]] = set()
         self._seen: set[SourceName] = set()
         self.unread: list[Kind] = []
@@ -42,7 +81,7 @@ class SourceReader:
         """Return the object `[NAMESPACE/]NAME`. Raises CommandError."""
         if not (version := self._version(kind.group, kind.resource)):
             raise CommandError(f"this cluster serves no {kind.resource}.{kind.group}")
-        namespace, name = claims.named(text, namespace)
+        namespace, name = claims.parse_key(text, namespace)
         if not name or "/" in name:
             raise CommandError(f'"{text}" is not a name', f"Write {kind.name.lower()}/NAME.")
         try:
@@ -62,39 +101,49 @@ class SourceReader:
         is_wide = everywhere and self.listed(kind.group, kind.resource, "") is not None
         scope = "" if is_wide else namespace
         if (listed := self.listed(kind.group, kind.resource, scope)) is None:
-            self.unread += [kind] if kind not in self.unread else []
+            if kind not in self.unread:
+                self.unread.append(kind)
             return []
-        found = [Source(kind, one) for one in listed]
+        found = [Source(kind, document) for document in listed]
         self._searched.add((kind.name, scope))
-        self._seen.update(one.key for one in found)
+        self._seen.update(source.key for source in found)
         return found
 
     def is_gone(self, key: SourceName) -> bool:
         """Return True if an object was missing when its kind was listed."""
-        return key not in self._seen and not self._searched.isdisjoint({(key.kind, key.namespace), (key.kind, "")})
+        was_listed = (key.kind, key.namespace) in self._searched or (key.kind, "") in self._searched
+        return was_listed and key not in self._seen
 
     def listed(self, group: str, resource: str, namespace: str) -> list[Document] | None:
         """Return the objects of a namespace ("" for all), or None if they may not be listed."""
         version = self._version(group, resource)
         return self._list(resource, namespace, version) if version else []
 
-    def named_object(self, group: str, resource: str, key: tuple[str, str]) -> list[Document] | None:
+    def named_object(self, group: str, resource: str, key: ObjectKey) -> list[Document] | None:
         """Return a list with this object if it exists, or None if it may not be read."""
         if not (version := self._version(group, resource)):
             return []
-        found = self._get(f"{collection(resource, key[0], version)}/{quote(key[1], safe='')}")
-        return [found] if not isinstance(found, int) else [] if found == NOT_FOUND else None
+        found = self._get(f"{collection(resource, key.namespace, version)}/{quote(key.name, safe='')}")
+        if isinstance(found, int):
+            return [] if found == NOT_FOUND else None
+        return [found]
 
-    def events(self, namespace: str, selector: str) -> list[Document]:
+    def events(self, namespace: str, selector: str) -> list[Event]:
         """Return the Events that a field selector matches, or none if they may not be read."""
         query = urlencode({"fieldSelector": selector, "limit": _EVENTS})
-        answer = self._look_up(f"{collection('events', namespace, 'v1')}?{query}")
-        return [] if isinstance(answer, int) else answer["items"]
+        path = f"{collection('events', namespace, 'v1')}?{query}"
+        if path not in self._events:
+            if len(self._events) >= MAX_LOOKUPS:
+                return []
+            answer = self._get(path)
+            documents = [] if isinstance(answer, int) else answer["items"]
+            self._events[path] = [read_stored(Event, document) for document in documents]
+        return self._events[path]
 
-    def granted(self, namespace: str) -> list[Document]:
+    def granted(self, namespace: str) -> list[ZoneGrantSpec]:
         """Return the specs of a namespace's ZoneGrants."""
         if namespace not in self._grants:
-            self._grants[namespace] = grants.granted(self._cluster, namespace)
+            self._grants[namespace] = grants.read_granted(self._cluster, namespace)
         return self._grants[namespace]
 
     def now(self) -> datetime:
@@ -105,31 +154,31 @@ class SourceReader:
         """Return the apiVersion that serves a resource, or "". A list cannot tell: rights are checked first."""
         if group in _FIXED_VERSIONS:
             return _FIXED_VERSIONS[group]
-        if isinstance(served := self._get("/apis"), int):
+        if (group, resource) not in self._versions:
+            self._versions[group, resource] = self._discover_version(group, resource)
+        return self._versions[group, resource]
+
+    def _discover_version(self, group: str, resource: str) -> str:
+        served = self._get("/apis")
+        if isinstance(served, int):
             return f"{group}/{VERSION}" if group == EXTERNALDNS_GROUP else ""
-        groups = served.get("groups", ())
-        for version in (each["groupVersion"] for one in groups if one["name"] == group for each in one["versions"]):
+        for version in _GroupList.model_validate(served).list_versions(group):
             found = self._get(f"/apis/{version}")
-            if not isinstance(found, int) and any(one["name"] == resource for one in found["resources"]):
-                return str(version)
+            if not isinstance(found, int) and _ResourceList.model_validate(found).has_resource(resource):
+                return version
         return ""
 
     def _list(self, resource: str, namespace: str, version: str) -> list[Document] | None:
         key = resource, namespace, version
-        if namespace and (every := self._lists.get((resource, "", version))) is not None:
-            return [one for one in every if one["metadata"].get("namespace") == namespace]
+        everywhere = self._lists.get((resource, "", version))
+        if namespace and everywhere is not None:
+            return [document for document in everywhere if document["metadata"].get("namespace") == namespace]
         if key not in self._lists:
             try:
                 self._lists[key] = self._cluster.list(resource, namespace, version, exact=bool(namespace))
             except RequestError as error:  # also a broken conversion webhook of another project
                 self._lists[key] = [] if error.status == NOT_FOUND else None
         return self._lists[key]
-
-    def _look_up(self, path: str) -> Document | int:
-        if path not in self._lookups and len(self._lookups) >= MAX_LOOKUPS:
-            return HTTPStatus.TOO_MANY_REQUESTS
-        self._lookups.add(path)
-        return self._get(path)
 
     def _get(self, path: str) -> Document | int:
         if path not in self._answers:

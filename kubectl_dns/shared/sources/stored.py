@@ -1,17 +1,17 @@
 """Reads DNSEndpoints from the cluster, and tells which RecordSets the sources made of them."""
 
-from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.objects import origins
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
-from libdnsapi.api.externaldns._generated import is_generated
 from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
 from libdnsapi.api.externaldns.dnsendpoint import DNS_ENDPOINTS
-from libdnsapi.api.externaldns.names import (
-    CONTRIBUTORS_ANNOTATION,
-    ORPHANED_LABEL,
-)
+from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
 
-KIND, API_VERSION, RESOURCE = DNS_ENDPOINTS.kind, DNS_ENDPOINTS.api_version, DNS_ENDPOINTS.plural
+KIND = DNS_ENDPOINTS.kind
+API_VERSION = DNS_ENDPOINTS.api_version
+RESOURCE = DNS_ENDPOINTS.plural
 TURN_ON = f"The cluster's administrator turns DNSEndpoints on with the chart value {CHART_VALUE}=true."
 
 
@@ -25,14 +25,14 @@ def listed(cluster: Cluster, namespace: str, selector: str = "") -> list[Documen
         raise RequestError(f"this cluster has no DNSEndpoints. {TURN_ON}", NOT_FOUND, error.reason) from error
 
 
-def contributor(key: ZoneKey) -> str:
+def contributor(key: ObjectKey) -> str:
     """Return a DNSEndpoint as its RecordSets name it."""
-    return f"{KIND}/{key[0]}/{key[1]}"
+    return f"{KIND}/{key.namespace}/{key.name}"
 
 
-def contributors(record_set: Document) -> set[str]:
+def contributors(record_set: RecordSet) -> set[str]:
     """Return the objects that a RecordSet is made of. Empty unless a pipeline maintains it."""
-    labels = record_set["metadata"].get("labels") or {}
-    if not is_generated(record_set) or ORPHANED_LABEL in labels:
+    if not origins.is_made_by_source(record_set):
         return set()
-    return set(filter(None, record_set["metadata"].get("annotations", {}).get(CONTRIBUTORS_ANNOTATION, "").split(",")))
+    annotation = record_set.metadata.annotations.get(CONTRIBUTORS_ANNOTATION, "")
+    return set(filter(None, annotation.split(",")))

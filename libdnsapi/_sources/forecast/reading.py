@@ -32,7 +32,7 @@ class ClusterReader(Protocol):
     def listed(self, group: str, resource: str, namespace: str) -> list[Any] | None:
         """Return the objects of a namespace ("" for all), or None if they may not be listed."""
 
-    def named_object(self, group: str, resource: str, key: tuple[str, str]) -> list[Any] | None:
+    def named_object(self, group: str, resource: str, key: ObjectKey) -> list[Any] | None:
         """Return a list with this object if it exists, or None if it may not be read."""
 
 
