@@ -6,6 +6,7 @@ import pytest
 import yaml
 
 from azure_controller.dialect import DIALECT
+from kubectl_dns.objects import models
 from kubectl_dns.shared.exports.manifests import of_zone
 from libdnsapi.api.azure._resources import AZURE_GROUP
 from libdnsapi.api.dns.provider import Provider
@@ -107,5 +108,5 @@ def test_a_zone_cannot_switch_signing(dnssec: JsonObject, azure: Snapshot) -> No
 
 def test_the_backup_of_a_zone_adopts_it() -> None:
     status = {"provider": {"data": DIALECT.zone_data(ProviderZone(ZONE_ID, "example.com"))}}
-    backup = of_zone({**zone(spec__provider=REFERENCE), "status": status})
+    backup = of_zone(models.Zone.read({**zone(spec__provider=REFERENCE), "status": status}))
     assert DIALECT.adopted_zone(backup["spec"]["adoption"]) == ZONE_ID

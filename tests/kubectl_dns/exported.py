@@ -6,10 +6,11 @@ from collections.abc import Sequence
 
 from hypothesis import strategies as st
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.export import backup
 from kubectl_dns.commands.export.command import show
 from kubectl_dns.generated.built_in import PROVIDERS as PROVIDER_OBJECTS
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.dns import _generic, _rdata
 from tests.apiserver.manifests import API
@@ -129,6 +130,6 @@ def all_stored(provider: str, specs: Sequence[Document]) -> list[Document]:
 def exported(provider: str, record_sets: Sequence[Document], shape: str) -> Ended:
     out, err = io.TextIOWrapper(io.BytesIO(), "utf-8", newline=""), io.StringIO()
     with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
-        show(backup.of(zone(provider), record_sets, shape))
+        show(backup.build_backup(Zone.read(zone(provider)), list(map(RecordSet.read, record_sets)), shape))
     out.seek(0)
     return Ended(0, out.read(), err.getvalue())

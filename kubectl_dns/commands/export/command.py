@@ -7,9 +7,11 @@ from kubectl_dns.commands.export import backup
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, grants
+from kubectl_dns.objects import grants, reading
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
+from libdnsapi.api.meta import ObjectKey
 
 
 @click.command
@@ -38,13 +40,14 @@ def command(connection: ConnectionOptions, zone: str, shape: str, *, unmanaged: 
     show(found)
 
 
-def _find_zone(cluster: Cluster, text: str, connection: ConnectionOptions) -> claims.ZoneKey:
+def _find_zone(cluster: Cluster, text: str, connection: ConnectionOptions) -> ObjectKey:
     """Find the Zone in --namespace, or else among those that give this namespace a grant."""
-    key, team = typed_names.zone(cluster, text, connection), connection.namespace
-    if key[0] != team or claims.readable_zone(cluster, key):
+    key = typed_names.zone(cluster, text, connection)
+    team = connection.namespace
+    if key.namespace != team or reading.find_readable(cluster, Zone, key) is not None:
         return key
     elsewhere = typed_names.find_zone(cluster, text, team)
-    return elsewhere if elsewhere in grants.domains(cluster, [team]) else key
+    return elsewhere if elsewhere in grants.read_domains(cluster, [team]) else key
 
 
 def show(found: backup.Backup) -> None:

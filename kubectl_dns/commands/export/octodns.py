@@ -5,12 +5,12 @@ The options of providers are written as the packages octodns-cloudflare and octo
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.export import octodns_values, values
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.shared.exports.files import Entry, ExportedZone, Written
+from kubectl_dns.shared.exports.files import INVALID, UNKNOWN_TYPE, Entry, ExportedZone, Written
 from kubectl_dns.terminal import yaml_output
 from libdnsapi.api._domains import is_subdomain, relative_name
 
@@ -24,22 +24,26 @@ _SERVICES = ("amazonaws.com.", "cloudfront.net.", "elasticbeanstalk.com.", "awsg
 def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
     """Return a zone's record sets as an octoDNS YAML file."""
     file = Written("#")
-    file.begin(zone, with_id=any(one.alias and one.alias.get("hostedZoneID") == zone.id for one in entries))
-    sets = Counter(one.record.name for one in entries)
-    crowded = {one.record.name for one in entries if one.record.type == "CNAME" and sets[one.record.name] > 1}
+    file.begin(zone, with_id=any(entry.alias and entry.alias.get("hostedZoneID") == zone.id for entry in entries))
+    sets = Counter(entry.record.name for entry in entries)
+    crowded = {entry.record.name for entry in entries if entry.record.type == "CNAME" and sets[entry.record.name] > 1}
     names: dict[str, list[Document]] = {}
-    for one in entries:
-        name = relative_name(one.record.name, zone.domain, apex="")
-        if one.obstacle:
-            file.as_comment(one, one.obstacle)
+    for entry in entries:
+        name = relative_name(entry.record.name, zone.domain, apex="")
+        if entry.has_unknown_type:
+            file.leave_out(entry, UNKNOWN_TYPE)
+            continue
+        if entry.obstacle:
+            file.as_comment(entry, entry.obstacle)
             continue
         try:
-            values.name(one.record.name)
-            made = _alias(one, zone) if one.alias else _record(one, name, lenient=one.record.name in crowded)
+            values.name(entry.record.name)
+            is_crowded = entry.record.name in crowded
+            made = _make_alias(entry, zone) if entry.alias else _make_record(entry, name, is_crowded=is_crowded)
         except octodns_values.InexpressibleError as error:
-            file.as_comment(one, str(error))
+            file.as_comment(entry, str(error))
         except ValueError:
-            file.leave_out(one)
+            file.leave_out(entry, INVALID)
         else:
             _add(names.setdefault(name, []), made)
     file.lines += yaml_output.text(_in_order(names), width=1000).rstrip().split("\n")
@@ -48,16 +52,17 @@ def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
 
 def _add(records: list[Document], made: Document) -> None:
     """Add a record to those of its name. The aliases for A and AAAA are two values of one record."""
-    same = next((one for one in records if one["type"] == made["type"] == ROUTE53_ALIAS), None)
+    same = next((record for record in records if record["type"] == made["type"] == ROUTE53_ALIAS), None)
     if same is None:
         records.append(made)
     else:
         same["values"] += made["values"]
 
 
-def _alias(one: Entry, zone: ExportedZone) -> Document:
-    target, hosted_zone = str(one.alias.get("dnsName")), one.alias.get("hostedZoneID")
-    value = {"type": one.record.type, "evaluate-target-health": bool(one.alias.get("evaluateTargetHealth"))}
+def _make_alias(entry: Entry, zone: ExportedZone) -> Document:
+    target = str(entry.alias.get("dnsName"))
+    hosted_zone = entry.alias.get("hostedZoneID")
+    value = {"type": entry.record.type, "evaluate-target-health": bool(entry.alias.get("evaluateTargetHealth"))}
     if any(service in target for service in _SERVICES):
         value |= {"name": target, "hosted-zone-id": hosted_zone}
     elif hosted_zone == zone.id and is_subdomain(target.rstrip("."), zone.domain):
@@ -67,30 +72,47 @@ def _alias(one: Entry, zone: ExportedZone) -> Document:
     return {"type": ROUTE53_ALIAS, "values": [value]}
 
 
-def _record(one: Entry, name: str, *, lenient: bool) -> Document:
-    record, options = one.record, one.cloudflare
-    if not record.values and not one.has_other_options:
+def _make_record(entry: Entry, name: str, *, is_crowded: bool) -> Document:
+    """Return a record set as octoDNS has it. `is_crowded`: its name has a CNAME beside another record set."""
+    record = entry.record
+    if not record.values and not entry.has_other_options:
         raise ValueError(name)
-    if not record.values or (record.ttl is None and not options):
+    has_ttl = record.ttl is not None or bool(entry.cloudflare)
+    if not record.values or not has_ttl:
         raise octodns_values.InexpressibleError("it depends on options of its provider")
+
     listed = [octodns_values.value(record.type, text) for text in record.values]
-    is_flattened = record.type == "CNAME" and not name
-    made: Document = {"type": "ALIAS" if is_flattened else record.type, "ttl": record.ttl or AUTO_SECONDS}
-    made |= {"value": listed[0]} if record.type == "CNAME" else {"values": listed}
-    cloudflare = {"auto-ttl": "ttl" in options, **{key: options.get(key) for key in ("proxied", "comment", "tags")}}
-    settings = {
-        "cloudflare": {key: value for key, value in cloudflare.items() if value},
-        "lenient": (lenient and bool(name)) or octodns_values.is_unusual(record.type, name, listed),
-    }
-    settings = {key: value for key, value in settings.items() if value}
-    return made | ({"octodns": settings} if settings else {})
+    is_apex = not name
+    made: Document = {"type": record.type, "ttl": record.ttl or AUTO_SECONDS}
+    if record.type == "CNAME":
+        made["type"] = "ALIAS" if is_apex else "CNAME"
+        made["value"] = listed[0]
+    else:
+        made["values"] = listed
+
+    settings: Document = {}
+    if cloudflare := _make_cloudflare_settings(entry.cloudflare):
+        settings["cloudflare"] = cloudflare
+    # At the apex the CNAME has become an ALIAS, which may be beside other records.
+    if (is_crowded and not is_apex) or octodns_values.is_unusual(record.type, name, listed):
+        settings["lenient"] = True
+    if settings:
+        made["octodns"] = settings
+    return made
+
+
+def _make_cloudflare_settings(options: Mapping[str, object]) -> Document:
+    settings: Document = {key: options[key] for key in ("proxied", "comment", "tags") if options.get(key)}
+    if "ttl" in options:
+        settings["auto-ttl"] = True
+    return settings
 
 
 def _in_order(value: Any) -> Any:  # noqa: ANN401 — any part of the file
     """Sort keys as octoDNS demands: numbers in them by value, so that host2 comes before host10."""
     if isinstance(value, dict):
         return {key: _in_order(value[key]) for key in sorted(value, key=_natural)}
-    return [_in_order(one) for one in value] if isinstance(value, list) else value
+    return [_in_order(item) for item in value] if isinstance(value, list) else value
 
 
 def _natural(key: str) -> list[str | int]:

@@ -6,8 +6,8 @@ from typing import Any
 
 import dns.rdtypes.svcbbase
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.export import values
-from kubectl_dns.objects.claims import Document
 from libdnsapi.dns import _generic, _rdata
 
 _FIELDS = {
@@ -66,8 +66,11 @@ def is_unusual(type_: str, name: str, listed: Sequence[Any]) -> bool:
         return not all(text != "." and _HOST.fullmatch(text) for text in listed)
     field = {"MX": "exchange", "SRV": "target", "HTTPS": "targetname", "SVCB": "targetname"}.get(type_)
     if field is not None:
-        return not all(_HOST.fullmatch(one[field]) for one in listed)
-    return any(one[member] not in usual for member, usual in _USUAL.get(type_, {}).items() for one in listed)
+        return not all(_HOST.fullmatch(members[field]) for members in listed)
+    for member, usual in _USUAL.get(type_, {}).items():
+        if any(members[member] not in usual for members in listed):
+            return True
+    return False
 
 
 def _typed(type_: str, parsed: _rdata.Value) -> object:
@@ -91,7 +94,7 @@ def _parameter(word: str) -> tuple[str, object]:
     if key == "ech":
         raise InexpressibleError("octoDNS 1.22 fails to load the parameter ech")
     if key in _LISTS:
-        return key, [_key(one) if key == "mandatory" else one for one in text.split(",")]
+        return key, [_key(item) if key == "mandatory" else item for item in text.split(",")]
     return _key(key), int(text) if key == "port" else text or None
 
 

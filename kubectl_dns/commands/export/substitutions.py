@@ -25,16 +25,36 @@ def is_valid(expression: bytes) -> bool:
     form = _FORM.fullmatch(expression)
     if form is None or b"\0" in expression:
         return False
-    outline, depth, groups = b"", 0, 0
+
+    # The outline has one sign for each token, so that `_MISPLACED` sees only the structure.
+    outline = b""
+    depth = 0
+    groups = 0
     for token in _TOKEN.finditer(form[2]):
         text = token[0]
-        if not _is_whole(token) or not _refers_within(text if text[:1] == b"\\" else b"", range(groups + 1)):
+        if not _is_whole(token):
             return False
-        groups += text == b"("
-        is_literal = text not in {b"(", b")", b"|"} or (text == b")" and not depth)
-        depth += 0 if is_literal else (text == b"(") - (text == b")")
-        outline += b"*" if token["repeat"] else b"$" if text in {b"^", b"$"} else b"a" if is_literal else text
+        if text.startswith(b"\\") and not _refers_within(text, range(groups + 1)):
+            return False
+        if text == b"(":
+            groups += 1
+            depth += 1
+            outline += text
+        elif text == b")" and depth:
+            depth -= 1
+            outline += text
+        else:
+            outline += _outline_token(token)
     return not depth and not _MISPLACED.search(outline) and _refers_within(form[3], range(1, groups + 1))
+
+
+def _outline_token(token: re.Match[bytes]) -> bytes:
+    """Return the sign for a token that neither opens nor closes a group. `a` stands for any literal."""
+    if token["repeat"]:
+        return b"*"
+    if token[0] in {b"^", b"$"}:
+        return b"$"
+    return b"|" if token[0] == b"|" else b"a"
 
 
 def _is_whole(token: re.Match[bytes]) -> bool:

@@ -20,7 +20,8 @@ _LIKE_NUMBER = re.compile(r"\d{1,3}(\.\d{3}){3}|\d*:\d*:\d*")
 
 def write(entries: Sequence[Entry], delimiter: str) -> tuple[str, list[Entry]]:
     """Return the table, and the invalid record sets that it lacks."""
-    rows, left = list[dict[str, str]](), []
+    rows: list[dict[str, str]] = []
+    left = []
     for entry in entries:
         try:
             rows += list(_make_rows(entry))
@@ -42,13 +43,15 @@ def write(entries: Sequence[Entry], delimiter: str) -> tuple[str, list[Entry]]:
 
 
 def _make_rows(entry: Entry) -> Iterator[dict[str, str]]:
-    record, options = entry.record, dict(entry.spec.get("options") or {})
+    record = entry.record
+    namespace = record.owner.namespace
+    options = dict(entry.spec.get("options") or {})
     ttl = options.pop("ttl") if options.get("ttl") == "Auto" else record.ttl
     row = {
         "name": values.name(record.name).removesuffix("."),
         "type": record.type,
         "ttl": str(ttl or ""),
-        "namespace": f"'{record.owner[0]}" if record.owner[0][:1].isdigit() else record.owner[0],
+        "namespace": f"'{namespace}" if namespace[:1].isdigit() else namespace,
         "recordset": entry.version,
         "set identifier": _spell_text(record.set_identifier),
         "options": json.dumps(options) if options else "",

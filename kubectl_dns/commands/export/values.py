@@ -5,9 +5,9 @@ import ipaddress
 import dns.exception
 import dns.name
 
-from kubectl_dns.objects.claims import ALIAS
 from libdnsapi.api._resource_aliases import ALIAS_TO
 from libdnsapi.dns import _generic, _quoting, _rdata
+from libdnsapi.dns._shown_values import ALIAS
 
 
 def name(text: str) -> str:

@@ -13,7 +13,7 @@ from kubectl_dns.shared.exports.manifests import zone_id
 from kubectl_dns.shared.exports.selection import spell_version
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.api.printable import printable
-from libdnsapi.dns._rdata import body_field
+from libdnsapi.dns._rdata import TYPES, body_field
 
 RECORD_MARK, ZONE_MARK = "dnsapi-record: ", "dnsapi-zone: "
 """A comment with one of these marks has JSON for `kubectl dns import`."""
@@ -22,6 +22,7 @@ WHOLE_HEAD = "The records of {domain}, with those that no RecordSet owns."
 PARTIAL = "This is a part of the Zone: only the records of namespace {team}."
 INVALID = "it has an invalid name or value"
 """The reason for an invalid RecordSet. One can be stored while the webhook is down."""
+UNKNOWN_TYPE = "this version of kubectl dns does not know its type; manifests have it"
 PRIVATE = "This zone is private. Do not give its records to a public name server."
 
 
@@ -73,6 +74,11 @@ class Entry:
         """The fields of its spec that define the DNS record."""
         fields = ("setIdentifier", "ttl", body_field(self.record.type), "options")
         return {name: self.spec[name] for name in fields if self.spec.get(name) is not None}
+
+    @property
+    def has_unknown_type(self) -> bool:
+        """True for a record type of a later release. Its values cannot be read, so only a manifest can keep them."""
+        return self.record.type not in TYPES
 
     @property
     def obstacle(self) -> str:
@@ -132,10 +138,10 @@ class Written:
         self._marked(RECORD_MARK, {"name": entry.record.name, "type": entry.record.type, "content": entry.content})
         self.commented.append((entry, why))
 
-    def leave_out(self, entry: Entry) -> None:
-        """Skip a record set that is not valid in DNS, and say so in a comment in the exported file."""
-        self.comment(f"Left out: {entry.record.name} {entry.record.title}, because {INVALID}.")
-        self.left.append((entry, INVALID))
+    def leave_out(self, entry: Entry, why: str) -> None:
+        """Skip a record set that is not valid in DNS or not understood, and say so in a comment in the file."""
+        self.comment(f"Left out: {entry.record.name} {entry.record.title}, because {why}.")
+        self.left.append((entry, why))
 
     def _marked(self, mark: str, value: Document) -> None:
         text = json.dumps(value).replace("\x7f", "\\u007f")  # the only control character that JSON leaves as it is

@@ -12,7 +12,8 @@ from octodns.provider.yaml import YamlProvider
 from octodns.yaml import safe_load
 from octodns.zone import Zone
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.shared.exports.files import UNKNOWN_TYPE
 from kubectl_dns.shared.plans import differences
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.dns import _generic, _rdata
@@ -248,3 +249,38 @@ def test_a_naptr_that_bind_refuses_becomes_a_comment(expression: str, *, is_load
     done = exported("route53", [stored("route53", content("enum", "NAPTR", [value]))], "bind")
 
     assert (" IN NAPTR " in done.out, "dnsapi-record:" in done.out) == (is_loaded, not is_loaded)
+
+
+LATER = stored("route53", {"name": "new", "type": "HHIT", "ttl": 60, "rdata": {"values": ["AQID"]}}, "new")
+"""A record type of a later release."""
+
+
+def test_manifests_keep_the_types_and_fields_of_a_later_release() -> None:
+    before = [LATER, changed(WWW, spec__later={"a": [1]}, spec__a__later=True)]
+    _, *after = yaml.safe_load_all(exported("route53", before, "manifests").out)
+
+    assert [changed(manifest["spec"], adoption=None) for manifest in after] == [
+        changed(claim["spec"], adoption=None) for claim in before
+    ]
+
+
+@pytest.mark.parametrize("options", [{}, {"options": {"later": True}}])
+@pytest.mark.parametrize("shape", ["bind", "octodns", "json", "csv", "tsv"])
+def test_other_formats_name_a_type_of_a_later_release_as_left_out(shape: str, options: Document) -> None:
+    done = exported("route53", [LATER | {"spec": LATER["spec"] | options}, WWW], shape)
+
+    assert done.err.splitlines() == [
+        f"1 record set of {DOMAIN}.",
+        f"  left out  new.{DOMAIN}  HHIT  (dns/new)  {UNKNOWN_TYPE}",
+    ]
+    assert "192.0.2.1" in done.out
+    assert [line for line in done.out.splitlines() if "HHIT" in line and "Left out: " not in line] == []
+
+
+@pytest.mark.parametrize("shape", ["bind", "octodns"])
+def test_an_import_tells_that_a_backup_lacks_a_type_of_a_later_release(shape: str, tmp_path: Path) -> None:
+    (tmp_path / f"{DOMAIN}.yaml").write_text(exported("route53", [LATER, WWW], shape).out)
+    done = called("import", tmp_path / f"{DOMAIN}.yaml", "--zone=dns/z", "--strict")
+
+    assert done.status == 1
+    assert f"new.{DOMAIN}  HHIT  the backup lacks its values" in done.err

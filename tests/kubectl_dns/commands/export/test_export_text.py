@@ -10,14 +10,17 @@ import yaml
 from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.export import octodns, zone_file
 from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.exports.files import RECORD_MARK, Entry, ExportedZone
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._shown_values import ALIAS
 from tests.apiserver.manifests import PROVIDER
 from tests.kubectl_dns.calls import BREAKS, TEXTS
 
-DOMAIN, ZONE = "example.com", ("dns", "zone")
+DOMAIN, ZONE = "example.com", ObjectKey("dns", "zone")
 EXPORTED = ExportedZone(DOMAIN, PROVIDER)
 LABELS = TEXTS.map(lambda text: text.replace(".", "")[:15] or "x")
 APEX = [
@@ -33,7 +36,8 @@ LINE = "x\nlogin 300 IN A 203.0.113.66 ;"
 def record(type_: str, body: object, name: str = "www", ttl: int | None = 60, **more: object) -> Entry:
     spec: Document = {"zoneRef": {"namespace": "dns", "name": "zone"}, "type": type_, "name": name, "ttl": ttl}
     spec |= {"provider": PROVIDER, type_.lower(): body, **more}
-    return Entry(claims.record({"metadata": {"namespace": "team-a", "name": "x"}, "spec": spec}, {ZONE: DOMAIN}), spec)
+    claim = RecordSet.read({"metadata": {"namespace": "team-a", "name": "x"}, "spec": spec})
+    return Entry(claims.describe_record(claim, {ZONE: DOMAIN}), spec)
 
 
 def bodies(text: str, target: str) -> Document:
@@ -73,7 +77,7 @@ def test_a_zone_file_has_exactly_the_records_of_the_record_sets(name: str, targe
     for type_, body in bodies(text * times, target).items():
         one = record(type_, body, f"x{name}")
         hosts = {"NS": [target], "MX": [f"x{name}", target]}.get(type_, [])
-        comment = (type_ == "CNAME" and target.startswith(claims.ALIAS)) or not all(map(HOST.fullmatch, hosts))
+        comment = (type_ == "CNAME" and target.startswith(ALIAS)) or not all(map(HOST.fullmatch, hosts))
         assert parsed(one) == ({} if comment else {(f"x{name}".encode(), type_): [wanted[type_]]})
 
 
